@@ -104,6 +104,7 @@ class ArchitectureTest {
   @ArchTest
   static void each_room_uses_the_rooms_that_are_listed(JavaClasses classes) {
     Map<String, String> uses = new LinkedHashMap<>();
+    uses.put("problem", ""); // every package may report problems
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
@@ -135,7 +136,7 @@ class ArchitectureTest {
   }
 
   private static ArchRule keepsTo(String room, String others) {
-    String[] allowed = Stream.concat(Stream.of(room), Stream.of(others.split(" ")))
+    String[] allowed = Stream.concat(Stream.of(room, "problem"), Stream.of(others.split(" ")))
         .filter(name -> !name.isEmpty())
         .map(name -> ENGINE + "." + name)
         .toArray(String[]::new);
