@@ -20,12 +20,18 @@ final class Database implements Place {
 
   private static final Duration TO_WRITE = Duration.ofSeconds(10);
 
+  private final Supplier<DataSource> dataSource;
   private final EntryTable table;
   private final Transactions transactions;
 
   Database(Supplier<DataSource> dataSource, Origin origin) {
+    this.dataSource = dataSource;
     this.table = new EntryTable(origin);
     this.transactions = new Transactions(dataSource, EntryTable.DEFINITION);
+  }
+
+  Supplier<DataSource> dataSource() {
+    return dataSource;
   }
 
   @Override

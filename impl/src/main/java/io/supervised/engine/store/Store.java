@@ -1,10 +1,13 @@
 package io.supervised.engine.store;
 
 import io.supervised.StartupException;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -86,6 +89,19 @@ public final class Store {
   /** Removes an entry, where that is not done by writing anew what there is; done as {@link #write} is. */
   public CompletionStage<Void> remove(String key) {
     return isShared() ? write(key, Medium.REMOVED) : CompletableFuture.completedFuture(null);
+  }
+
+  /** The data source of a database store; empty for a directory. */
+  public Optional<Supplier<DataSource>> dataSource() {
+    return place instanceof Database database
+        ? Optional.of(database.dataSource())
+        : Optional.empty();
+  }
+
+  /** The current problems of the store, as this node sees them. Never blocks. */
+  public List<Problem> problems() {
+    StoreWriter open = writer;
+    return open == null ? List.of() : open.problems();
   }
 
   /** Returns once all is written. */

@@ -1,5 +1,6 @@
 package io.supervised.engine.store;
 
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.Store.Entries;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class StoreWriter {
   private final Thread thread;
   private final BlockingQueue<Write> waiting = new LinkedBlockingQueue<>();
   private volatile boolean open;
+  private volatile List<Problem> problems = List.of();
 
   // one thread after the other has these: the one that begins, then the writer's own
   private Entries present = action -> {};
@@ -67,6 +69,10 @@ final class StoreWriter {
       write.done().complete(null);
     }
     return write.done();
+  }
+
+  List<Problem> problems() {
+    return problems;
   }
 
   private void work() {
@@ -121,6 +127,7 @@ final class StoreWriter {
         StoreLog.LOG.writesAgain(medium);
       }
       told = false;
+      problems = List.of();
     } catch (Exception failed) {
       fail(failed);
     }
@@ -142,6 +149,8 @@ final class StoreWriter {
     if (!told && open) {
       StoreLog.LOG.notWritten(medium, String.valueOf(failed.getMessage()), RETRY, failed);
       told = true;
+      problems = List.of(
+          new Problem("store-failing", "SUPV00424: Cannot write to " + medium, 1, clock.instant()));
     }
   }
 
