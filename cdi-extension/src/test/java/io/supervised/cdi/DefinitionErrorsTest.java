@@ -133,7 +133,7 @@ class DefinitionErrorsTest {
             "supervised.segments", "0",
             "supervised.registry", "maybe",
             "supervised.node.name", "a b",
-            "supervised.node.start-timeout", "30s",
+            "supervised.node.start-timeout", "30",
             "supervised.bean.cart.instances", "-1",
             "supervised.bean.cart.auto-start", "yes"),
         Cart.class);
@@ -144,7 +144,7 @@ class DefinitionErrorsTest {
             "supervised.segments = '0'",
             "supervised.registry = 'maybe' is not valid: give 'replicated' or 'distributed'",
             "supervised.node.name = 'a b'",
-            "supervised.node.start-timeout = '30s' is not valid: give an ISO-8601 duration",
+            "supervised.node.start-timeout = '30' is not valid: give an ISO-8601 duration",
             "supervised.bean.cart.instances = '-1'",
             "supervised.bean.cart.auto-start = 'yes' is not valid: give 'true' or 'false'");
   }

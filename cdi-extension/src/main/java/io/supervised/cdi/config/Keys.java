@@ -1,6 +1,7 @@
 package io.supervised.cdi.config;
 
 import io.supervised.engine.options.Setting;
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -103,14 +104,14 @@ final class Keys {
       return fallback;
     }
     try {
-      Duration duration = Duration.parse(value.get());
+      Duration duration = Durations.parse(value.get());
       if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
         return duration;
       }
     } catch (DateTimeParseException notADuration) {
       // told below
     }
-    problem(key, value.get(), form);
+    problem(key, value.get(), form + "; the units ms, s, m, h and d work too, as in 5s");
     return fallback;
   }
 

@@ -75,7 +75,7 @@ class WrittenFormsTest {
       supervised.transport.hosts=http://a  | with commas between them
       supervised.transport.port=17,800     | a whole number
       supervised.transport.port=17800.0    | a whole number
-      supervised.call.deadline=5s          | an ISO-8601 duration
+      supervised.call.deadline=5M          | an ISO-8601 duration
       supervised.call.deadline=5000        | an ISO-8601 duration
       supervised.call.stuck-after=none     | or 'off'
       supervised.call.max-bytes=4MB        | a whole number

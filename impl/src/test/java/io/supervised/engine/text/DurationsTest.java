@@ -1,0 +1,55 @@
+package io.supervised.engine.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DurationsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "500ms, PT0.5S",
+    "5s, PT5S",
+    "5S, PT5S",
+    "5 s, PT5S",
+    "10m, PT10M",
+    "2h, PT2H",
+    "7d, P7D",
+    "0s, PT0S",
+    "1.5s, PT1.5S",
+    "1h30m, PT90M",
+    "1m 5ms, PT60.005S",
+    "PT5M, PT5M",
+    "p1d, P1D"
+  })
+  void units_and_iso_8601_are_understood(String text, Duration expected) {
+    assertThat(Durations.parse(text)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "5000",
+        "s",
+        "5M",
+        "5mo",
+        "-5s",
+        "1,500s",
+        "1h30",
+        "5s5s",
+        "5s1m",
+        "5s # soon",
+        "1e3s",
+        "999999999999d",
+        "0.0000001ms"
+      })
+  void ambiguous_or_malformed_text_is_refused(String text) {
+    assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(DateTimeParseException.class);
+  }
+}
