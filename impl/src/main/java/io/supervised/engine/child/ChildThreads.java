@@ -83,11 +83,10 @@ public final class ChildThreads implements AutoCloseable {
     this.handing = pool(1, "handing-", maker);
     this.lanes = serverExecutor.map(each -> new ChildExecutors(
         new ServerThreads(each, loader, handing, timer), loader, pool, forCalls, forCallbacks));
-    int processors = Math.max(2, Runtime.getRuntime().availableProcessors());
-    this.calls =
-        new ElasticPool(processors, lanes.map(ChildExecutors::calls).orElse(forCalls), timer);
-    this.callbacks = new ElasticPool(
-        processors, lanes.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
+    int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    this.calls = new ElasticPool(spares, lanes.map(ChildExecutors::calls).orElse(forCalls), timer);
+    this.callbacks =
+        new ElasticPool(spares, lanes.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
   }
 
   private ThreadPoolExecutor threadForEach(int most, String name) {
@@ -117,7 +116,7 @@ public final class ChildThreads implements AutoCloseable {
     lanes.map(ChildExecutors::starts).orElse(pool).execute(task);
   }
 
-  /** For calls: rejects them while each thread is held up by another one. */
+  /** Runs calls, and rejects them once all threads have been blocked for two seconds. */
   public Executor calls() {
     return calls;
   }

@@ -1,7 +1,5 @@
 package io.supervised.engine.child;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -9,156 +7,126 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Has threads run user code that may wait. A few take tasks, one after the other, so that not each task wakes a thread. A thread that is
- * with one task for some milliseconds, while others are due, counts no longer, and another one takes its place. Thread-safe.
+ * Runs application code, which may block, without waking a thread for every task.
+ *
+ * <p>While a task is queued, a spare worker is starting. A worker that takes a task and leaves others queued requests the next spare
+ * first, so no task depends on the end of another one. Blocking tasks therefore get a thread each, whereas running workers drain short
+ * tasks before the spare arrives. At the thread limit, tasks wait in the queue. Thread-safe.
  */
 final class ElasticPool implements Executor {
 
-  private static final long PATIENCE_MILLIS = 2;
+  private static final long RETRY_MILLIS = 10;
+  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final int mostTakers;
+  private final int maxSpares;
   private final Executor threads;
   private final ScheduledExecutorService timer;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  private final List<Taker> takers = new ArrayList<>();
-  private volatile int taking; // the number of takers, for those who look without the lock
-  private final AtomicBoolean watched = new AtomicBoolean();
+  private final AtomicInteger spares = new AtomicInteger();
+  private final AtomicBoolean retryScheduled = new AtomicBoolean();
+  private volatile long lastTaken = System.nanoTime() - STALL_NANOS;
   private volatile boolean closed;
 
   /**
-   * Begins with no thread.
+   * Creates a pool without workers.
    *
-   * @param mostTakers how many threads take tasks at a time
-   * @param threads has one for each task that it takes
+   * @param maxSpares how many workers may be starting at the same time
+   * @param threads runs each worker on a thread of its own, or rejects it
    */
-  ElasticPool(int mostTakers, Executor threads, ScheduledExecutorService timer) {
-    this.mostTakers = mostTakers;
+  ElasticPool(int maxSpares, Executor threads, ScheduledExecutorService timer) {
+    this.maxSpares = maxSpares;
     this.threads = threads;
     this.timer = timer;
   }
 
-  /** Runs a task soon. Throws a {@link RejectedExecutionException} after the end, or while all threads there can be are held up. */
+  /**
+   * Runs a task as soon as a thread is available.
+   *
+   * @throws RejectedExecutionException if the pool is closed, or if it gets no thread and no worker has taken a task for two seconds
+   */
   @Override
   public void execute(Runnable task) {
-    if (!isTaken(task) && taking == 0 && tasks.remove(task)) {
-      throw new RejectedExecutionException("all threads are held up");
+    enqueue(task);
+    if (!requestSpare() && isStalled() && tasks.remove(task)) {
+      throw new RejectedExecutionException("all threads are blocked");
     }
   }
 
-  /** Runs a task as soon as there is a thread for it. Throws a {@link RejectedExecutionException} after the end. */
+  /** Like {@link #execute}, but only a closed pool rejects the task. */
   void executeLater(Runnable task) {
-    if (!isTaken(task)) {
-      watch();
-    }
+    enqueue(task);
+    requestSpare();
   }
 
-  /** False if a thread was needed and is not to be had. */
-  private boolean isTaken(Runnable task) {
+  private void enqueue(Runnable task) {
     tasks.add(task);
     if (closed && tasks.remove(task)) {
       throw new RejectedExecutionException("the node has ended");
     }
-    if (taking == mostTakers) {
-      watch();
+  }
+
+  private boolean isStalled() {
+    return System.nanoTime() - lastTaken >= STALL_NANOS;
+  }
+
+  /** Returns false if a thread is needed and none is available. */
+  private boolean requestSpare() {
+    if (!reserveSpare()) {
       return true;
     }
-    return isJoined();
-  }
-
-  /** Has one more thread take tasks, unless there are enough; false if there is none. */
-  private boolean isJoined() {
-    Taker taker = new Taker();
-    if (joins(taker)) {
-      try {
-        threads.execute(taker);
-      } catch (RuntimeException | Error noThread) {
-        ChildLog.LOG.trace("tasks are left to the threads there are", noThread);
-        leave(taker);
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private synchronized boolean joins(Taker taker) {
-    boolean joins = takers.size() < mostTakers;
-    if (joins) {
-      takers.add(taker);
-      taking = takers.size();
-      taker.counted = true;
-    }
-    return joins;
-  }
-
-  private synchronized void leave(Taker taker) {
-    takers.remove(taker);
-    taking = takers.size();
-    taker.counted = false;
-  }
-
-  private void watch() {
-    if (!watched.get() && watched.compareAndSet(false, true)) {
-      lookLater();
-    }
-  }
-
-  private void lookLater() {
     try {
-      var unused = timer.schedule(this::look, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException ending) {
-      ChildLog.LOG.trace("no more threads at the end of the node", ending);
+      threads.execute(this::work);
+      return true;
+    } catch (RuntimeException | Error noThread) {
+      ChildLog.LOG.trace("no thread is available, tasks stay queued", noThread);
+      spares.decrementAndGet();
+      scheduleRetry();
+      return false;
     }
   }
 
-  private void look() {
-    if (tasks.isEmpty()) {
-      watched.set(false);
-      if (!tasks.isEmpty()) { // it came in between, and nobody else looks after it
-        watch();
+  private boolean reserveSpare() {
+    for (int count = spares.get(); count < maxSpares; count = spares.get()) {
+      if (spares.compareAndSet(count, count + 1)) {
+        return true;
       }
-      return;
     }
-    heldUp().forEach(this::leave);
-    while (taking < mostTakers && !tasks.isEmpty() && isJoined()) {
-      // one more
-    }
-    lookLater();
+    return false;
   }
 
-  private synchronized List<Taker> heldUp() {
-    return takers.stream().filter(Taker::isStillThere).toList();
+  private void scheduleRetry() {
+    if (!closed && retryScheduled.compareAndSet(false, true)) {
+      try {
+        var unused = timer.schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (RejectedExecutionException stopping) {
+        ChildLog.LOG.trace("a stopping node requests no more threads", stopping);
+      }
+    }
   }
 
-  /** A thread that takes tasks until none is left, or until it has lost its place. */
-  private final class Taker implements Runnable {
-
-    private volatile boolean counted;
-    private volatile @Nullable Runnable task;
-    private @Nullable Runnable seen;
-
-    /** Whether it is with the same task as when this was asked last. */
-    private boolean isStillThere() {
-      Runnable present = task;
-      boolean same = present != null && present == seen;
-      seen = present;
-      return same;
+  private void retry() {
+    retryScheduled.set(false);
+    if (!tasks.isEmpty()) {
+      requestSpare();
     }
+  }
 
-    @Override
-    public void run() {
-      do {
-        for (Runnable next = tasks.poll();
-            next != null;
-            next = counted || closed ? tasks.poll() : null) {
-          task = next;
-          ElasticPool.run(next);
-        }
-        leave(this);
-        // asked after it has left, or a task could be left to nobody
-      } while (!closed && !tasks.isEmpty() && joins(this));
+  private void work() {
+    // before the first poll, so that this worker sees every task whose submitter relied on it
+    spares.decrementAndGet();
+    drain();
+  }
+
+  private void drain() {
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      lastTaken = System.nanoTime();
+      if (spares.get() == 0 && !tasks.isEmpty() && !closed && !retryScheduled.get()) {
+        requestSpare();
+      }
+      run(task);
     }
   }
 
@@ -166,7 +134,7 @@ final class ElasticPool implements Executor {
     try {
       task.run();
     } catch (RuntimeException | Error failed) {
-      ChildLog.LOG.debug("a task has failed, and those that wait go on", failed);
+      ChildLog.LOG.debug("a task has failed, its worker continues", failed);
     } finally {
       if (Thread.interrupted()) {
         ChildLog.LOG.trace("a task ended while it was being interrupted");
@@ -175,14 +143,14 @@ final class ElasticPool implements Executor {
   }
 
   /**
-   * Takes no more.
+   * Rejects further tasks.
    *
-   * @param last runs what no thread has taken, since somebody waits to hear of it
+   * @param last runs the tasks that are still queued, because callers wait for their outcome
    */
   void close(Executor last) {
     closed = true;
     if (!tasks.isEmpty()) {
-      last.execute(new Taker());
+      last.execute(this::drain);
     }
   }
 }

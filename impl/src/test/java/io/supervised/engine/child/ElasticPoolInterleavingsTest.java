@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("interleavings")
 class ElasticPoolInterleavingsTest {
 
-  /** It never looks for threads that are held up, so that each task is taken without that. */
+  /** A stopped timer: every task must find a worker without a retry. */
   private static final ScheduledExecutorService ENDED =
       Executors.newSingleThreadScheduledExecutor();
 

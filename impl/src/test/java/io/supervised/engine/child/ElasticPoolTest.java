@@ -54,7 +54,8 @@ class ElasticPoolTest {
   }
 
   @Test
-  void tasks_that_wait_do_not_hold_up_others() {
+  void blocked_tasks_get_a_thread_each_without_waiting_for_a_timer() {
+    timer.shutdown();
     CountDownLatch last = new CountDownLatch(1);
     ElasticPool pool = new ElasticPool(FEW, task -> new Thread(task).start(), timer);
     for (int number = 0; number < 10 * FEW; number++) {
@@ -62,6 +63,16 @@ class ElasticPoolTest {
     }
     pool.execute(last::countDown);
     await().atMost(SOON).until(() -> last.getCount() == 0);
+  }
+
+  @Test
+  void a_worker_requests_a_spare_before_it_runs_a_task_ahead_of_others() {
+    ElasticPool pool = new ElasticPool(1, started::add, timer);
+    pool.execute(() -> done.add(started.size()));
+    pool.execute(() -> done.add(started.size()));
+    pool.execute(() -> done.add(started.size()));
+    started.get(0).run();
+    assertThat(done).containsExactly(2, 2, 2);
   }
 
   @Test
