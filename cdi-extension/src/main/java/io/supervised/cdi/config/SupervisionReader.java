@@ -8,6 +8,7 @@ import io.supervised.engine.child.CallPatience;
 import io.supervised.engine.child.RebalanceRule;
 import io.supervised.engine.child.ServerExecutor;
 import io.supervised.engine.child.ThreadKind;
+import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
 import java.time.Duration;
@@ -130,7 +131,8 @@ final class SupervisionReader {
 
   private RebalanceRule rebalance(String bean, RebalanceRule annotated) {
     RebalanceRule builtIn = RebalanceRule.WHEN_IDLE;
-    RebalanceRule usual = rebalanceRule("supervised.defaults.rebalance", builtIn);
+    RebalanceRule usual =
+        inherited(bean, rebalanceRule("supervised.defaults.rebalance", builtIn), builtIn);
     return rebalanceRule(of(bean, "rebalance"), annotated.equals(builtIn) ? usual : annotated);
   }
 
@@ -142,7 +144,8 @@ final class SupervisionReader {
   }
 
   private Restart restart(String bean, Restart annotated) {
-    Restart usual = rule("supervised.defaults.restart", Restart.PERMANENT);
+    Restart usual =
+        inherited(bean, rule("supervised.defaults.restart", Restart.PERMANENT), Restart.PERMANENT);
     return rule(of(bean, "restart"), annotated == Restart.PERMANENT ? usual : annotated);
   }
 
@@ -154,7 +157,8 @@ final class SupervisionReader {
 
   private RestartLimit limit(String bean, RestartLimit annotated, boolean saysMost) {
     Duration builtIn = BeanPolicy.DEFAULT.limit().window();
-    Duration usual = window("supervised.defaults.restart-window", builtIn);
+    Duration usual =
+        inherited(bean, window("supervised.defaults.restart-window", builtIn), builtIn);
     Duration window = window(
         of(bean, "restart-window"),
         annotated.window().equals(builtIn) ? usual : annotated.window());
@@ -162,7 +166,10 @@ final class SupervisionReader {
         "supervised.defaults.max-restarts",
         window.equals(builtIn) ? Supervised.UNLIMITED : MOST_IN_A_GIVEN_WINDOW);
     return new RestartLimit(
-        most(of(bean, "max-restarts"), saysMost ? annotated.maxRestarts() : usualMost), window);
+        most(
+            of(bean, "max-restarts"),
+            saysMost ? annotated.maxRestarts() : inherited(bean, usualMost, Supervised.UNLIMITED)),
+        window);
   }
 
   private int most(String key, int fallback) {
@@ -186,7 +193,8 @@ final class SupervisionReader {
   private Optional<Duration> shutdownTimeout(String bean, Optional<Duration> annotated) {
     String own = of(bean, "shutdown-timeout");
     String usual = "supervised.defaults.shutdown-timeout";
-    Optional<Duration> fallback = annotated.or(() -> timeout(usual));
+    Optional<Duration> fallback =
+        annotated.or(() -> inherited(bean, timeout(usual), Optional.empty()));
     keys.raw(usual); // it is a key also where no bean needs it
     return timeout(own).or(() -> fallback);
   }
@@ -194,6 +202,11 @@ final class SupervisionReader {
   private Optional<Duration> timeout(String key) {
     return keys.raw(key)
         .map(given -> keys.duration(key, Duration.ofNanos(1), YEAR, UP_TO_A_YEAR, YEAR));
+  }
+
+  /** The application's defaults skip the lock bean: a temporary lock would lose its holder in a failover. */
+  private static <T> T inherited(String bean, T applicationDefault, T builtIn) {
+    return bean.equals(LockTable.BEAN) ? builtIn : applicationDefault;
   }
 
   private static String of(String bean, String member) {

@@ -4,9 +4,11 @@ import io.supervised.ChildContext;
 import io.supervised.engine.child.ForwardingInstance;
 import io.supervised.engine.child.InstanceFactory;
 import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.SupervisedBean;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Which child's own code runs on the current thread: its methods, its work loop, and what begins and ends it. */
@@ -14,10 +16,14 @@ final class CurrentChild {
 
   // not static: nodes in one JVM have children of the same names
   @SuppressWarnings("ThreadLocalUsage")
-  private final ThreadLocal<@Nullable String> current = new ThreadLocal<>();
+  private final ThreadLocal<@Nullable LiveChild> current = new ThreadLocal<>();
 
   boolean is(String child) {
-    return child.equals(current.get());
+    return get().filter(running -> running.plan().name().equals(child)).isPresent();
+  }
+
+  Optional<LiveChild> get() {
+    return Optional.ofNullable(current.get());
   }
 
   /** The bean, with instances whose code is known by their child's name. */
@@ -27,8 +33,8 @@ final class CurrentChild {
   }
 
   private Instance create(InstanceFactory factory, ChildContext context) throws Exception {
-    String child = fullName(context);
-    String before = enter(child);
+    LiveChild child = (LiveChild) context; // the host has no other kind of context
+    LiveChild before = enter(child);
     try {
       return new Known(this, child, factory.create(context));
     } finally {
@@ -36,29 +42,23 @@ final class CurrentChild {
     }
   }
 
-  private static String fullName(ChildContext context) {
-    return context.supervisor().isEmpty()
-        ? context.name()
-        : context.supervisor() + ":" + context.name();
-  }
-
-  private @Nullable String enter(String child) {
-    String before = current.get();
+  private @Nullable LiveChild enter(LiveChild child) {
+    LiveChild before = current.get();
     current.set(child);
     return before;
   }
 
-  private void leave(@Nullable String before) {
+  private void leave(@Nullable LiveChild before) {
     current.set(before); // null too: were it removed, each call would make the entry anew
   }
 
-  private record Known(CurrentChild current, String child, Instance instance)
+  private record Known(CurrentChild current, LiveChild child, Instance instance)
       implements ForwardingInstance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
-      String before = current.enter(child);
+      LiveChild before = current.enter(child);
       try {
         return instance.invoke(method, arguments);
       } finally {
@@ -68,7 +68,7 @@ final class CurrentChild {
 
     @Override
     public void run(Runnable task) {
-      String before = current.enter(child);
+      LiveChild before = current.enter(child);
       try {
         instance.run(task);
       } finally {
@@ -78,7 +78,7 @@ final class CurrentChild {
 
     @Override
     public void destroy() {
-      String before = current.enter(child);
+      LiveChild before = current.enter(child);
       try {
         instance.destroy();
       } finally {

@@ -1,0 +1,28 @@
+package io.supervised.engine.registry;
+
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * Reads the state and the horizon that belong to a child, wherever it was placed. Thread-safe.
+ *
+ * @param homeOf the segment that a name hashes to
+ */
+public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeOf) {
+
+  public int segmentOf(String child) {
+    return registry.segmentOf(child).orElseGet(() -> homeOf.applyAsInt(child));
+  }
+
+  public String key(int segment, String child) {
+    return segment == homeOf.applyAsInt(child) ? child : RegistryKey.placed(segment, child);
+  }
+
+  public Optional<DesiredState.Kept> state(String child) {
+    return registry.state(key(segmentOf(child), child));
+  }
+
+  public Horizon horizon(int segment) {
+    return registry.horizon(key(segment, Horizon.NAME));
+  }
+}
