@@ -2,8 +2,8 @@ package io.supervised.cdi;
 
 import io.supervised.Cron;
 import io.supervised.engine.child.CronMethod;
-import io.supervised.engine.child.TimerRules;
 import io.supervised.engine.child.Timetable;
+import io.supervised.engine.stub.AnnotatedMethods;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -20,7 +20,7 @@ final class CronMethods {
   /** What cannot be is told, and left out. */
   static List<CronMethod> of(Class<?> bean, Consumer<String> objections) {
     List<CronMethod> methods = new ArrayList<>();
-    for (Method method : TimerRules.methods(bean, Cron.class)) {
+    for (Method method : AnnotatedMethods.of(bean, Cron.class)) {
       Cron cron = method.getAnnotation(Cron.class);
       String what = "its method " + method.getName() + "() has @Cron";
       try {

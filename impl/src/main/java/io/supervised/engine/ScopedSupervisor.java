@@ -155,7 +155,7 @@ public class ScopedSupervisor extends ScopedQueries {
   @Override
   public CompletionStage<Void> drain() {
     return slot.node()
-        .map(running -> running.drain().begin())
+        .map(running -> running.drain().request())
         .orElseGet(() ->
             CompletableFuture.failedFuture(EngineLog.LOG.orderWithoutNode("The drain of the node")))
         .minimalCompletionStage();

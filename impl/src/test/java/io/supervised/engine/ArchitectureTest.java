@@ -108,14 +108,15 @@ class ArchitectureTest {
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
-    uses.put("state", "codec");
+    uses.put("state", "codec stub");
     uses.put("tls", "");
     uses.put("peer", "core tls");
     uses.put("jdbc", "");
     uses.put("tiebreak", "core jdbc peer");
     uses.put("log", "core peer");
     uses.put("registry", "core state");
-    uses.put("child", "codec state");
+    uses.put("commit", "codec state stub");
+    uses.put("child", "codec commit state stub");
     uses.put("group", "child registry");
     uses.put("event", "log registry");
     uses.put("flight", "event");

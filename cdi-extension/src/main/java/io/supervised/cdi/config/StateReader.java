@@ -45,9 +45,13 @@ final class StateReader {
     return keys.duration(of(bean, "save-every"), SHORTEST, LONGEST, INTERVALS, annotated);
   }
 
+  boolean checkpoints(String bean) {
+    return keys.flag(of(bean, "checkpoints"), true);
+  }
+
   /** Keys that say something of the state of a bean that has none. */
   void hasNone(String bean) {
-    for (String member : new String[] {"durability", "save-every"}) {
+    for (String member : new String[] {"durability", "save-every", "checkpoints"}) {
       String key = of(bean, member);
       keys.raw(key)
           .ifPresent(given ->

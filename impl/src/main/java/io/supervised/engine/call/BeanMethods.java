@@ -1,6 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.Concurrent;
+import io.supervised.engine.stub.Declarations;
 import io.supervised.engine.stub.MethodTable;
 import java.lang.reflect.Method;
 import java.util.HashMap;

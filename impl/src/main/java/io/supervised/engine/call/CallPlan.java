@@ -4,6 +4,7 @@ import io.supervised.ByReference;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
+import io.supervised.engine.stub.Declarations;
 import io.supervised.engine.stub.MethodTable;
 import java.lang.reflect.Method;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
 import io.supervised.engine.child.TimerRules;
+import io.supervised.engine.stub.Declarations;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

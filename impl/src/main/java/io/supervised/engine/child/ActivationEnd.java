@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.state.NewerStateException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,8 @@ final class ActivationEnd {
 
   private volatile Phase phase = Phase.STARTING;
   private volatile boolean asked;
+  private volatile boolean timedOut;
+  private volatile boolean awaitingCalls;
   private Exit exit = Exit.CRASHED; // unless it turns out to be another
   private boolean byItself;
   private @Nullable Throwable cause;
@@ -68,7 +71,7 @@ final class ActivationEnd {
   }
 
   /** Whether nobody knows what the instance has become, and nobody is to go on with that. */
-  synchronized boolean hasCrashed() {
+  private synchronized boolean hasCrashed() {
     return byItself && exit.isCrash();
   }
 
@@ -151,6 +154,14 @@ final class ActivationEnd {
     }
   }
 
+  /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
+  void forReload() {
+    if (comesBy(Exit.NOT_TRIED, null, plan().stopTimeout())) {
+      host.await(child);
+      soon();
+    }
+  }
+
   void noThreadForLoop(Throwable why) {
     ChildLog.LOG.noThreadForLoop(plan().name(), child.node(), child.token(), why);
     loopEnds(Exit.NOT_TRIED, null);
@@ -187,6 +198,9 @@ final class ActivationEnd {
     byItself = true;
     exit = how;
     cause = why;
+    if (keeper != null && how.isCrash()) {
+      keeper.freeze();
+    }
     limit(within);
     interruptLoop();
     return true;
@@ -232,9 +246,11 @@ final class ActivationEnd {
       if (running != null) {
         running.awaitEnd();
       }
-      calls.awaitEnd();
+      awaitingCalls = true;
+      calls.awaitEnd(() -> !timedOut && !hasCrashed() && host.permission().isValid());
+      stopAwaitingCalls();
       if (ending != null) {
-        child.care().end(ending, hasCrashed() ? null : keeper);
+        child.care().end(ending, keeper);
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -244,11 +260,16 @@ final class ActivationEnd {
     complete();
   }
 
+  private synchronized void stopAwaitingCalls() {
+    awaitingCalls = false;
+  }
+
   /** The time to end is over. */
   private synchronized void interrupt() {
+    timedOut = true;
     interruptLoop();
     if (keeper != null) {
-      keeper.giveUp();
+      keeper.timeOut();
     }
     calls.interrupt();
     if (worker != null && !isWaiting()) {
@@ -258,7 +279,7 @@ final class ActivationEnd {
 
   /** Whether the worker waits for others, which have been interrupted, rather than runs code of the child. */
   private boolean isWaiting() {
-    return (loop != null && !loop.isOver()) || calls.areRunning();
+    return (loop != null && !loop.isOver()) || awaitingCalls || calls.areRunning();
   }
 
   /** So is the time after the interrupt: whatever still runs is left to itself. */
@@ -295,6 +316,9 @@ final class ActivationEnd {
     phase = Phase.ENDED;
     if (limit != null) {
       limit.cancel();
+    }
+    if (keeper != null) {
+      keeper.close(); // an abandoned instance leaves its checkpoint too
     }
     long activeMillis = wasActive
         ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeSince)

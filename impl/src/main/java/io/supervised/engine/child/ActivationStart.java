@@ -2,6 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.Durability;
 import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.commit.StateKeeper;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ record ActivationStart(
   /** False if it ends already. */
   private boolean becomesActive(Instance created) {
     SupervisedBean bean = child.bean();
-    child.receive(callable(created));
+    child.receive(created);
     boolean active = child.end().permitsActive(() -> {
       host.reports().started(child);
       timers.begin(host.timed(bean.type()), bean.crons());
@@ -53,19 +54,11 @@ record ActivationStart(
     });
     if (active) {
       host.goOn(child);
+      child
+          .state()
+          .ifPresent(StateOperations::reloadIfOutdated); // one may have come during the start
     }
     return active;
-  }
-
-  /** As its callers have it. */
-  private Instance callable(Instance created) {
-    CrashWatch watched = new CrashWatch(created, child, host.chains());
-    return child
-        .calls()
-        .watched(
-            keeper != null && keeper.rules().durability() == Durability.EACH_CALL
-                ? new KeptInstance(watched, keeper, child)
-                : watched);
   }
 
   private void keepByTheClock() {

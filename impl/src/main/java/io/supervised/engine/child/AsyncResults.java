@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Results that an instance has promised and not yet completed: its work on them goes on. Thread-safe. */
 final class AsyncResults {
+  private static final long CHECK_MILLIS = 20;
 
   /** When each was returned; null before the first. Nobody completes what nobody refers to any more. */
   private @Nullable Map<CompletionStage<?>, Long> pending;
@@ -38,6 +40,25 @@ final class AsyncResults {
   private synchronized void ended(CompletionStage<?> result) {
     if (pending != null) {
       pending.remove(result);
+      notifyAll();
+    }
+  }
+
+  synchronized int count() {
+    return pending == null ? 0 : pending.size();
+  }
+
+  /** Waits until none is pending, for as long as the condition holds. */
+  void await(BooleanSupplier worthWaiting) throws InterruptedException {
+    while (count() > 0 && worthWaiting.getAsBoolean()) {
+      awaitChange();
+    }
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // the caller loops, and checks its condition without this lock
+  private synchronized void awaitChange() throws InterruptedException {
+    if (count() > 0) {
+      wait(CHECK_MILLIS);
     }
   }
 

@@ -8,11 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of one activation: those that wait, those that run, and what is done about those that do not end. Thread-safe. */
 final class ChildCalls {
+  private static final long RETRY_MILLIS = 10;
 
   private final LiveChild child;
   private final ChildHost host;
@@ -76,7 +80,9 @@ final class ChildCalls {
 
   private void performOrRefuse(Delivery call, boolean onOurThread) {
     Instance instance = child.callable();
-    if (instance == null) {
+    if (call instanceof CallCompletion completion) {
+      completion.commit().run();
+    } else if (instance == null) {
       call.refuse(Refusal.NOT_HERE);
     } else if (!host.permission().isValid()) {
       call.refuse(Refusal.NO_LEASE);
@@ -88,7 +94,7 @@ final class ChildCalls {
   private void perform(Delivery call, Instance instance, boolean onOurThread) {
     Running begun = running.begin(call.isConcurrent(), onOurThread);
     host.callRuns(); // in this order: whoever looks meanwhile finds the call, or is told of it
-    if (!call.endsCall()) {
+    if (call.isUse()) {
       running.isUse(begun);
     }
     LogContext before = log.enter();
@@ -98,6 +104,43 @@ final class ChildCalls {
       LogContext.leave(before);
       running.end(begun);
     }
+  }
+
+  /** As {@link io.supervised.engine.commit.CommitContext#extendTurn}. */
+  Executor extendTurn() {
+    mailbox.extendTurn();
+    Running waiting = running.begin(true, false); // so that a stage that never completes is found
+    return task -> host.threads().callbacks().execute(() -> {
+      try {
+        child.care().run(task);
+      } finally {
+        running.end(waiting);
+        mailbox.endTurn();
+      }
+    });
+  }
+
+  /** As {@link io.supervised.engine.commit.CommitContext#complete}. */
+  void complete(Runnable completion, boolean concurrent) {
+    Runnable commit = () -> child.care().run(completion);
+    if (concurrent) {
+      host.threads().callbacks().execute(commit);
+    } else {
+      mailbox.add(new CallCompletion(commit, () -> completeLater(completion)));
+    }
+  }
+
+  private void completeLater(Runnable completion) {
+    try {
+      var unused = host.threads().later(() -> complete(completion, false), RETRY_MILLIS);
+    } catch (RejectedExecutionException nodeStopped) {
+      ChildLog.LOG.trace("the caller was told that the outcome is unknown", nodeStopped);
+    }
+  }
+
+  /** Whether a returned stage is pending, other than that of the call which has the turn. */
+  boolean hasStagesOutsideTurn() {
+    return results.count() > (mailbox.isTurnExtended() ? 1 : 0);
   }
 
   /** When the child was last used, by {@link System#nanoTime}; empty while something is at work. */
@@ -220,7 +263,10 @@ final class ChildCalls {
     return mailbox.isBusy();
   }
 
-  void awaitEnd() throws InterruptedException {
+  /** Waits for the running calls, and for returned stages for as long as the condition holds. */
+  void awaitEnd(BooleanSupplier awaitStages) throws InterruptedException {
+    mailbox.awaitIdle();
+    results.await(awaitStages);
     mailbox.awaitIdle();
   }
 

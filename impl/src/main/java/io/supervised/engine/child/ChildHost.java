@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.commit.CallModes;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The children that live on this node. Starting and stopping return at once; thread-safe. */
@@ -31,6 +33,7 @@ public final class ChildHost {
   private final FailureLog failures = new FailureLog(System::nanoTime);
   private final Map<Class<?>, List<TimedMethod>> timed = new ConcurrentHashMap<>();
   private final Map<Class<?>, Optional<Method>> loops = new ConcurrentHashMap<>();
+  private final Map<Class<?>, CallModes> modes = new ConcurrentHashMap<>();
   private final Map<String, LiveChild> children = new ConcurrentHashMap<>();
   private final NodeCalls calls = new NodeCalls(children.values());
   private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
@@ -173,6 +176,13 @@ public final class ChildHost {
     return names;
   }
 
+  /** The states of the running children. */
+  public Stream<StateOperations> runningStates() {
+    return children.values().stream()
+        .filter(LiveChild::isRunning)
+        .flatMap(child -> child.state().stream());
+  }
+
   /** The running children of a bean. */
   public List<LiveChild> running(SupervisedBean bean) {
     return children.values().stream()
@@ -234,6 +244,10 @@ public final class ChildHost {
   /** The work loop of a bean; each bean is looked through once. */
   Optional<Method> workLoop(SupervisedBean bean) {
     return loops.computeIfAbsent(bean.type(), type -> bean.workLoop());
+  }
+
+  CallModes modes(Class<?> bean) {
+    return modes.computeIfAbsent(bean, CallModes::new);
   }
 
   int mailboxCapacity() {

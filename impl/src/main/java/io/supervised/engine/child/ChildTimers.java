@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.Scheduled;
 import io.supervised.engine.child.InstanceFactory.Instance;
 import io.supervised.engine.child.TimedRun.Work;
+import io.supervised.engine.commit.StateKeeper;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ final class ChildTimers {
   void begin(List<TimedMethod> methods, List<CronMethod> crons) {
     for (TimedMethod each : methods) {
       Work call = instance -> instance.invoke(each.method(), new Object[0]);
-      new Timed(call, each.period()).after(each.period());
+      new Timed(call, each.period(), Source.BEAN).after(each.period());
     }
     ticking = crons.stream()
         .map(each -> new CronTimer(each, child, run(), host.threads(), host.clock()))
@@ -51,13 +52,13 @@ final class ChildTimers {
   Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
     Duration checked = TimerRules.delay(delay);
     Runnable given = TimerRules.task(task);
-    return new Timed(instance -> instance.run(given), null).after(checked);
+    return new Timed(instance -> instance.run(given), null, Source.INSTANCE).after(checked);
   }
 
   Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
     Duration checked = TimerRules.period(period);
     Runnable given = TimerRules.task(task);
-    return new Timed(instance -> instance.run(given), checked).after(checked);
+    return new Timed(instance -> instance.run(given), checked, Source.INSTANCE).after(checked);
   }
 
   /** Calls a method of the bean with something that has happened, as soon as the child is active and idle and has heard what came before. */
@@ -67,14 +68,25 @@ final class ChildTimers {
 
   private synchronized ToldEvents told() {
     if (told == null) {
-      told = new ToldEvents(work -> new Timed(work, null).after(Duration.ZERO));
+      told = new ToldEvents(work -> new Timed(work, null, Source.BEAN).after(Duration.ZERO));
     }
     return told;
   }
 
   /** Has the state kept again and again. */
   void keepEvery(Duration period, StateKeeper keeper) {
-    new Timed(instance -> keeper.keepByTheClock(), period).after(period);
+    new Timed(
+            instance -> {
+              var unused = keeper.save();
+            },
+            period,
+            Source.ENGINE)
+        .after(period);
+  }
+
+  /** Cancels what the instance has scheduled, because another instance replaces it. */
+  void cancelTasks() {
+    allDue().stream().filter(timed -> timed.source == Source.INSTANCE).forEach(Timed::cancel);
   }
 
   /** Begins no further run, and keeps nothing that was due. */
@@ -101,17 +113,31 @@ final class ChildTimers {
     }
   }
 
+  /** Who has scheduled some work. */
+  private enum Source {
+    BEAN,
+    INSTANCE,
+    ENGINE
+  }
+
   /** Work that is due once, or again and again. */
   private final class Timed implements Scheduled, Delivery {
 
     private final Work work;
+    private final Source source;
     private final @Nullable Duration period;
     private @Nullable ScheduledFuture<?> next;
     private boolean cancelled;
 
-    Timed(Work work, @Nullable Duration period) {
+    Timed(Work work, @Nullable Duration period, Source source) {
       this.work = work;
       this.period = period;
+      this.source = source;
+    }
+
+    @Override
+    public boolean isUse() {
+      return source != Source.ENGINE;
     }
 
     private synchronized Timed after(Duration delay) {

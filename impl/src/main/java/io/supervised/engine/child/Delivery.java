@@ -15,6 +15,11 @@ public interface Delivery {
     return false;
   }
 
+  /** Whether it postpones the passivation or expiry of the child. */
+  default boolean isUse() {
+    return true;
+  }
+
   /** Whether a call that has begun ends by it, so that it runs also while nothing new may begin. */
   default boolean endsCall() {
     return false;

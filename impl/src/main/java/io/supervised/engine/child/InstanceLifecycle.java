@@ -1,9 +1,8 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.commit.StateKeeper;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the instance of an activation and ends it, in the name of its child. */
@@ -22,7 +21,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
 
   private void restore(Instance created, StateKeeper keeper) throws Exception {
     try {
-      keeper.restore(created);
+      keeper.open(created);
     } catch (Exception | Error failed) {
       try {
         created.destroy();
@@ -33,23 +32,40 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
     }
   }
 
-  /** Has the state kept, while the instance goes on; throws whatever its code throws. */
-  CompletableFuture<Boolean> keep(StateKeeper keeper) throws Exception {
-    return inTheNameOfTheChild(keeper::keep);
+  /** Runs a task that may call code of the instance. */
+  void run(Runnable task) {
+    inTheNameOfTheChild(() -> {
+      task.run();
+      return task;
+    });
   }
 
   /** Has the state kept, if there is a keeper, and destroys the instance. */
   void end(Instance ending, @Nullable StateKeeper keeper) throws Exception {
     inTheNameOfTheChild(() -> {
       if (keeper != null) {
-        keeper.keepAtEnd();
+        saveLast(keeper);
       }
       ending.destroy();
       return ending;
     });
   }
 
-  private <T> T inTheNameOfTheChild(Callable<T> work) throws Exception {
+  private void saveLast(StateKeeper keeper) {
+    try {
+      keeper.saveLast();
+    } catch (Exception | Error failed) {
+      ChildLog.LOG.stateNotKept(
+          child.plan().name(), child.node(), child.token(), Thrown.printable(failed));
+    }
+    keeper.close();
+  }
+
+  private interface Work<T, X extends Exception> {
+    T call() throws X;
+  }
+
+  private <T, X extends Exception> T inTheNameOfTheChild(Work<T, X> work) throws X {
     CallChains.Link before = chains.enter(List.of(), child.plan().name());
     LogContext logged = log.enter();
     try {

@@ -7,6 +7,7 @@ import io.supervised.Durability;
 import io.supervised.Scheduled;
 import io.supervised.Token;
 import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.commit.StateKeeper;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   private final ChildCalls calls;
   private final ChildTimers timers;
   private final @Nullable StateKeeper keeper;
+  private final CommittingInstance committing;
   private final ActivationEnd end;
 
   private final long begun = System.nanoTime();
@@ -45,8 +47,11 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     this.log = new LogContext(plan.name(), token, node);
     this.calls = new ChildCalls(this, host, log);
     this.timers = new ChildTimers(this, host);
-    this.keeper =
-        plan.bean().state().map(rules -> new StateKeeper(this, rules, host)).orElse(null);
+    this.committing = new CommittingInstance(this, host, host.modes(plan.bean().type()));
+    this.keeper = plan.bean()
+        .state()
+        .map(rules -> new StateKeeper(committing, rules, host.states(), plan.state()))
+        .orElse(null);
     this.end = new ActivationEnd(this, host, timers, calls, keeper);
   }
 
@@ -125,6 +130,21 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return calls;
   }
 
+  ChildTimers timers() {
+    return timers;
+  }
+
+  /** Null if the bean has no state. */
+  @Nullable
+  StateKeeper keeper() {
+    return keeper;
+  }
+
+  /** Empty if the bean has no state. */
+  public Optional<StateOperations> state() {
+    return Optional.ofNullable(keeper).map(present -> new StateOperations(this, present));
+  }
+
   /** What its instance is made and ended with. */
   InstanceLifecycle care() {
     return new InstanceLifecycle(this, host.chains(), log);
@@ -196,7 +216,8 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   /** What can be called from now on, once it is active. */
   void receive(Instance made) {
-    instance = made;
+    committing.wrap(made);
+    instance = calls.watched(committing);
   }
 
   /** Whether it runs and has been unused for as long as its bean lets it. */
@@ -221,7 +242,8 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   @Override
   public boolean stays(Duration atWork, Duration asked) {
     RebalanceRule rule = plan.bean().policy().rebalance();
-    return !rule.allowed() || (rule.spares(asked) && isAtWork(atWork.toNanos()));
+    boolean unsaved = keeper != null && keeper.failure().isPresent();
+    return unsaved || !rule.allowed() || (rule.spares(asked) && isAtWork(atWork.toNanos()));
   }
 
   /** A work loop has no end to wait for, and what ends already has its time limit. */
@@ -248,19 +270,15 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   CompletableFuture<Void> keepAhead() {
     return keeper == null || keeper.rules().durability() == Durability.EACH_CALL
         ? CompletableFuture.completedFuture(null)
-        : keep(keeper, false).thenAccept(known -> {});
-  }
-
-  private CompletableFuture<Boolean> keep(StateKeeper by, boolean onHold) {
-    CompletableFuture<Boolean> kept = new CompletableFuture<>();
-    take(new KeepAhead(this, by, kept, onHold));
-    return kept;
+        : new StateOperations(this, keeper).save(false).thenAccept(known -> {});
   }
 
   /** Begins nothing new, since it is about to end; completed with whether all members have its state. */
   public CompletableFuture<Boolean> holdForEnd() {
     calls.holdForEnd();
-    return keeper == null ? CompletableFuture.completedFuture(false) : keep(keeper, true);
+    return keeper == null
+        ? CompletableFuture.completedFuture(false)
+        : new StateOperations(this, keeper).save(true);
   }
 
   /** Goes on after {@link #holdForEnd}. */

@@ -31,6 +31,8 @@ final class Mailbox {
   private boolean held;
   private boolean ending;
   private boolean closed;
+  private boolean extended; // the turn outlasts the thread that began it
+  private boolean parked; // and that thread has left
 
   /** A mailbox that is open; {@code handler} performs or refuses a delivery, and throws nothing. */
   Mailbox(int capacity, Executor executor, Consumer<Delivery> handler) {
@@ -93,11 +95,12 @@ final class Mailbox {
 
   private @Nullable Refusal queue(Delivery delivery) {
     boolean idle;
+    boolean refusable = !(delivery instanceof CallCompletion);
     synchronized (this) {
-      if (closed) {
+      if (closed && refusable) {
         return Refusal.NOT_HERE;
       }
-      if (isFull()) {
+      if (isFull() && refusable) {
         return Refusal.OVERLOADED;
       }
       if (isHeld() && !delivery.endsCall()) {
@@ -177,6 +180,26 @@ final class Mailbox {
     if (!rest()) {
       workOff();
     }
+  }
+
+  /** Called by the running call: the next one begins only after {@link #endTurn}. */
+  synchronized void extendTurn() {
+    extended = true;
+  }
+
+  synchronized boolean isTurnExtended() {
+    return extended;
+  }
+
+  void endTurn() {
+    synchronized (this) {
+      extended = false;
+      if (!parked) {
+        return;
+      }
+      parked = false;
+    }
+    leave();
   }
 
   /** Lets the caller's concurrent call run; it must {@link #leaveBeside} afterwards. */
@@ -263,8 +286,12 @@ final class Mailbox {
     return rest() ? null : waiting.poll();
   }
 
-  /** Becomes idle, unless something waits. */
+  /** Whether the thread may leave, because the turn was extended or nothing waits. */
   private synchronized boolean rest() {
+    if (extended) {
+      parked = true;
+      return true;
+    }
     if (!waiting.isEmpty()) {
       return false;
     }

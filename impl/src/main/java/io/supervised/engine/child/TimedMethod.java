@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.Every;
+import io.supervised.engine.stub.AnnotatedMethods;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ record TimedMethod(Method method, Duration period) {
   /** Those of a bean; accessible, whatever their visibility. */
   static List<TimedMethod> of(Class<?> bean) {
     List<TimedMethod> timed = new ArrayList<>();
-    for (Method method : TimerRules.methods(bean, Every.class)) {
+    for (Method method : AnnotatedMethods.of(bean, Every.class)) {
       method.setAccessible(true);
       String period = method.getAnnotation(Every.class).value();
       timed.add(new TimedMethod(method, Duration.parse(period)));

@@ -2,6 +2,8 @@ package io.supervised.engine.hosting;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.WriteRule;
@@ -124,6 +126,16 @@ abstract class HostContext implements SegmentContext {
   public CompletionStage<CallReport> calls(List<String> named, int busiest) {
     return CompletableFuture.supplyAsync(
         () -> host.children().calls(named, busiest), host.threads().replying());
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> whyUnsaved(String child) {
+    CompletableFuture<Optional<String>> reason = host.children()
+        .find(child)
+        .flatMap(LiveChild::state)
+        .map(StateOperations::whyUnsaved)
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    return reason.isDone() ? reason : reason.thenApplyAsync(same -> same, host.threads()::execute);
   }
 
   @Override

@@ -18,10 +18,10 @@ import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -189,9 +189,8 @@ final class HostedSegment extends HostContext {
   }
 
   private ChildPlan plan(StartRequest beginning) {
-    String child = beginning.child();
-    UUID life = beginning.life();
-    return host.plan().childPlan(beginning, number, () -> states.left(child, life));
+    return host.plan()
+        .childPlan(beginning, number, new ReplicatingStateWriter(host, number, states, beginning));
   }
 
   private void notTried(String child, Token token) {
@@ -222,8 +221,8 @@ final class HostedSegment extends HostContext {
   }
 
   @Override
-  public CompletionStage<Boolean> keep(String child, ChildEntry state) {
-    return states.kept().keep(child, state);
+  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+    return states.kept().write(child, state);
   }
 
   @Override
@@ -231,13 +230,13 @@ final class HostedSegment extends HostContext {
     SupervisedBean bean = host.plan().beans().get(spec.bean());
     if (bean != null && bean.state().isPresent()) {
       DesiredState nothing = new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED);
-      var unused = states.kept().keep(child, new ChildEntry(nothing, version, version, null));
+      var unused = states.kept().write(child, new ChildEntry(nothing, version, version, null));
     }
   }
 
   @Override
   public void handOver(String child, ChildEntry next, SegmentHint to) {
-    if (states.kept().newest(child).isPresent()) {
+    if (states.kept().inFlight(child).isPresent()) {
       host.threads()
           .execute(() -> supervisor.handedOver(child, to.moves(), false)); // it is not kept yet
     } else {

@@ -17,7 +17,7 @@ final class SegmentClosing {
   private final SegmentThreads threads;
   private final Duration patienceWithStates;
   private final LastWrites writes;
-  private final KeptStates states;
+  private final PendingStateWrites states;
   private final BooleanSupplier staysHere;
   private final Runnable letGo;
   private final StatesAhead ahead;
@@ -34,7 +34,7 @@ final class SegmentClosing {
       SegmentThreads threads,
       Duration patienceWithStates,
       LastWrites writes,
-      KeptStates states,
+      PendingStateWrites states,
       BooleanSupplier staysHere,
       Runnable letGo) {
     this.threads = threads;

@@ -24,9 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,7 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentReader reader;
   private final KeepAheadLimit ahead;
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
+  private final RestoredStates restored;
   private Set<UUID> met = Set.of();
 
   /** A node that holds nothing; {@code state} is that of the protocol, as it would be at this moment. */
@@ -70,6 +74,7 @@ public final class SegmentHost implements AutoCloseable {
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
     this.handovers = new HandoverSender(orders, reader, threads);
     this.ahead = new KeepAheadLimit(children);
+    this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
   }
 
   private void look(String child) {
@@ -112,6 +117,10 @@ public final class SegmentHost implements AutoCloseable {
     return handovers;
   }
 
+  RestoredStates restored() {
+    return restored;
+  }
+
   KeepAheadLimit ahead() {
     return ahead;
   }
@@ -120,6 +129,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Runs what should run in a segment, in the present life of this node. */
   public void open(int number, Token token) {
+    restored.granted(token);
     threads.execute(() -> {
       HostedSegment present = segments.get(number);
       if (present == null || !present.supervisor().isUnder(token)) {
@@ -258,6 +268,7 @@ public final class SegmentHost implements AutoCloseable {
 
   private void readAgain() {
     if (registry.isOpen()) {
+      restored.reloadOutdated();
       segments.forEach((number, each) -> reader.read(
           number,
           each.supervisor()::refreshed,
@@ -301,6 +312,29 @@ public final class SegmentHost implements AutoCloseable {
         change.accept(present);
       }
     });
+  }
+
+  /** Asks a segment on the thread of the segments; completes with {@code absent} if this node does not have it, or the question fails. */
+  <T> CompletableFuture<T> ask(
+      int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    boolean asked = threads.execute(() -> {
+      try {
+        SegmentSupervisor present = find(number);
+        if (present == null) {
+          answer.complete(absent);
+        } else {
+          var unused = question.apply(present).thenAccept(answer::complete);
+        }
+      } catch (RuntimeException | Error failed) {
+        answer.complete(absent);
+        throw failed;
+      }
+    });
+    if (!asked) {
+      answer.complete(absent);
+    }
+    return answer;
   }
 
   /** Nobody waits any longer for others to have a state, and nothing more begins. */

@@ -9,7 +9,7 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.StartRequest;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
@@ -38,6 +37,7 @@ import java.util.function.UnaryOperator;
  * @param rememberEnded how long a name that is over is remembered at least
  * @param stopTimeout how long a child may take to stop, unless its specification says otherwise
  * @param mostOrders how many operations of users may wait
+ * @param hasLocalStore whether each node stores entries in a directory of its own
  */
 public record SegmentPlan(
     Map<String, SupervisedBean> beans,
@@ -52,7 +52,8 @@ public record SegmentPlan(
     Backoff backoff,
     Duration rememberEnded,
     Duration stopTimeout,
-    int mostOrders) {
+    int mostOrders,
+    boolean hasLocalStore) {
 
   private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);
 
@@ -67,7 +68,7 @@ public record SegmentPlan(
   }
 
   /** What a child that is to start in a segment is to be; this node has its bean. */
-  ChildPlan childPlan(StartRequest beginning, int segment, Supplier<Snapshot> state) {
+  ChildPlan childPlan(StartRequest beginning, int segment, StateWriter state) {
     StoredSpec spec = beginning.spec();
     Duration limit = spec.stopMillis() == StoredSpec.DEFAULT_STOP
         ? stopTimeout

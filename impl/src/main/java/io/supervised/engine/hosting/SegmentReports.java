@@ -4,17 +4,12 @@ import io.supervised.engine.child.ChildReports;
 import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.segment.SegmentSupervisor;
-import io.supervised.engine.state.Snapshot;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Tells each segment what becomes of its children, and brings them its answers. Thread-safe. */
 record SegmentReports(SegmentHost host) implements ChildReports {
-
-  private static final CompletionStage<Boolean> NO = CompletableFuture.completedStage(false);
 
   @Override
   public void started(LiveChild child) {
@@ -32,29 +27,9 @@ record SegmentReports(SegmentHost host) implements ChildReports {
 
   @Override
   public CompletionStage<Boolean> tick(LiveChild child, String method, Instant time) {
-    return ask(child, segment -> segment.tick(child.plan().name(), child.token(), method, time));
-  }
-
-  @Override
-  public CompletionStage<Boolean> keep(LiveChild child, Snapshot state) {
-    return ask(child, segment -> segment.keep(child.plan().name(), child.token(), state));
-  }
-
-  private CompletionStage<Boolean> ask(
-      LiveChild child, Function<SegmentSupervisor, CompletionStage<Boolean>> question) {
-    CompletableFuture<Boolean> answer = new CompletableFuture<>();
-    boolean asked = host.threads().execute(() -> {
-      try {
-        SegmentSupervisor present = host.find(child.plan().segment());
-        var unused = (present == null ? NO : question.apply(present)).thenAccept(answer::complete);
-      } catch (RuntimeException | Error failed) {
-        answer.complete(false); // the child waits for it
-        throw failed;
-      }
-    });
-    if (!asked) {
-      answer.complete(false);
-    }
-    return answer;
+    return host.ask(
+        child.plan().segment(),
+        false,
+        segment -> segment.tick(child.plan().name(), child.token(), method, time));
   }
 }

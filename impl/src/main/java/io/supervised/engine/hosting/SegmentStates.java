@@ -5,33 +5,33 @@ import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.state.Snapshot;
-import java.util.UUID;
+import java.util.Optional;
 
-/** Where the children of a segment leave their states, and find them again. For the thread of the segments, but for {@link #left}. */
-final class SegmentStates implements KeptStates.Desk {
+/** Where the children of a segment leave their states, and find them again. For the thread of the segments, except for reads. */
+final class SegmentStates implements PendingStateWrites.Desk {
 
   private static final long WRITE_AGAIN_MILLIS = 20;
 
   private final int segment;
   private final SegmentHost host;
-  private final KeptStates kept = new KeptStates(this);
+  private final PendingStateWrites kept = new PendingStateWrites(this);
 
   SegmentStates(int segment, SegmentHost host) {
     this.segment = segment;
     this.host = host;
   }
 
-  KeptStates kept() {
+  PendingStateWrites kept() {
     return kept;
   }
 
-  /** The state that was left to a child by that life; for any thread that may wait. */
-  Snapshot left(String child, UUID life) {
-    return kept.newest(child)
-        .or(() -> host.registry().state(host.reader().key(segment, child)))
-        .map(left -> left.life().equals(life) ? left.state() : left.state().emptied())
-        .orElse(Snapshot.NONE);
+  /** The newest state of a child, including writes in flight; for any thread that may block. */
+  Optional<ChildEntry> read(String child) {
+    return kept.inFlight(child).or(() -> readReplicated(child));
+  }
+
+  Optional<ChildEntry> readReplicated(String child) {
+    return host.registry().stateEntry(host.reader().key(segment, child));
   }
 
   void superseded(String child, Version version, ChildEntry by) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.log;
 
 import io.supervised.NoSuchChildException;
+import io.supervised.NotExecutedException;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
@@ -148,4 +149,10 @@ public interface OperationLog extends BasicLogger {
       value =
           "Child '%s' was called, and could not be started: %s. Its callers wait until their deadlines, and have it tried again")
   void notStartedOnDemand(String child, String why);
+
+  @Message(
+      id = 1700,
+      value =
+          "%s was refused, because it would lose the state of child '%s' (%s). Correct the state, or terminate the child to discard it")
+  NotExecutedException wouldLoseState(String what, String child, String cause);
 }

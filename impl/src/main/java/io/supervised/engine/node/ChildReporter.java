@@ -10,7 +10,6 @@ import io.supervised.engine.core.Input.SegmentIdle;
 import io.supervised.engine.event.Arrival;
 import io.supervised.engine.event.Arrival.Reason;
 import io.supervised.engine.segment.SegmentEvents;
-import io.supervised.engine.state.Snapshot;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
@@ -45,11 +44,6 @@ final class ChildReporter implements ChildReports, SegmentEvents {
   @Override
   public CompletionStage<Boolean> tick(LiveChild child, String method, Instant time) {
     return node.segments.reports().tick(child, method, time);
-  }
-
-  @Override
-  public CompletionStage<Boolean> keep(LiveChild child, Snapshot state) {
-    return node.segments.reports().keep(child, state);
   }
 
   @Override

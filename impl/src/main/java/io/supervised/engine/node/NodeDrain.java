@@ -1,11 +1,14 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.Input.Drain;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.log.OperationLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +22,42 @@ public final class NodeDrain {
   private final String node;
   private final EventLoop loop;
   private final Timer timer;
+  private final AtomicLong resumes = new AtomicLong();
   private final Executor callbacks;
+  private final ChildHost children;
   private @Nullable CompletableFuture<Void> drained;
 
-  NodeDrain(String node, EventLoop loop, Timer timer, Executor callbacks) {
+  NodeDrain(String node, EventLoop loop, Timer timer, Executor callbacks, ChildHost children) {
+    this.children = children;
     this.node = node;
     this.loop = loop;
     this.timer = timer;
     this.callbacks = callbacks;
+  }
+
+  /** As {@link #begin}, but refused while a child has a state that cannot be saved. A shutdown cannot wait for that. */
+  public CompletableFuture<Void> request() {
+    long resumesBefore = resumes.get();
+    CompletableFuture<?>[] checks = children
+        .runningStates()
+        .map(state -> state.whyUnsaved().thenAccept(reason -> {
+          if (reason.isPresent()) {
+            throw OperationLog.LOG.wouldLoseState(
+                "The drain of node '" + node + "'", state.child().plan().name(), reason.get());
+          }
+        }))
+        .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture<Void> checked = CompletableFuture.allOf(checks);
+    return (checked.isDone()
+            ? checked
+            : checked.whenCompleteAsync((none, refusal) -> {}, callbacks))
+        .thenCompose(saved -> beginUnlessResumed(resumesBefore));
+  }
+
+  private synchronized CompletableFuture<Void> beginUnlessResumed(long resumesBefore) {
+    return resumes.get() == resumesBefore
+        ? begin()
+        : CompletableFuture.failedFuture(EngineLog.LOG.drainEnded(node, "it was cancelled"));
   }
 
   /** Completed once nothing that others may have runs here; the same while it is under way or done. */
@@ -59,6 +90,7 @@ public final class NodeDrain {
   }
 
   private void end(String why) {
+    resumes.incrementAndGet();
     CompletableFuture<Void> present = drained;
     drained = null;
     if (present != null && !present.isDone()) {

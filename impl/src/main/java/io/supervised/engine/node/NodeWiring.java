@@ -175,7 +175,7 @@ final class NodeWiring {
     this.planner = new RebalancePlanner(loop::state, directory, staying());
     this.opening =
         new OpeningSegments((segment, token) -> loop.post(new SegmentOpened(segment, token)));
-    this.drain = new NodeDrain(name, loop, timer, threads.callbacks());
+    this.drain = new NodeDrain(name, loop, timer, threads.callbacks(), host);
     this.callTimer = new Timer(prefix + "calls");
     this.watchTimer = new Timer(prefix + "watch");
     this.tieBreaker = new TieBreakerClient(
@@ -268,7 +268,8 @@ final class NodeWiring {
         configuration.supervision().backoff(),
         configuration.supervision().rememberEnded(),
         configuration.childStopTimeout(),
-        configuration.calls().outstanding());
+        configuration.calls().outstanding(),
+        configuration.cluster().store().filter(store -> !store.isShared()).isPresent());
   }
 
   private CallExchange exchange(FrameChannel channel) {

@@ -61,7 +61,10 @@ record ChildMove(
     return switch (reply.kind()) {
       case DONE -> reply;
       case ABSENT -> throw EngineLog.LOG.noSuchChild(child);
-      case CONFLICT -> throw OperationLog.LOG.givenUpDoesNotMove(child);
+      case CONFLICT ->
+        throw reply.detail().isEmpty()
+            ? OperationLog.LOG.givenUpDoesNotMove(child)
+            : OperationLog.LOG.wouldLoseState(what, child, reply.detail());
       case PRESENT, ELSEWHERE, UNSETTLED -> throw new IllegalStateException(reply + " to a move");
     };
   }

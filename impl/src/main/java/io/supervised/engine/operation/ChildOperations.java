@@ -10,6 +10,7 @@ import io.supervised.StartResult.Started;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.directory.Specifications;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.log.OperationLog;
 import io.supervised.engine.operation.RegistrarClient.Order;
 import io.supervised.engine.placement.BeanLabels;
 import io.supervised.engine.placement.ConstraintText;
@@ -172,7 +173,7 @@ public record ChildOperations(
   /** Stops a child for good; false if there is none. */
   public boolean terminate(String child) {
     Ask order = (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
-    return ask(whatEnds(child), child, order) == Kind.DONE;
+    return ask(whatEnds(child), child, order).kind() == Kind.DONE;
   }
 
   private static String whatEnds(String child) {
@@ -196,8 +197,12 @@ public record ChildOperations(
 
   private void restartAlone(String child) {
     Ask order = (registrar, operation, stopped) -> registrar.restart(child, operation, stopped);
-    if (ask("The restart of child '" + child + "'", child, order) == Kind.ABSENT) {
+    String what = "The restart of child '" + child + "'";
+    Reply reply = ask(what, child, order);
+    if (reply.kind() == Kind.ABSENT) {
       throw EngineLog.LOG.noSuchChild(child);
+    } else if (reply.kind() == Kind.CONFLICT) {
+      throw OperationLog.LOG.wouldLoseState(what, child, reply.detail());
     }
   }
 
@@ -216,7 +221,7 @@ public record ChildOperations(
   }
 
   /** Code that the child waits for must not wait for the child; so it is told before, and its interruption by the stop is no answer. */
-  private Kind ask(String what, String child, Ask order) {
+  private Reply ask(String what, String child, Ask order) {
     context.membership().check(child);
     UUID operation = UUID.randomUUID();
     boolean waitedFor = context.within().test(child);
@@ -224,7 +229,7 @@ public record ChildOperations(
         registrar -> order.of(registrar, operation, !waitedFor);
     RegistrarClient patient = patient(child);
     CompletableFuture<Reply> reply = follow(patient, what, child, question);
-    return (waitedFor ? awaitInSpite(reply) : await(what, reply, patient.deadline())).kind();
+    return waitedFor ? awaitInSpite(reply) : await(what, reply, patient.deadline());
   }
 
   /** For what waits until a child has stopped. */

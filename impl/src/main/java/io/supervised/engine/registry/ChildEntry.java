@@ -3,8 +3,10 @@ package io.supervised.engine.registry;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.state.Snapshot;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,5 +107,13 @@ public record ChildEntry(
   /** The child as its holder told of it; empty if it is over or never started. */
   public Optional<ChildInfo> child() {
     return desired instanceof DesiredState.Ended ? Optional.empty() : Optional.ofNullable(report);
+  }
+
+  /** The state in this entry if it belongs to the child that the given operation started; otherwise an empty one. */
+  public Snapshot stateOf(UUID life) {
+    if (desired instanceof DesiredState.Kept kept) {
+      return kept.life().equals(life) ? kept.state() : kept.state().emptied();
+    }
+    return Snapshot.NONE;
   }
 }

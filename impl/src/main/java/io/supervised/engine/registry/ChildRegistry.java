@@ -77,15 +77,16 @@ public final class ChildRegistry implements AutoCloseable {
    * @throws NewerStateException if a newer build has written it
    */
   public Optional<DesiredState.Kept> state(String key) {
-    ReplicatedMap replicated = map;
+    return stateEntry(key)
+        .map(entry -> entry.desired() instanceof DesiredState.Kept kept ? kept : null);
+  }
+
+  /** As {@link #state}, with its version. */
+  public Optional<ChildEntry> stateEntry(String key) {
     String stateKey = RegistryKey.stateOf(key);
-    byte[] frame = replicated == null ? null : replicated.get(stateKey);
-    if (frame == null) {
-      return Optional.empty();
-    }
-    ChildEntry entry =
-        EntryCodec.read(stateKey, frame).orElseThrow(NewerStateException::unknownFormat);
-    return entry.desired() instanceof DesiredState.Kept kept ? Optional.of(kept) : Optional.empty();
+    return Optional.ofNullable(stateFrame(stateKey))
+        .map(frame ->
+            EntryCodec.read(stateKey, frame).orElseThrow(NewerStateException::unknownFormat));
   }
 
   /**

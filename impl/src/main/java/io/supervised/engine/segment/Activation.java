@@ -11,6 +11,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import io.supervised.event.ChildEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -188,19 +189,34 @@ final class Activation {
     return decision.allKnow();
   }
 
-  /**
-   * It leaves a state to the next one; answered with whether all members have it, or know that there is no next one to have it.
-   */
-  CompletionStage<Boolean> keep(Token which, Snapshot state) {
+  /** As {@link SegmentSupervisor#writeState}. */
+  CompletionStage<WriteOutcome> writeState(
+      Token which, Snapshot state, @Nullable Version unchangedSince) {
     if (hasEnded(which)) {
-      return CompletableFuture.completedFuture(false);
-    } else if ((decision.entry().runs() || decision.isMoving()) && !isOfAnotherLife()) {
-      Version now = grant.nextWrite();
-      Snapshot next = state.begun() == 0 ? state.begunIn(now.grant().round()) : state;
-      return context.keep(name, new ChildEntry(new DesiredState.Kept(life, next), now, now, null));
+      return WriteOutcome.ACTIVATION_ENDED.completed();
+    } else if (ownsState()) {
+      return context.writeState(name, stateEntry(state, unchangedSince));
     }
     boolean endedHere = grant.made(decision.entry().decided().grant());
-    return endedHere ? decision.allKnow() : CompletableFuture.completedFuture(false);
+    return endedHere
+        ? decision
+            .allKnow()
+            .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
+        : WriteOutcome.SUPERSEDED.completed();
+  }
+
+  private boolean ownsState() {
+    return (decision.entry().runs() || decision.isMoving()) && !isOfAnotherLife();
+  }
+
+  private ChildEntry stateEntry(Snapshot state, @Nullable Version unchangedSince) {
+    Version now = grant.nextWrite();
+    Snapshot next = state.begun() == 0 ? state.begunIn(now.grant().round()) : state;
+    return new ChildEntry(
+        new DesiredState.Kept(life, next),
+        unchangedSince == null ? now : unchangedSince,
+        now,
+        null);
   }
 
   private boolean hasEnded(Token which) {

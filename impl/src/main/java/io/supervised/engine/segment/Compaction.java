@@ -99,8 +99,8 @@ final class Compaction {
     Horizon horizon = next;
     if (horizon != null && awaited.isEmpty()) {
       var unused = context
-          .keep(Horizon.NAME, horizon.entry(grant.nextWrite()))
-          .thenAccept(known -> end(horizon, known));
+          .writeState(Horizon.NAME, horizon.entry(grant.nextWrite()))
+          .thenAccept(outcome -> end(horizon, outcome.isSafe()));
     }
   }
 

@@ -10,10 +10,12 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What a {@link SegmentSupervisor} needs of the rest of the node. Nothing here waits. */
@@ -52,8 +54,13 @@ public interface SegmentContext {
   /** Answered by {@link SegmentSupervisor#written} or {@link SegmentSupervisor#superseded}. */
   void put(String child, ChildEntry entry);
 
-  /** Leaves a state to the child's next activation; answered with whether all members have it. */
-  CompletionStage<Boolean> keep(String child, ChildEntry state);
+  /** Replicates a state for the child's next activation. */
+  CompletionStage<WriteOutcome> writeState(String child, ChildEntry state);
+
+  /** Why stopping a running child would lose its state, if it would. Completed on the thread of the segments. */
+  default CompletionStage<Optional<String>> whyUnsaved(String child) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
 
   /** The child is over, and so is its state. */
   void forgetState(String child, StoredSpec spec, Version version);

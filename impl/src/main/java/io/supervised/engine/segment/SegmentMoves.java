@@ -86,9 +86,9 @@ record SegmentMoves(SegmentSupervisor segment) {
       return segment.settled(child, Reply.of(Kind.DONE)); // what it has left here by now is newer
     }
     return segment
-        .keep(child, state)
-        .thenCompose(
-            known -> known ? take(child, handed) : Reply.of(Kind.UNSETTLED).now());
+        .importState(child, state)
+        .thenCompose(outcome ->
+            outcome.isSafe() ? take(child, handed) : Reply.of(Kind.UNSETTLED).now());
   }
 
   private CompletionStage<Reply> take(String child, ChildEntry handed) {

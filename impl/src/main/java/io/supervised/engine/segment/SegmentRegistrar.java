@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What users ask of a segment, decided with its {@link SegmentSupervisor}. Not thread-safe. */
@@ -89,6 +90,20 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> restart(String child, UUID operation, boolean stopped) {
+    return unlessUnsaved(child, () -> restartNow(child, operation, stopped));
+  }
+
+  /** Refuses a stop that would lose the child's state. */
+  private CompletionStage<Reply> unlessUnsaved(
+      String child, Supplier<CompletionStage<Reply>> stop) {
+    return segment
+        .context()
+        .whyUnsaved(child)
+        .thenCompose(reason ->
+            reason.map(text -> new Reply(Kind.CONFLICT, text).now()).orElseGet(stop));
+  }
+
+  private CompletionStage<Reply> restartNow(String child, UUID operation, boolean stopped) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     }
@@ -146,9 +161,11 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> move(String child, UUID operation, int to, String constraint) {
-    return mayDecide(child)
-        ? moves().move(child, operation, to, constraint)
-        : Reply.of(Kind.UNSETTLED).now();
+    return unlessUnsaved(
+        child,
+        () -> mayDecide(child)
+            ? moves().move(child, operation, to, constraint)
+            : Reply.of(Kind.UNSETTLED).now());
   }
 
   @Override

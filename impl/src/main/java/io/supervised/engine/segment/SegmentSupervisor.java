@@ -11,6 +11,7 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import io.supervised.event.ChildEvent;
 import java.time.Instant;
 import java.util.HashSet;
@@ -247,12 +248,17 @@ public final class SegmentSupervisor {
         : controller.activation().tick(token, method, time);
   }
 
-  /** An activation leaves a state to the next one; answered with whether all members have it. */
-  public CompletionStage<Boolean> keep(String child, Token token, Snapshot state) {
+  /**
+   * Replicates the state of an activation, unless that has ended.
+   *
+   * @param unchangedSince the version to retain for a state that was only restored; null for a new one
+   */
+  public CompletionStage<WriteOutcome> writeState(
+      String child, Token token, Snapshot state, @Nullable Version unchangedSince) {
     ChildController controller = names.controller(child);
     return controller == null
-        ? CompletableFuture.completedFuture(false)
-        : controller.activation().keep(token, state);
+        ? WriteOutcome.ACTIVATION_ENDED.completed()
+        : controller.activation().writeState(token, state, unchangedSince);
   }
 
   public void restartDue(String child, Token token) {
@@ -294,10 +300,10 @@ public final class SegmentSupervisor {
     return context;
   }
 
-  /** Keeps what a child has left in another segment; answered with whether all members have it. */
-  CompletionStage<Boolean> keep(String child, DesiredState.Kept state) {
+  /** Replicates the state that a child brings from another segment. */
+  CompletionStage<WriteOutcome> importState(String child, DesiredState.Kept state) {
     Version now = grant.nextWrite();
-    return context.keep(child, new ChildEntry(state, now, now, null));
+    return context.writeState(child, new ChildEntry(state, now, now, null));
   }
 
   /** The name, if it runs or should, or has not quite ended. */

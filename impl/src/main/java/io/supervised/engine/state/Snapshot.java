@@ -1,5 +1,8 @@
 package io.supervised.engine.state;
 
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A state as it travels.
  *
@@ -28,6 +31,10 @@ public record Snapshot(int version, byte[] bytes, long begun) {
 
   public boolean isNone() {
     return bytes.length == 0;
+  }
+
+  public boolean hasSameContent(@Nullable Snapshot other) {
+    return other != null && version == other.version && Arrays.equals(bytes, other.bytes);
   }
 
   /** The same in a line that began before all that can be compared with it. */

@@ -6,8 +6,10 @@ import io.supervised.Durability;
 import io.supervised.Stateful;
 import io.supervised.engine.codec.Codec;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,18 @@ public final class StateRules {
   private final Durability durability;
   private final Duration interval;
   private final int version;
+  private final StateCallbacks callbacks;
+  private final boolean checkpoints;
 
-  private StateRules(StateForm form, Durability durability, Duration interval, int version) {
+  private StateRules(
+      StateForm form,
+      StateCallbacks callbacks,
+      Durability durability,
+      Duration interval,
+      int version,
+      boolean checkpoints) {
+    this.callbacks = callbacks;
+    this.checkpoints = checkpoints;
     this.form = form;
     this.durability = durability;
     this.interval = interval;
@@ -37,12 +49,22 @@ public final class StateRules {
    */
   public static Optional<StateRules> of(
       Class<?> type, Durability durability, Duration interval, int version) {
-    if (Stateful.class.isAssignableFrom(type)) {
-      return Optional.of(new StateRules(new Snapshots(), durability, interval, version));
+    if (!hasState(type)) {
+      return Optional.empty();
     }
-    return KeptFields.of(type).isEmpty()
-        ? Optional.empty()
-        : Optional.of(new StateRules(new KeptFields(type), durability, interval, version));
+    StateForm form = Stateful.class.isAssignableFrom(type) ? new Snapshots() : new KeptFields(type);
+    return Optional.of(
+        new StateRules(form, StateCallbacks.of(type), durability, interval, version, true));
+  }
+
+  /** Whether a class is {@link Stateful} or has kept fields. */
+  public static boolean hasState(Class<?> type) {
+    return Stateful.class.isAssignableFrom(type) || !KeptFields.of(type).isEmpty();
+  }
+
+  /** The same rules with or without a local checkpoint after each call. */
+  public StateRules withCheckpoints(boolean enabled) {
+    return new StateRules(form, callbacks, durability, interval, version, enabled);
   }
 
   /** What keeps the state of a class from being kept: one sentence each. */
@@ -51,7 +73,21 @@ public final class StateRules {
     if (Stateful.class.isAssignableFrom(type) && !KeptFields.of(type).isEmpty()) {
       objections.add("is Stateful and has fields with @Keep: it can be one of both; remove one");
     }
+    objections.addAll(StateCallbacks.objections(type, hasState(type)));
     return objections;
+  }
+
+  /** Whether a snapshot is taken after each call. */
+  public boolean hasCheckpoints() {
+    return checkpoints || replicatesEachCall();
+  }
+
+  public boolean replicatesEachCall() {
+    return durability == Durability.EACH_CALL;
+  }
+
+  public StateCallbacks callbacks() {
+    return callbacks;
   }
 
   public Durability durability() {
@@ -86,6 +122,42 @@ public final class StateRules {
       byte[] bytes = state.bytes();
       @Nullable Object[] values = codec.decode(bytes, 0, bytes.length, STATE);
       form.restore(subject, values, state.version());
+    } catch (InvocationTargetException thrown) {
+      throw target(thrown);
+    }
+  }
+
+  /**
+   * Sets the state of an instance that is in use; throws whatever the code of the subject throws.
+   *
+   * @return false if the instance has another state afterwards: {@link Stateful#restore} may add to what the instance holds
+   */
+  public boolean overwrite(Subject subject, Snapshot state, Codec codec) throws Exception {
+    if (state.isNone()) {
+      return false;
+    }
+    restore(subject, state, codec);
+    if (form instanceof KeptFields) {
+      return true;
+    }
+    Snapshot result = take(subject, codec);
+    return result.hasSameContent(state)
+        || (!result.isNone() && haveEqualCopies(result, state, codec));
+  }
+
+  /** Hash tables serialize their capacity, so a copy of one need not have its bytes. */
+  private boolean haveEqualCopies(Snapshot one, Snapshot other, Codec codec) throws Exception {
+    return Arrays.equals(
+        codec.encode(new Object[] {value(one, codec)}, STATE),
+        codec.encode(new Object[] {value(other, codec)}, STATE));
+  }
+
+  /** Invokes callbacks of the subject; throws whatever they throw. */
+  public static void invoke(Subject subject, List<Method> callbacks) throws Exception {
+    try {
+      for (Method callback : callbacks) {
+        subject.invoke(callback, new Object[0]);
+      }
     } catch (InvocationTargetException thrown) {
       throw target(thrown);
     }

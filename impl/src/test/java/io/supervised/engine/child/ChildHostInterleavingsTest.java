@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
-import io.supervised.engine.state.Snapshot;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,11 +87,6 @@ class ChildHostInterleavingsTest {
     }
 
     @Override
-    public CompletionStage<Boolean> keep(LiveChild child, Snapshot state) {
-      throw new AssertionError("no child has state");
-    }
-
-    @Override
     public void ended(LiveChild child, Ending ending) {
       host.forget(child);
       ended = true;
@@ -105,8 +99,7 @@ class ChildHostInterleavingsTest {
     }
 
     private static ChildPlan plan(Duration stopTimeout) {
-      return new ChildPlan(
-          "child", "", 0, BEAN, 0, List::of, stopTimeout, () -> Snapshot.NONE, Map.of());
+      return new ChildPlan("child", "", 0, BEAN, 0, List::of, stopTimeout, null, Map.of());
     }
 
     private static Token token(long grant) {

@@ -13,6 +13,8 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateWriter;
+import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -36,7 +38,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One child on real threads, with a diary of what becomes of it and a latch that stuck code waits for. */
-final class ChildLab implements ChildReports, AutoCloseable {
+final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
 
   static final ClusterNode NODE = new ClusterNode("here", new UUID(0, 1));
   static final Token TOKEN = new Token(1, "p", 1, 0);
@@ -107,8 +109,7 @@ final class ChildLab implements ChildReports, AutoCloseable {
     threads = new ChildThreads(
         "lab-", this::thread, serverExecutor, ChildLab.class.getClassLoader(), timer);
     host = new ChildHost(MAILBOX, threads, permitted::get, this, clock, codec(bean.type()));
-    plan = new ChildPlan(
-        "child", "", 3, bean, 0, () -> List.of("EUR"), STOP_TIMEOUT, () -> left, ticks);
+    plan = new ChildPlan("child", "", 3, bean, 0, () -> List.of("EUR"), STOP_TIMEOUT, this, ticks);
   }
 
   /** Of the states of a bean's children, up to 10,000 bytes. */
@@ -361,10 +362,15 @@ final class ChildLab implements ChildReports, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<Boolean> keep(LiveChild child, Snapshot state) {
+  public Snapshot open() {
+    return left;
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
     left = state;
     diary.add("kept");
-    return kept;
+    return kept.thenApply(all -> all ? WriteOutcome.REPLICATED : WriteOutcome.LEASE_LOST);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.supervised.ChildContext;
 import io.supervised.Every;
 import io.supervised.Scheduled;
 import io.supervised.engine.LogBook;
+import io.supervised.engine.stub.AnnotatedMethods;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -161,8 +162,8 @@ class ChildTimersTest {
 
   @Test
   void an_overriding_method_says_whether_it_runs() {
-    assertThat(TimerRules.methods(Silent.class, Every.class)).isEmpty();
-    assertThat(TimerRules.methods(Inheriting.class, Every.class)).hasSize(1);
+    assertThat(AnnotatedMethods.of(Silent.class, Every.class)).isEmpty();
+    assertThat(AnnotatedMethods.of(Inheriting.class, Every.class)).hasSize(1);
   }
 
   private interface Beginning {

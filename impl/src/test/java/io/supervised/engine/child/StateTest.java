@@ -41,11 +41,17 @@ class StateTest {
   }
 
   @Test
-  void a_crash_keeps_nothing_and_the_next_one_goes_on_from_what_was_kept_before() {
+  void a_crash_goes_back_to_the_last_answered_call() {
     lab.start();
     lab.call("add");
     lab.call("crash");
-    lab.becomes("started", "add: 1", "crash: IllegalStateException", "destroyed", "crashed");
+    lab.becomes(
+        "started", "add: 1", "crash: IllegalStateException", "kept", "destroyed", "crashed");
+
+    lab.start();
+    lab.call("add");
+
+    assertThat(lab.diary).endsWith("started", "add: 2");
   }
 
   @Test
@@ -112,8 +118,10 @@ class StateTest {
     lab.call("add");
     lab.call("spoil");
     lab.stop();
-    lab.becomes("started", "add: 1", "spoil: true", "destroyed", "ended as asked");
-    assertThat(lab.left.isNone()).isTrue();
+    lab.becomes("started", "add: 1", "spoil: true", "kept", "destroyed", "ended as asked");
+    lab.start();
+    lab.call("add");
+    assertThat(lab.diary).endsWith("started", "add: 2");
   }
 
   @Test
@@ -121,7 +129,8 @@ class StateTest {
     lab.start();
     lab.call("grow");
     lab.stop();
-    lab.becomes("started", "grow: 10001", "destroyed", "ended as asked");
+    lab.becomes("started", "grow: 10001", "kept", "destroyed", "ended as asked");
+    assertThat(lab.left.bytes()).hasSizeLessThan(10_000);
   }
 
   @Test

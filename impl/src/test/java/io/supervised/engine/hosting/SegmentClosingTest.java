@@ -22,7 +22,7 @@ class SegmentClosingTest {
 
   private final SegmentThreads threads =
       new SegmentThreads("closing-test-", Runnable::run, Runnable::run, (millis, never) -> {});
-  private final KeptStates states = new KeptStates(new Desk());
+  private final PendingStateWrites states = new PendingStateWrites(new Desk());
   private boolean staysHere;
   private int letGo;
   private final SegmentClosing closing = new SegmentClosing(
@@ -31,7 +31,7 @@ class SegmentClosingTest {
   @BeforeEach
   void stop_what_ran() {
     DesiredState state = new DesiredState.Kept(UUID.randomUUID(), new Snapshot(0, new byte[1]));
-    assertThat(states.keep("x", new ChildEntry(state, LAST, LAST, null))).isNotNull();
+    assertThat(states.write("x", new ChildEntry(state, LAST, LAST, null))).isNotNull();
     closing.stopped(true);
     assertThat(letGo).isZero();
   }
@@ -55,10 +55,10 @@ class SegmentClosingTest {
     staysHere = true;
     closing.letGoIfWritten();
     assertThat(letGo).isEqualTo(1);
-    assertThat(states.newest("x")).isPresent();
+    assertThat(states.inFlight("x")).isPresent();
   }
 
-  private static final class Desk implements KeptStates.Desk {
+  private static final class Desk implements PendingStateWrites.Desk {
 
     @Override
     public void put(String child, ChildEntry state) {}

@@ -161,7 +161,7 @@ class ArrivingChildTest {
     Owed second = there.receive(order);
     there.replicate();
     Snapshot newer = new Snapshot(1, new byte[] {5}, 1);
-    there.segment.keep("x", there.tokenOf("x"), newer);
+    there.save("x", there.tokenOf("x"), newer);
 
     there.read();
 

@@ -17,6 +17,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -188,7 +189,7 @@ final class GroupNode extends PlainSurroundings {
   }
 
   @Override
-  public CompletionStage<Boolean> keep(String child, ChildEntry state) {
+  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
     throw new AssertionError("no child has state");
   }
 

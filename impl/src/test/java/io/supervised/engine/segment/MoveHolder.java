@@ -9,8 +9,8 @@ import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.Exit;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.group.GroupTies;
-import io.supervised.engine.hosting.KeptStates;
 import io.supervised.engine.hosting.LastWrites;
+import io.supervised.engine.hosting.PendingStateWrites;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
@@ -18,6 +18,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ final class MoveHolder extends PlainSurroundings {
   private final MoveWorld world;
   private final ClusterNode self;
   private final SegmentSupervisor supervisor;
-  private final KeptStates states = new KeptStates(new StateDesk());
+  private final PendingStateWrites states = new PendingStateWrites(new StateDesk());
   private final LastWrites writes = new LastWrites();
   private final List<Runnable> landing = new ArrayList<>();
   private final List<Runnable> owed = new ArrayList<>();
@@ -124,7 +125,9 @@ final class MoveHolder extends PlainSurroundings {
   // ---- from the world
 
   CompletionStage<Boolean> keep(Token token, int count) {
-    return supervisor.keep(CHILD, token, new Snapshot(0, Integer.toString(count).getBytes(UTF_8)));
+    return supervisor
+        .writeState(CHILD, token, new Snapshot(0, Integer.toString(count).getBytes(UTF_8)), null)
+        .thenApply(WriteOutcome::isSafe);
   }
 
   void ended(Token token, Exit exit) {
@@ -160,7 +163,8 @@ final class MoveHolder extends PlainSurroundings {
   public void start(StartRequest beginning) {
     Token token = beginning.token();
     int restored = states
-        .newest(CHILD)
+        .inFlight(CHILD)
+        .map(entry -> (DesiredState.Kept) entry.desired())
         .or(() -> stateOf(segment))
         .filter(kept -> kept.life().equals(beginning.life()))
         .map(kept -> count(kept.state()))
@@ -210,14 +214,14 @@ final class MoveHolder extends PlainSurroundings {
   }
 
   @Override
-  public CompletionStage<Boolean> keep(String child, ChildEntry state) {
-    return states.keep(child, state);
+  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+    return states.write(child, state);
   }
 
   @Override
   public void forgetState(String child, StoredSpec spec, Version version) {
     DesiredState nothing = new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.NONE);
-    var unused = states.keep(child, new ChildEntry(nothing, version, version, null));
+    var unused = states.write(child, new ChildEntry(nothing, version, version, null));
   }
 
   @Override
@@ -232,7 +236,7 @@ final class MoveHolder extends PlainSurroundings {
 
   @Override
   public void handOver(String child, ChildEntry next, SegmentHint to) {
-    if (states.newest(child).isPresent()) {
+    if (states.inFlight(child).isPresent()) {
       later(() -> supervisor.handedOver(child, to.moves(), false));
     } else {
       world.handOver(
@@ -268,7 +272,7 @@ final class MoveHolder extends PlainSurroundings {
   }
 
   /** Where states are written. */
-  private final class StateDesk implements KeptStates.Desk {
+  private final class StateDesk implements PendingStateWrites.Desk {
 
     @Override
     public void put(String child, ChildEntry state) {

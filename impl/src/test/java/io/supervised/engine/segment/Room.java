@@ -14,6 +14,8 @@ import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.StartOrder;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -186,6 +188,11 @@ public final class Room implements SegmentContext {
         registrar().terminate(child, new UUID(0, operation), true).toCompletableFuture());
   }
 
+  /** Whether a state that an activation writes may be acknowledged. */
+  CompletionStage<Boolean> save(String child, Token token, Snapshot state) {
+    return segment.writeState(child, token, state, null).thenApply(WriteOutcome::isSafe);
+  }
+
   void putToSleep(String child, long life) {
     UUID sleep = DesiredState.Ended.asleep(new UUID(0, life)).operation();
     var unused = registrar().terminate(child, sleep, true);
@@ -301,9 +308,9 @@ public final class Room implements SegmentContext {
   }
 
   @Override
-  public CompletionStage<Boolean> keep(String child, ChildEntry state) {
+  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
     states.put(child, state);
-    return CompletableFuture.completedFuture(true);
+    return WriteOutcome.REPLICATED.completed();
   }
 
   @Override

@@ -136,7 +136,7 @@ class SegmentMovesTest {
     room.stubborn = true;
     room.move("x", 5, TO, ON_B);
 
-    room.segment.keep("x", room.tokenOf("x"), new Snapshot(1, new byte[] {4}));
+    room.save("x", room.tokenOf("x"), new Snapshot(1, new byte[] {4}));
 
     assertThat(room.states).containsKey("x");
   }

@@ -68,7 +68,7 @@ class SegmentStatesTest {
 
     room.start("once", 3, "EUR", Restart.TEMPORARY);
     room.replicate();
-    assertThat(room.segment.keep("once", room.tokenOf("once"), STATE).toCompletableFuture())
+    assertThat(room.save("once", room.tokenOf("once"), STATE).toCompletableFuture())
         .isCompletedWithValue(true);
     assertThat(room.states).containsKey("once");
     room.exits("once", Exit.NORMAL);
@@ -142,7 +142,7 @@ class SegmentStatesTest {
   }
 
   private static CompletableFuture<Boolean> keep(Room room, Token token) {
-    return room.segment.keep("x", token, STATE).toCompletableFuture();
+    return room.save("x", token, STATE).toCompletableFuture();
   }
 
   private static UUID lifeOfState(Room room) {

@@ -2,8 +2,8 @@ package io.supervised.engine.hosting;
 
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.state.WriteOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -16,17 +16,17 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The states that the holder of a segment has written and that not all members may have yet, and who waits for that. Not thread-safe, but
- * for {@link #newest}.
+ * for {@link #inFlight}.
  */
-public final class KeptStates {
+public final class PendingStateWrites {
 
   /** What it needs of the rest of the node. Nothing here waits. */
   public interface Desk {
 
-    /** Answered by {@link KeptStates#written} or {@link KeptStates#superseded}. */
+    /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
     void put(String child, ChildEntry state);
 
-    /** Answered by {@link KeptStates#writeAgain}, after a short while. */
+    /** Answered by {@link PendingStateWrites#writeAgain}, after a short while. */
     void again(String child);
 
     boolean mayWrite();
@@ -41,18 +41,15 @@ public final class KeptStates {
   private final Map<String, ChildEntry> underWay = new ConcurrentHashMap<>();
   private final Map<String, List<Waiting>> waiting = new HashMap<>();
 
-  private record Waiting(Version version, CompletableFuture<Boolean> known) {}
+  private record Waiting(Version version, CompletableFuture<WriteOutcome> outcome) {}
 
-  public KeptStates(Desk around) {
+  public PendingStateWrites(Desk around) {
     this.around = around;
   }
 
   /** The state of a child that was begun to be written last, if it may not be in the grid yet. For any thread. */
-  public Optional<DesiredState.Kept> newest(String child) {
-    ChildEntry entry = underWay.get(child);
-    return entry != null && entry.desired() instanceof DesiredState.Kept kept
-        ? Optional.of(kept)
-        : Optional.empty();
+  public Optional<ChildEntry> inFlight(String child) {
+    return Optional.ofNullable(underWay.get(child));
   }
 
   public boolean areDone() {
@@ -63,28 +60,28 @@ public final class KeptStates {
    * Begins to write a state; answered with whether all members have it, or a newer one of the same holder, or at once if there is no time
    * to wait for them.
    */
-  public CompletionStage<Boolean> keep(String child, ChildEntry state) {
+  public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
     underWay.put(child, state);
     if (!around.mayWait()) {
       around.put(child, state);
-      return CompletableFuture.completedFuture(false);
+      return WriteOutcome.LEASE_LOST.completed();
     }
-    CompletableFuture<Boolean> known = new CompletableFuture<>();
+    CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
     waiting
         .computeIfAbsent(child, none -> new ArrayList<>())
-        .add(new Waiting(state.written(), known));
+        .add(new Waiting(state.written(), outcome));
     around.put(child, state);
-    return known;
+    return outcome;
   }
 
   /** A write has reached the members of the grid. */
   public void written(String child, Version version, GridView before, GridView after) {
     ChildEntry last = underWay.get(child);
     if (around.mayAcknowledge(before, after)) {
-      answer(child, version, true);
+      answer(child, version, WriteOutcome.REPLICATED);
       done(child, version);
     } else if (!around.mayWrite()) {
-      answer(child, version, false); // whoever waits must not wait for a lease
+      answer(child, version, WriteOutcome.LEASE_LOST); // whoever waits must not wait for a lease
       done(child, version);
     } else if (last != null && last.written().equals(version)) {
       around.again(child);
@@ -101,7 +98,7 @@ public final class KeptStates {
 
   /** Another holder has taken over: what was written then is refused. */
   void superseded(String child, Version version) {
-    answer(child, version, false);
+    answer(child, version, WriteOutcome.SUPERSEDED);
     done(child, version);
   }
 
@@ -109,11 +106,11 @@ public final class KeptStates {
   public void lapsed() {
     List<List<Waiting>> all = List.copyOf(waiting.values());
     waiting.clear();
-    all.forEach(KeptStates::refuse);
+    all.forEach(PendingStateWrites::refuse);
   }
 
   private static void refuse(List<Waiting> those) {
-    those.forEach(each -> each.known().complete(false));
+    those.forEach(each -> each.outcome().complete(WriteOutcome.LEASE_LOST));
   }
 
   private void done(String child, Version version) {
@@ -121,13 +118,13 @@ public final class KeptStates {
         child, (name, last) -> last.written().compareTo(version) > 0 ? last : null);
   }
 
-  private void answer(String child, Version version, boolean known) {
+  private void answer(String child, Version version, WriteOutcome outcome) {
     List<Waiting> those = waiting.getOrDefault(child, new ArrayList<>());
     for (Iterator<Waiting> each = those.iterator(); each.hasNext(); ) {
       Waiting next = each.next();
       if (next.version().compareTo(version) <= 0) {
         each.remove();
-        next.known().complete(known);
+        next.outcome().complete(outcome);
       }
     }
     if (those.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.supervised.engine.call;
+package io.supervised.engine.stub;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The places where a method is declared: in a type, its superclasses and then its interfaces, so that what a class says goes before
  * what it inherits.
  */
-record Declarations(List<Method> methods) {
+public record Declarations(List<Method> methods) {
 
   /** Those in a type and above it of the method, and of what it overrides by other parameter types. */
-  static Declarations of(Class<?> type, Method method) {
+  public static Declarations of(Class<?> type, Method method) {
     List<Class<?>> types = typesOf(type);
     Set<List<Class<?>>> signatures = new LinkedHashSet<>();
     signatures.add(List.of(method.getParameterTypes()));
@@ -39,7 +39,7 @@ record Declarations(List<Method> methods) {
   }
 
   /** A type and all above it: the classes from below, then the interfaces, the nearer ones first. */
-  static List<Class<?>> typesOf(Class<?> type) {
+  public static List<Class<?>> typesOf(Class<?> type) {
     Collection<Class<?>> types = new LinkedHashSet<>();
     Deque<Class<?>> interfaces = new ArrayDeque<>();
     for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
@@ -83,7 +83,7 @@ record Declarations(List<Method> methods) {
   }
 
   /** An annotation of the method itself. */
-  <A extends Annotation> Optional<A> onMethod(Class<A> annotation) {
+  public <A extends Annotation> Optional<A> onMethod(Class<A> annotation) {
     return methods.stream()
         .map(method -> method.getAnnotation(annotation))
         .filter(Objects::nonNull)
@@ -91,7 +91,7 @@ record Declarations(List<Method> methods) {
   }
 
   /** An annotation of the method, else of a type that declares it. */
-  <A extends Annotation> Optional<A> onMethodOrType(Class<A> annotation) {
+  public <A extends Annotation> Optional<A> onMethodOrType(Class<A> annotation) {
     return onMethod(annotation)
         .or(() -> methods.stream()
             .<A>map(method -> method.getDeclaringClass().getAnnotation(annotation))

@@ -1,0 +1,29 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.METHOD;
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Makes a call change the kept state of its child completely or not at all.
+ *
+ * <p>If the method throws any {@link Exception}, or the stage that it returned fails, the state is rolled back to its value before the call
+ * and the caller gets the exception. The child is not restarted and keeps its {@link Token}. An {@link Error} is still a crash. Fields that are
+ * not kept, calls to other children and I/O are not rolled back. If the method is {@code @Transactional}, any exception also rolls its
+ * transaction back. A call that leaves a state which cannot be serialized is rolled back and fails with the cause.
+ *
+ * <p>If the method returns a {@link java.util.concurrent.CompletionStage}, the next call of the child starts only after the stage has completed.
+ * The stage must therefore not depend on a later call to the same child.
+ *
+ * <p>On a type, the annotation applies to all calls, messages and scheduled tasks. An annotation on an interface counts for the class. A
+ * {@link Concurrent} method of a bean with state and atomic methods must be {@link ReadOnly}, or the deployment fails. A rollback also discards
+ * what a {@link Run} method changed during the call.
+ */
+@Documented
+@Retention(RUNTIME)
+@Target({TYPE, METHOD})
+public @interface Atomic {}

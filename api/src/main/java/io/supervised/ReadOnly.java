@@ -1,0 +1,20 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.METHOD;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Declares that a method does not change the kept state of its child, so that no snapshot is taken after it.
+ *
+ * <p>The declaration is not checked. A change that the method makes anyway is saved with the next snapshot, and lost by a crash or rollback
+ * before that. With {@link Durability#EACH_CALL} the reply still waits until the last snapshot is replicated. An annotation on a method of an
+ * interface counts for the class.
+ */
+@Documented
+@Retention(RUNTIME)
+@Target(METHOD)
+public @interface ReadOnly {}

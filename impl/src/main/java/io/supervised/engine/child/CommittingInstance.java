@@ -1,0 +1,142 @@
+package io.supervised.engine.child;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.commit.CallCommit;
+import io.supervised.engine.commit.CallMode;
+import io.supervised.engine.commit.CallModes;
+import io.supervised.engine.commit.CommitContext;
+import io.supervised.engine.state.Subject;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The instance as calls see it: each runs through a {@link CallCommit}, for which this class acts on the activation. Thread-safe. */
+final class CommittingInstance implements ForwardingInstance, CommitContext {
+  private final LiveChild child;
+  private final ChildHost host;
+  private final CallModes modes;
+  private volatile @Nullable Instance instance;
+
+  CommittingInstance(LiveChild child, ChildHost host, CallModes modes) {
+    this.child = child;
+    this.host = host;
+    this.modes = modes;
+  }
+
+  void wrap(Instance created) {
+    instance = created;
+  }
+
+  @Override
+  public Instance instance() {
+    return requireNonNull(instance);
+  }
+
+  @Override
+  public boolean is(Object candidate) {
+    Instance present = instance;
+    return present != null && present.is(candidate);
+  }
+
+  @Override
+  public void destroy() {
+    Instance last = instance;
+    instance = null;
+    if (last != null) {
+      last.destroy();
+    }
+  }
+
+  @Override
+  public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+      throws IllegalAccessException, InvocationTargetException {
+
+    return new CallCommit(this, child.keeper(), modes.of(method))
+        .run(() -> instance().invoke(method, arguments));
+  }
+
+  @Override
+  public void run(Runnable task) {
+    try {
+      new CallCommit(this, child.keeper(), CallMode.ofTask(child.bean().type())).run(() -> {
+        instance().run(task);
+        return null;
+      });
+    } catch (ReflectiveOperationException impossible) {
+      throw new LinkageError("a task is not invoked by reflection", impossible);
+    }
+  }
+
+  @Override
+  public String childName() {
+    return child.plan().name();
+  }
+
+  @Override
+  public boolean isStopping() {
+    return !child.end().isAhead();
+  }
+
+  @Override
+  public boolean hasBackgroundWork() {
+    return host.workLoop(child.bean()).isPresent() || child.calls().hasStagesOutsideTurn();
+  }
+
+  @Override
+  public boolean isInstanceShared() {
+    return hasBackgroundWork() || !modes.methods(CallMode::concurrent).isEmpty();
+  }
+
+  /** An exception that only passes through from another child must not take this one down. */
+  @Override
+  public boolean isCrash(Throwable thrown) {
+    return child.bean().policy().isCrash(thrown) && !host.chains().isPassing(thrown);
+  }
+
+  @Override
+  public void crash(Throwable thrown) {
+    child.end().byCall(thrown);
+  }
+
+  @Override
+  public void failState(Throwable cause) {
+    child
+        .end()
+        .byCall(
+            cause,
+            child.plan().stopTimeout(),
+            printable -> ChildLog.LOG.stateNotKeptAfterCall(
+                childName(), child.node(), child.token(), printable));
+  }
+
+  @Override
+  public RuntimeException outcomeUnknown(String why) {
+    return ChildLog.LOG.notKept(childName(), child.node(), why);
+  }
+
+  @Override
+  public void reload() {
+    child.end().forReload();
+  }
+
+  @Override
+  public Subject replaceInstance() throws Exception {
+    child.timers().cancelTasks();
+    destroy();
+    wrap(child.bean().factory().create(child));
+    return instance();
+  }
+
+  @Override
+  public Executor extendTurn() {
+    return child.calls().extendTurn();
+  }
+
+  @Override
+  public void complete(Runnable completion, boolean concurrent) {
+    child.calls().complete(completion, concurrent);
+  }
+}

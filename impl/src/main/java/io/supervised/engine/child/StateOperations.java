@@ -1,0 +1,41 @@
+package io.supervised.engine.child;
+
+import io.supervised.engine.commit.StateKeeper;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** What the node asks of the state of a running child. Each operation takes its turn among the calls. */
+public record StateOperations(LiveChild child, StateKeeper keeper) {
+  /** A restart is the cure for a child that hangs, so the check before it must not wait for long. */
+  private static final long CHECK_MILLIS = 1_000;
+
+  /** Replicates the state; completes with whether all members have it. */
+  CompletableFuture<Boolean> save(boolean onHold) {
+    return SaveStateTask.submit(child, onHold, keeper::save);
+  }
+
+  /** Completes with the reason why a stop would lose the state, if it would. */
+  public CompletableFuture<Optional<String>> whyUnsaved() {
+    CompletableFuture<Boolean> checked = keeper.isCurrent()
+        ? CompletableFuture.completedFuture(true)
+        : SaveStateTask.submit(
+                child, true, () -> CompletableFuture.completedStage(keeper.tryCheckpoint()))
+            .completeOnTimeout(false, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    return checked.thenApply(done -> keeper.failure().map(failure -> Thrown.text(failure.cause())));
+  }
+
+  /** Restarts the child if it has only restored its state and the cluster has a newer one by now. May block. */
+  public void reloadIfOutdated() {
+    if (child.plan().state().hasNewerState()) {
+      var unused = SaveStateTask.submit(child, true, () -> {
+        boolean unchanged = keeper.isUnchanged();
+        if (unchanged) {
+          keeper.discard();
+          child.end().forReload();
+        }
+        return CompletableFuture.completedStage(unchanged);
+      });
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.supervised.engine.commit;
+
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the kept state follow the transactions of one call, which run one after another. The container integration finds it through
+ * {@link #current} and reports each transaction. Used by one thread at a time.
+ */
+public final class CallTransactions {
+  private static final ThreadLocal<@Nullable CallTransactions> CURRENT = new ThreadLocal<>();
+
+  private final CommitContext child;
+  private final StateKeeper keeper;
+  private final boolean atomic;
+  private @Nullable Transaction open;
+  private @Nullable Snapshot savepoint;
+  private @Nullable Snapshot lastCommitted;
+  private boolean reentered;
+
+  CallTransactions(CommitContext child, StateKeeper keeper, boolean atomic) {
+    this.child = child;
+    this.keeper = keeper;
+    this.atomic = atomic;
+  }
+
+  /** Those of the call that runs on this thread; null if there is none, or it does not change a kept state. */
+  public static @Nullable CallTransactions current() {
+    CallTransactions current = CURRENT.get();
+    return current == null || current.reentered ? null : current;
+  }
+
+  /** Binds a call to this thread, and returns the one that was bound. */
+  static @Nullable CallTransactions bind(@Nullable CallTransactions call) {
+    CallTransactions previous = CURRENT.get();
+    CURRENT.set(call);
+    return previous;
+  }
+
+  /** Whether any exception of the method must roll its transaction back. */
+  public boolean isAtomic() {
+    return atomic;
+  }
+
+  /** Whether a transaction of this call is active, so that another one is nested in it. */
+  public boolean isActive() {
+    return open != null && open.outcome(null) == Transaction.Outcome.ACTIVE;
+  }
+
+  /**
+   * A transaction has begun.
+   *
+   * @param midCall whether the method may have changed the state before
+   */
+  public void begin(Transaction transaction, boolean midCall) {
+    settle();
+    withoutTracking(() -> savepoint = midCall ? presentState() : keeper.savepoint());
+    open = transaction;
+  }
+
+  /** Not a checkpoint: a crash must not keep half of a call. */
+  private @Nullable Snapshot presentState() {
+    try {
+      return keeper.snapshot();
+    } catch (Exception | Error unsaved) {
+      return null;
+    } // reported if the transaction rolls back
+  }
+
+  /** The transaction is about to commit. Throws, and so prevents that, if the call would be undone afterwards. */
+  public void prepare() {
+    if (keeper.isFrozen()) {
+      throw child.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+    }
+    if (atomic || keeper.rules().replicatesEachCall()) {
+      withoutTracking(() -> {
+        try {
+          var unused = keeper.snapshot();
+        } catch (Exception failed) {
+          throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+        }
+      });
+    }
+  }
+
+  /** Applies the outcome of a completed transaction while the call continues. Throws if the instance cannot be rolled back. */
+  public void settle() {
+    withoutTracking(() -> {
+      Snapshot target = rollbackTarget(null, true);
+      if (target != null) {
+        if (!keeper.restoreInPlace(target)) {
+          throw CommitLog.LOG.notRestoredInPlace(child.childName());
+        }
+        open = null;
+      }
+    });
+  }
+
+  /**
+   * The state to return to if the last transaction has rolled back, or null.
+   *
+   * @param mayFail whether the call has failed or still can, which must not undo a committed transaction
+   */
+  @Nullable
+  Snapshot rollbackTarget(@Nullable Throwable thrown, boolean mayFail) {
+    Transaction.Outcome outcome = open == null ? Transaction.Outcome.ACTIVE : open.outcome(thrown);
+    if (outcome == Transaction.Outcome.COMMITTED) {
+      open = null;
+      if (mayFail) {
+        saveCommitted();
+      }
+    } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
+      if (savepoint == null) {
+        open = null;
+        CommitLog.LOG.notRolledBack(child.childName());
+      }
+      return savepoint;
+    }
+    return null;
+  }
+
+  private void saveCommitted() {
+    keeper.markUsed();
+    keeper.markStale();
+    lastCommitted = keeper.savepoint();
+    if (keeper.rules().replicatesEachCall()) {
+      var unused = keeper.write();
+    }
+  }
+
+  /** Whether the outcome of a transaction has yet to be applied. */
+  boolean isUnsettled() {
+    return open != null;
+  }
+
+  /** The state at the last commit, if the call continued or failed after one. */
+  @Nullable
+  Snapshot lastCommitted() {
+    return lastCommitted;
+  }
+
+  /** The container intercepts {@code Stateful.snapshot} and {@code restore} like the method of the call. */
+  private void withoutTracking(Runnable stateAccess) {
+    reentered = true;
+    try {
+      stateAccess.run();
+    } finally {
+      reentered = false;
+    }
+  }
+}

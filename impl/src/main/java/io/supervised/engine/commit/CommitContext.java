@@ -1,0 +1,41 @@
+package io.supervised.engine.commit;
+
+import io.supervised.engine.state.Subject;
+import java.util.concurrent.Executor;
+
+/** What the commit of a call needs from the activation that runs it. Thread-safe. */
+public interface CommitContext {
+  String childName();
+
+  /** Whether the activation is stopping or has stopped. */
+  boolean isStopping();
+
+  /** Whether a work loop or a pending stage may change the state between calls. */
+  boolean hasBackgroundWork();
+
+  /** Whether any code but the running call may use the instance. */
+  boolean isInstanceShared();
+
+  /** Whether the bean's policy makes this exception of a method a crash. */
+  boolean isCrash(Throwable thrown);
+
+  void crash(Throwable thrown);
+
+  /** Crashes the activation because its state cannot be saved or rolled back. */
+  void failState(Throwable cause);
+
+  /** The exception for a call that ran but whose state may be lost. */
+  RuntimeException outcomeUnknown(String why);
+
+  /** Ends the activation, without counting a crash, so that the next one reads the saved state. */
+  void reload();
+
+  /** Destroys the instance and creates another one, without state, in the same activation. */
+  Subject replaceInstance() throws Exception;
+
+  /** Keeps the mailbox from starting the next call. The executor accepts one task, after which the mailbox continues. */
+  Executor extendTurn();
+
+  /** Runs the completion of a call between other calls, or beside them; also while the activation stops. */
+  void complete(Runnable completion, boolean concurrent);
+}

@@ -1,0 +1,339 @@
+package io.supervised.engine.commit;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateRules;
+import io.supervised.engine.state.StateWriter;
+import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.WriteOutcome;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the checkpoint of one activation, which is its state after the last answered call, and passes it to the {@link StateWriter}.
+ *
+ * <p>Thread-safe. No code of the bean runs under this object's monitor, so an activation that hangs can still be closed.
+ */
+public final class StateKeeper {
+  private final CommitContext child;
+  private final StateRules rules;
+  private final Codec codec;
+  private final StateWriter writer;
+
+  /** Orders the snapshots of concurrent calls. */
+  private final Object snapshots = new Object();
+
+  private volatile @Nullable Subject subject;
+  private volatile Snapshot checkpoint = Snapshot.NONE;
+
+  /** Whether a call may have changed the instance since the checkpoint. */
+  private volatile boolean stale = true;
+
+  /** Whether a caller may have seen the state. */
+  private volatile boolean used;
+
+  /** Whether the instance can no longer be trusted, so that the checkpoint is final. */
+  private volatile boolean frozen;
+
+  private volatile @Nullable SnapshotFailure failure;
+  private boolean failureLogged;
+
+  /** The state as restored; null once another one was written. */
+  private @Nullable Snapshot restored;
+
+  private @Nullable Snapshot written;
+  private @Nullable CompletableFuture<WriteOutcome> lastWrite;
+  private boolean timedOut;
+  private boolean closed;
+
+  /** Why the state cannot be saved, and since when. */
+  public record SnapshotFailure(Throwable cause, Instant since) {}
+
+  public StateKeeper(CommitContext child, StateRules rules, Codec codec, StateWriter writer) {
+    this.child = child;
+    this.rules = rules;
+    this.codec = codec;
+    this.writer = writer;
+  }
+
+  public StateRules rules() {
+    return rules;
+  }
+
+  /** Restores a new instance; throws whatever its code throws. */
+  public void open(Subject created) throws Exception {
+    checkpoint = writer.open();
+    restore(created);
+    takeInitialCheckpoint();
+    synchronized (this) {
+      restored = checkpoint;
+    }
+    if (!rules.callbacks().afterRestore().isEmpty()) {
+      StateRules.invoke(created, rules.callbacks().afterRestore());
+      takeInitialCheckpoint();
+    }
+  }
+
+  private void restore(Subject created) throws Exception {
+    if (!checkpoint.isNone()) {
+      rules.restore(created, checkpoint, codec);
+    }
+    subject = created;
+  }
+
+  private void takeInitialCheckpoint() {
+    try {
+      if (rules.hasCheckpoints()) {
+        takeCheckpoint();
+      }
+    } catch (Exception | Error failed) {
+      // Nothing is unsaved yet, and a bean may need a first call before it has a snapshot.
+      CommitLog.LOG.tracef(failed, "no initial checkpoint of child '%s'", child.childName());
+    }
+  }
+
+  // ---- checkpoints
+
+  /** Serializes the present state; throws whatever the code of the instance throws. */
+  Snapshot snapshot() throws Exception {
+    return rules.take(requireNonNull(subject), codec).begunIn(checkpoint.begun());
+  }
+
+  /** Makes the present state the checkpoint; false if the checkpoint is final. */
+  boolean takeCheckpoint() throws Exception {
+    synchronized (snapshots) {
+      stale = true;
+      return !frozen && setCheckpoint(snapshot());
+    }
+  }
+
+  private synchronized boolean setCheckpoint(Snapshot state) {
+    if (frozen) {
+      return false;
+    }
+    if (!state.hasSameContent(checkpoint)) {
+      checkpoint = state;
+    }
+    stale = false;
+    failure = null;
+    return true;
+  }
+
+  /** As {@link #takeCheckpoint}, but reports a failure and returns false. */
+  public boolean tryCheckpoint() {
+    try {
+      return takeCheckpoint();
+    } catch (Exception | Error failed) {
+      report(failed);
+      return false;
+    }
+  }
+
+  private void report(Throwable cause) {
+    boolean first;
+    synchronized (this) {
+      failure =
+          new SnapshotFailure(cause, failure().map(SnapshotFailure::since).orElseGet(Instant::now));
+      first = !failureLogged;
+      failureLogged = true;
+    }
+    if (first) {
+      CommitLog.LOG.unsaved(child.childName(), cause);
+    }
+  }
+
+  /** Present if the last snapshot failed. */
+  public Optional<SnapshotFailure> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** Whether the checkpoint is known to equal the state of the instance. */
+  public boolean isCurrent() {
+    return !stale && !child.hasBackgroundWork();
+  }
+
+  /** The present state, to roll back to; null if it cannot be saved. */
+  @Nullable
+  Snapshot savepoint() {
+    return isCurrent() || tryCheckpoint() ? checkpoint : null;
+  }
+
+  void markStale() {
+    stale = true;
+  }
+
+  void markUsed() {
+    used = true;
+  }
+
+  /** Whether the instance still has the state that it restored. Called between calls. */
+  public boolean isUnchanged() {
+    Snapshot present = savepoint();
+    synchronized (this) {
+      return present != null && present.hasSameContent(restored);
+    }
+  }
+
+  // ---- rollback
+
+  /** Returns to a savepoint, with a new instance if the running one cannot be reset. Ends the activation if neither works. */
+  void rollBack(Snapshot savepoint) {
+    synchronized (snapshots) {
+      if (!setCheckpoint(savepoint) || restoreInPlace(savepoint)) {
+        return;
+      }
+    }
+    if (child.isInstanceShared()) { // the other users would continue on the old instance
+      freeze();
+      child.reload();
+      return;
+    }
+    try {
+      Subject replacement = child.replaceInstance();
+      restore(replacement);
+      StateRules.invoke(replacement, rules.callbacks().afterRestore());
+      markStale();
+    } catch (Exception | Error failed) {
+      freeze();
+      child.failState(failed);
+    }
+  }
+
+  /** Returns the running instance to a savepoint; false if it has another state afterwards. */
+  boolean restoreInPlace(Snapshot savepoint) {
+    synchronized (snapshots) {
+      if (hasState(savepoint)) {
+        return true;
+      }
+      try {
+        Subject running = requireNonNull(subject);
+        if (rules.overwrite(running, savepoint, codec)) {
+          StateRules.invoke(running, rules.callbacks().afterRollback());
+          return true;
+        }
+      } catch (Exception | Error failed) {
+        CommitLog.LOG.debugf(
+            failed, "child '%s' needs a new instance for a rollback", child.childName());
+      }
+      return false;
+    }
+  }
+
+  private boolean hasState(Snapshot expected) {
+    try {
+      return snapshot().hasSameContent(expected);
+    } catch (Exception | Error halfChanged) {
+      return false;
+    }
+  }
+
+  // ---- writes
+
+  /** Takes a checkpoint and replicates it; completes with false if either fails. */
+  public CompletionStage<Boolean> save() {
+    return tryCheckpoint()
+        ? write().thenApply(WriteOutcome::isSafe)
+        : CompletableFuture.completedStage(false);
+  }
+
+  /**
+   * Replicates the checkpoint, unless this activation has done so. A restored state is written once too: its writer may have died when only
+   * some members had it.
+   */
+  synchronized CompletableFuture<WriteOutcome> write() {
+    if (closed) {
+      return WriteOutcome.ACTIVATION_ENDED.completed();
+    }
+    CompletableFuture<WriteOutcome> last = lastWrite;
+    if (last != null
+        && checkpoint.hasSameContent(written)
+        && (!last.isDone() || last.join().isSafe())) {
+      return last;
+    }
+    if (!checkpoint.hasSameContent(restored)) {
+      restored = null;
+    }
+    CompletableFuture<WriteOutcome> next =
+        writer.write(checkpoint, restored == null).toCompletableFuture();
+    written = checkpoint;
+    lastWrite = next;
+    if (timedOut) {
+      next.complete(WriteOutcome.TIMED_OUT);
+    }
+    return next;
+  }
+
+  // ---- the end
+
+  /** Takes no further checkpoint. */
+  public synchronized void freeze() {
+    frozen = true;
+  }
+
+  boolean isFrozen() {
+    return frozen;
+  }
+
+  /** Releases calls that wait for replication, because the shutdown timeout has expired. The write continues. */
+  public void timeOut() {
+    CompletableFuture<WriteOutcome> pending;
+    synchronized (this) {
+      timedOut = true;
+      pending = lastWrite;
+    }
+    if (pending != null) {
+      pending.complete(WriteOutcome.TIMED_OUT);
+    }
+  }
+
+  /** Runs the last callbacks of a graceful stop, then writes the state; throws what its snapshot throws. */
+  public void saveLast() throws Exception {
+    if (!frozen && (!runLastCallbacks() || takeCheckpoint())) {
+      closeAfterWrite();
+    }
+  }
+
+  /** False if they failed, so that the checkpoint from before them counts. */
+  private boolean runLastCallbacks() {
+    List<Method> callbacks = rules.callbacks().beforeLastSnapshot();
+    if (callbacks.isEmpty()) {
+      return true;
+    }
+    markUsed();
+    var unused = savepoint();
+    try {
+      StateRules.invoke(requireNonNull(subject), callbacks);
+      return true;
+    } catch (Exception | Error failed) {
+      CommitLog.LOG.callbackFailed(child.childName(), failed);
+      return false;
+    }
+  }
+
+  /** Leaves the checkpoint to the next activation, unless {@link #saveLast} has. Runs no code of the bean. */
+  public synchronized void close() {
+    if (used && !rules.replicatesEachCall()) {
+      closeAfterWrite();
+    } else {
+      discard();
+    }
+  }
+
+  private synchronized void closeAfterWrite() {
+    var unused = write(); // the segment waits for it before a handoff
+    discard();
+  }
+
+  /** Writes nothing more. */
+  public synchronized void discard() {
+    frozen = true;
+    closed = true;
+  }
+}

@@ -1,0 +1,60 @@
+package io.supervised.engine.hosting;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.StartRequest;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateWriter;
+import io.supervised.engine.state.WriteOutcome;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the states of one activation to the data grid, with versions that its segment assigns. Thread-safe. */
+final class ReplicatingStateWriter implements StateWriter {
+  private final SegmentHost host;
+  private final int segment;
+  private final SegmentStates states;
+  private final StartRequest activation;
+
+  /** When the restored state was last changed, for as long as a newer one from a store may replace it; otherwise null. */
+  private volatile @Nullable Version restoredVersion;
+
+  ReplicatingStateWriter(
+      SegmentHost host, int segment, SegmentStates states, StartRequest activation) {
+    this.host = host;
+    this.segment = segment;
+    this.states = states;
+    this.activation = activation;
+  }
+
+  @Override
+  public Snapshot open() {
+    Optional<ChildEntry> saved = states.read(activation.child());
+    Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
+    restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
+    return saved.map(entry -> entry.stateOf(activation.life())).orElse(Snapshot.NONE);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
+    if (changed) {
+      restoredVersion = null;
+    }
+    Version unchangedSince = restoredVersion;
+    return host.ask(
+        segment,
+        WriteOutcome.LEASE_LOST,
+        holder -> holder.writeState(activation.child(), activation.token(), state, unchangedSince));
+  }
+
+  @Override
+  public boolean hasNewerState() {
+    Version restored = restoredVersion;
+    return restored != null
+        && states
+            .readReplicated(activation.child())
+            .filter(entry -> entry.decided().compareTo(restored) > 0)
+            .isPresent();
+  }
+}

@@ -1,0 +1,21 @@
+package io.supervised.engine.state;
+
+import java.util.concurrent.CompletionStage;
+
+/** One activation's access to the replicated state of its child, fenced by the activation's token. Thread-safe. */
+public interface StateWriter {
+  /** Reads the state that the previous activation saved; called once, before any write. May block and throw. */
+  Snapshot open();
+
+  /**
+   * Replicates a state without blocking. Writes take effect in the order of the calls. The stage never fails.
+   *
+   * @param changed false while the activation has not changed what it restored
+   */
+  CompletionStage<WriteOutcome> write(Snapshot state, boolean changed);
+
+  /** Whether a node has brought a newer state from its store since {@link #open}. May block. */
+  default boolean hasNewerState() {
+    return false;
+  }
+}
