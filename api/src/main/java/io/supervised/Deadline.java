@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
 public @interface Deadline {
 
   /**
-   * The time as an ISO-8601 duration, longer than zero; for example {@code PT30S}. Any other text keeps the node from starting.
+   * The time as a duration (as in {@code 5s}, or ISO-8601), longer than zero; for example {@code PT30S}. Any other text keeps the node from starting.
    *
    * @return the duration
    */

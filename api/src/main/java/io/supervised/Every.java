@@ -24,7 +24,7 @@ public @interface Every {
   /**
    * The period.
    *
-   * @return an ISO-8601 duration of at least 1 ms and at most 365 days, for instance {@code PT10S}
+   * @return a duration (as in {@code 5s}, or ISO-8601) of at least 1 ms and at most 365 days, for instance {@code PT10S}
    */
   String value();
 }

@@ -93,7 +93,7 @@ public @interface Supervised {
    * Supervisor#terminateChild}. Calls and whatever it does by the clock are use. A call that comes at that moment is not lost: it starts the
    * next one. Config, if there is a value here: {@code supervised.bean.<name>.expire-after}. Default: never.
    *
-   * @return an ISO-8601 duration of a second to 365 days, or the empty string for never
+   * @return a duration (as in {@code 5s}, or ISO-8601) of a second to 365 days, or the empty string for never
    */
   String expireAfter() default "";
 
@@ -103,7 +103,7 @@ public @interface Supervised {
    * alone, and is in no list of children; what is still due by the clock ends with the instance. Not together with {@link
    * #expireAfter()}. Config, if there is a value here: {@code supervised.bean.<name>.passivate-after}. Default: never.
    *
-   * @return an ISO-8601 duration of a second to 365 days, or the empty string for never
+   * @return a duration (as in {@code 5s}, or ISO-8601) of a second to 365 days, or the empty string for never
    */
   String passivateAfter() default "";
 
@@ -142,7 +142,7 @@ public @interface Supervised {
    * fail so often, since its starts are slow, is never given up: it is started again after ever longer pauses, up to {@code
    * supervised.restart.backoff-max}. Config: {@code supervised.bean.<name>.restart-window}. Default: 5 s.
    *
-   * @return an ISO-8601 duration, 1 ms to 1 day
+   * @return a duration (as in {@code 5s}, or ISO-8601), 1 ms to 1 day
    */
   String restartWindow() default "PT5S";
 
@@ -152,7 +152,7 @@ public @interface Supervised {
    * supervised.bean.<name>.shutdown-timeout}; {@link ChildSpec.Builder#shutdownTimeout} goes before both. Default: {@code
    * supervised.node.child-stop-timeout}.
    *
-   * @return an ISO-8601 duration longer than zero, at most 365 days, or the empty string for the default
+   * @return a duration (as in {@code 5s}, or ISO-8601) longer than zero, at most 365 days, or the empty string for the default
    */
   String shutdownTimeout() default "";
 
@@ -164,7 +164,7 @@ public @interface Supervised {
    * wait for: it is asked to end as at each stop. A node that leaves or is drained gives its children away in any case. Config: {@code
    * supervised.bean.<name>.rebalance}. Default: {@code when-idle}.
    *
-   * @return {@code when-idle}, {@code never}, or an ISO-8601 duration, zero to 365 days
+   * @return {@code when-idle}, {@code never}, or a duration (as in {@code 5s}, or ISO-8601), zero to 365 days
    */
   String rebalance() default "when-idle";
 
@@ -206,7 +206,7 @@ public @interface Supervised {
   /**
    * How often the state is kept with {@link Durability#EVERY}. Config: {@code supervised.bean.<name>.save-every}. Default: 1 s.
    *
-   * @return an ISO-8601 duration, 10 ms to 1 day
+   * @return a duration (as in {@code 5s}, or ISO-8601), 10 ms to 1 day
    */
   String saveEvery() default "PT1S";
 

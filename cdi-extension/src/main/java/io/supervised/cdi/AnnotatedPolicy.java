@@ -8,6 +8,7 @@ import io.supervised.engine.child.BeanPolicy;
 import io.supervised.engine.child.GroupPlace;
 import io.supervised.engine.child.OnDemand;
 import io.supervised.engine.child.RebalanceRule;
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -115,10 +116,10 @@ final class AnnotatedPolicy {
         ? annotation.maxRestarts()
         : BeanPolicy.DEFAULT.limit().maxRestarts();
     try {
-      return new RestartLimit(most, Duration.parse(annotation.restartWindow()));
+      return new RestartLimit(most, Durations.parse(annotation.restartWindow()));
     } catch (DateTimeParseException notADuration) {
       objections.accept("its restartWindow '" + annotation.restartWindow()
-          + "' is not an ISO-8601 duration, for instance PT5S; correct it");
+          + "' is not a duration, for instance 5s or PT5S; correct it");
     } catch (IllegalArgumentException outOfBounds) {
       objections.accept(String.valueOf(outOfBounds.getMessage()));
     }
@@ -140,7 +141,7 @@ final class AnnotatedPolicy {
       return Optional.empty();
     }
     try {
-      Duration duration = Duration.parse(text);
+      Duration duration = Durations.parse(text);
       if (duration.compareTo(least) >= 0 && duration.compareTo(YEAR) <= 0) {
         return Optional.of(duration);
       }
@@ -148,7 +149,7 @@ final class AnnotatedPolicy {
       // told below
     }
     objections.accept(
-        "its " + member + " '" + text + "' is not an ISO-8601 duration " + form + "; correct it");
+        "its " + member + " '" + text + "' is not a duration " + form + "; correct it");
     return Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import io.supervised.Durability;
 import io.supervised.Supervised;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.engine.state.StateRules;
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -40,7 +41,7 @@ record AnnotatedState(Class<?> type, String name, Supervised annotation, ConfigR
 
   private Duration interval(Consumer<String> objections) {
     try {
-      Duration interval = Duration.parse(annotation.saveEvery());
+      Duration interval = Durations.parse(annotation.saveEvery());
       if (interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0) {
         return interval;
       }
@@ -48,7 +49,7 @@ record AnnotatedState(Class<?> type, String name, Supervised annotation, ConfigR
       // told below
     }
     objections.accept("its saveEvery '" + annotation.saveEvery()
-        + "' is not an ISO-8601 duration of PT0.01S to PT24H; correct it");
+        + "' is not a duration of 10ms to 24h; correct it");
     return USUAL;
   }
 }

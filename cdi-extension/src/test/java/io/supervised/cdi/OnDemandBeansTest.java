@@ -76,7 +76,7 @@ class OnDemandBeansTest {
       value = {
         "Several   | says how many children it has",
         "OddNames  | its names '[' are no regular expression",
-        "TooSoon   | its expireAfter 'PT0.1S' is not an ISO-8601 duration of a second",
+        "TooSoon   | its expireAfter 'PT0.1S' is not a duration of a second",
         "BothWays  | has both expireAfter and passivateAfter",
         "Limited   | has both expireAfter and maxActive",
         "NoneAwake | has maxActive = 0",

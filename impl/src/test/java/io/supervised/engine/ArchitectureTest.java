@@ -105,6 +105,7 @@ class ArchitectureTest {
   static void each_room_uses_the_rooms_that_are_listed(JavaClasses classes) {
     Map<String, String> uses = new LinkedHashMap<>();
     uses.put("problem", ""); // every package may report problems
+    uses.put("text", ""); // and parse text
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
@@ -126,18 +127,19 @@ class ArchitectureTest {
     uses.put("placement", "core registry");
     uses.put("segment", "child core group registry state");
     uses.put("hosting", "child core group registry segment state");
-    uses.put("options", "call child cluster peer placement segment tiebreak");
+    uses.put("options", "call child cluster peer placement segment tiebreak tls");
     uses.put("directory", "child codec core group log placement registry segment");
     uses.put("operation", "call core directory log placement registry segment stub");
     uses.put(
         "node",
         "call child cluster codec core directory event group hosting log operation options peer placement registry segment state store tiebreak tls");
-    uses.put("admin", "child event options");
+    uses.put("admin", "admin.cli admin.http child event options tls");
     uses.forEach((room, others) -> keepsTo(room, others).check(classes));
   }
 
   private static ArchRule keepsTo(String room, String others) {
-    String[] allowed = Stream.concat(Stream.of(room, "problem"), Stream.of(others.split(" ")))
+    String[] allowed = Stream.concat(
+            Stream.of(room, "problem", "text"), Stream.of(others.split(" ")))
         .filter(name -> !name.isEmpty())
         .map(name -> ENGINE + "." + name)
         .toArray(String[]::new);

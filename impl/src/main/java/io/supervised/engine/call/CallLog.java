@@ -187,7 +187,7 @@ interface CallLog extends BasicLogger {
   @Message(
       id = 196,
       value =
-          "%s has the deadline '%s', which is not an ISO-8601 duration longer than zero, for instance PT30S. Correct its @Deadline,"
+          "%s has the deadline '%s', which is not a duration longer than zero, for instance 30s or PT30S. Correct its @Deadline,"
               + " or that of its type")
   IllegalArgumentException noDeadline(String method, String deadline);
 

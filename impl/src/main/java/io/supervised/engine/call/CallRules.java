@@ -5,6 +5,7 @@ import io.supervised.OneWay;
 import io.supervised.Receive;
 import io.supervised.engine.child.TimerRules;
 import io.supervised.engine.stub.Declarations;
+import io.supervised.engine.text.Durations;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -70,14 +71,14 @@ public final class CallRules {
     Deadline deadline = element.getAnnotation(Deadline.class);
     if (deadline != null && duration(deadline).isEmpty()) {
       objections.add(name + " has the deadline '" + deadline.value()
-          + "', which is not an ISO-8601 duration longer than zero, for instance PT30S");
+          + "', which is not a duration longer than zero, for instance 30s or PT30S");
     }
   }
 
   /** What a deadline says; empty if it says nothing. */
   static Optional<Duration> duration(Deadline deadline) {
     try {
-      return Optional.of(Duration.parse(deadline.value()))
+      return Optional.of(Durations.parse(deadline.value()))
           .filter(duration -> !duration.isZero() && !duration.isNegative());
     } catch (DateTimeParseException notDuration) {
       return Optional.empty();

@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
 
   /** What can be said, for messages. */
   public static final String FORMS =
-      "'when-idle', 'never', or an ISO-8601 duration of PT0S to 365 days, for instance PT10M";
+      "'when-idle', 'never', or a duration of PT0S to 365 days, for instance 10m or PT10M";
 
   /** They are moved once no work is interrupted by it. */
   public static final RebalanceRule WHEN_IDLE = new RebalanceRule(true, Optional.empty());
@@ -39,7 +40,7 @@ public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
 
   private static Optional<Duration> duration(String text) {
     try {
-      return Optional.of(Duration.parse(text))
+      return Optional.of(Durations.parse(text))
           .filter(given -> !given.isNegative() && given.compareTo(YEAR) <= 0);
     } catch (DateTimeParseException notADuration) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.Every;
 import io.supervised.engine.stub.AnnotatedMethods;
+import io.supervised.engine.text.Durations;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ record TimedMethod(Method method, Duration period) {
     for (Method method : AnnotatedMethods.of(bean, Every.class)) {
       method.setAccessible(true);
       String period = method.getAnnotation(Every.class).value();
-      timed.add(new TimedMethod(method, Duration.parse(period)));
+      timed.add(new TimedMethod(method, Durations.parse(period)));
     }
     return List.copyOf(timed);
   }

@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.Cron;
 import io.supervised.Every;
 import io.supervised.engine.stub.AnnotatedMethods;
+import io.supervised.engine.text.Durations;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -28,9 +29,8 @@ public final class TimerRules {
       AnnotatedMethods.checkCallback(method, Every.class, objections);
       String period = method.getAnnotation(Every.class).value();
       if (!isPeriod(period)) {
-        objections.add(
-            name + " has @Every(\"" + period
-                + "\"), which is not an ISO-8601 duration from PT0.001S to 365 days, for instance PT10S");
+        objections.add(name + " has @Every(\"" + period
+            + "\"), which is not a duration from PT0.001S to 365 days, for instance 10s or PT10S");
       }
     }
     return objections;
@@ -42,7 +42,7 @@ public final class TimerRules {
 
   private static boolean isPeriod(String text) {
     try {
-      return isPeriod(Duration.parse(text));
+      return isPeriod(Durations.parse(text));
     } catch (DateTimeParseException notADuration) {
       return false;
     }
