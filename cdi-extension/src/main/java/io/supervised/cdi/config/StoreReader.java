@@ -1,9 +1,10 @@
 package io.supervised.cdi.config;
 
+import io.supervised.engine.store.FailurePolicy;
 import io.supervised.engine.store.Store;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Reads {@code supervised.store.*}. */
@@ -11,6 +12,7 @@ final class StoreReader {
 
   private static final String PATH = "supervised.store.path";
   private static final String DATA_SOURCE = "supervised.store.data-source";
+  private static final String ON_FAILURE = "supervised.store.on-failure";
 
   private final Keys keys;
   private final DataSourceLookup dataSources;
@@ -22,26 +24,36 @@ final class StoreReader {
 
   /** Where the children of a cluster outlive it, if they do. */
   Optional<Store> store(String cluster, int segments) {
-    Optional<String> path = keys.text(PATH, "a directory", StoreReader::isPath);
+    Optional<Path> path = keys.text(
+            PATH, StorePath.FORM, text -> StorePath.parse(text).isPresent())
+        .flatMap(StorePath::parse);
     Optional<String> name = keys.text(
         DATA_SOURCE, "the JNDI name of a DataSource, or the name of its bean", StoreReader::isBare);
     boolean force = keys.flag("supervised.store.sync", false);
     if (path.isPresent() && name.isPresent()) {
       keys.problem(DATA_SOURCE, name.get(), "no value, since " + PATH + " has one");
     }
+    FailurePolicy policy = policy();
     Clock clock = Clock.systemUTC();
-    return path.map(directory ->
-            Store.in(Path.of(directory).toAbsolutePath(), cluster, segments, force, clock))
+    return path.map(directory -> Store.in(directory, cluster, segments, force, clock))
         .or(() ->
-            name.map(source -> Store.in(() -> dataSources.find(source), cluster, segments, clock)));
+            name.map(source -> Store.in(() -> dataSources.find(source), cluster, segments, clock)))
+        .map(store -> store.with(policy));
   }
 
-  private static boolean isPath(String text) {
-    try {
-      return isBare(text) && !Path.of(text).toString().isEmpty();
-    } catch (InvalidPathException wrong) {
-      return false;
+  private FailurePolicy policy() {
+    boolean refuses = keys.choice(ON_FAILURE, "continue", "refuse").equals("refuse");
+    if (refuses && keys.raw(PATH).isEmpty() && keys.raw(DATA_SOURCE).isEmpty()) {
+      keys.problem(
+          ON_FAILURE, "refuse", "'continue', unless " + PATH + " or " + DATA_SOURCE + " is set");
     }
+    Duration timeout = keys.duration(
+        "supervised.store.timeout",
+        Duration.ofMillis(100),
+        Duration.ofMinutes(10),
+        "a duration from PT0.1S to PT10M",
+        FailurePolicy.DEFAULT.timeout());
+    return new FailurePolicy(refuses, timeout);
   }
 
   private static boolean isBare(String text) {

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.store.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class CacheMap implements ReplicatedMap {
 
   private final Cache<String, byte[]> cache;
   private final boolean replicated;
+  private final Optional<Store> store;
   private final PartialWrites partial;
   private final BatchedWrites batched;
   private volatile @Nullable Seen seen;
@@ -36,7 +38,8 @@ final class CacheMap implements ReplicatedMap {
    *
    * @param replicated whether every member has every entry
    */
-  CacheMap(Cache<String, byte[]> cache, boolean replicated) {
+  CacheMap(Cache<String, byte[]> cache, boolean replicated, Optional<Store> store) {
+    this.store = store;
     this.cache = cache;
     this.replicated = replicated;
     this.partial = new PartialWrites(cache.getAdvancedCache());
@@ -69,6 +72,11 @@ final class CacheMap implements ReplicatedMap {
   }
 
   @Override
+  public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+    store.ifPresentOrElse(present -> present.confirm(key, entry, confirmed, overdue), confirmed);
+  }
+
+  @Override
   public CompletionStage<Boolean> remove(String key, byte[] expected) {
     return cache.removeAsync(key, expected);
   }
@@ -88,6 +96,9 @@ final class CacheMap implements ReplicatedMap {
     try (CacheStream<CacheEntry<String, byte[]>> entries =
         cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).cacheEntrySet().stream()) {
       entries.iterator().forEachRemaining(entry -> action.accept(entry.getKey(), entry.getValue()));
+    }
+    if (!cache.getStatus().allowInvocations()) { // a partial snapshot must not replace a journal
+      throw new IllegalStateException("the data grid stopped while it was being read");
     }
   }
 

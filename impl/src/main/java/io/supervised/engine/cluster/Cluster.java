@@ -122,11 +122,15 @@ public final class Cluster {
   public ReplicatedMap startData(ClusterEvents events) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    options.store().ifPresent(store -> StoredWrites.of(cache).goTo(store));
+    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store());
+    options.store().ifPresent(store -> {
+      StoredWrites.of(cache).goTo(store, cache.getAdvancedCache().getDataContainer());
+      cache.addListener(new InheritedRows(cache, map, store));
+    });
     HashListener listener = new HashListener(cache, Caches.factory(options), events);
     cache.addListener(listener);
     listener.tell();
-    return new CacheMap(cache, !options.distributed());
+    return map;
   }
 
   /** A node with a store starts its data before the members can refuse it. */

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.infinispan.Cache;
 import org.infinispan.commons.marshall.WrappedByteArray;
+import org.infinispan.container.DataContainer;
+import org.infinispan.container.entries.CacheEntry;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.persistence.manager.PersistenceManager;
 import org.infinispan.persistence.spi.InitializationContext;
@@ -16,13 +18,15 @@ import org.infinispan.persistence.spi.NonBlockingStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands each entry that this node gets to a {@link Store}, whoever has written it; the writer waits until the store has it. Infinispan makes it, and
- * never reads from it: what was stored is compared with what the cluster knows, and Infinispan would take one of both.
+ * Hands each entry that this node gets to a {@link Store}, whoever has written it; the writer waits until the store has it or is failing.
+ * Infinispan creates it, and
+ * never reads from it: what was stored is compared with what the cluster knows, and Infinispan would take one of the two.
  */
 public final class StoredWrites implements NonBlockingStore<Object, Object> {
 
   private volatile @Nullable Store store;
   private volatile @Nullable Executor executor;
+  private volatile @Nullable DataContainer<?, ?> memory;
 
   /** That of a cache that was configured to have one. */
   static StoredWrites of(Cache<?, ?> cache) {
@@ -33,7 +37,8 @@ public final class StoredWrites implements NonBlockingStore<Object, Object> {
   }
 
   /** From now on entries are handed on. */
-  void goTo(Store target) {
+  void goTo(Store target, DataContainer<?, ?> entries) {
+    memory = entries;
     store = target;
   }
 
@@ -61,10 +66,9 @@ public final class StoredWrites implements NonBlockingStore<Object, Object> {
     if (target == null || next == null) {
       return CompletableFuture.completedStage(null);
     }
-    Object value = entry.getValue();
-    byte[] frame = value instanceof WrappedByteArray wrapped ? wrapped.getBytes() : (byte[]) value;
+
     return target
-        .write(String.valueOf(entry.getKey()), frame)
+        .write(String.valueOf(entry.getKey()), frame(entry.getValue()))
         .thenRunAsync(() -> {}, next); // the thread of the store has others to write
   }
 
@@ -72,9 +76,18 @@ public final class StoredWrites implements NonBlockingStore<Object, Object> {
   public CompletionStage<Boolean> delete(int segment, Object key) {
     Store target = store;
     Executor next = executor;
-    return target == null || next == null
+    DataContainer<?, ?> entries = memory;
+    // Infinispan removes the entry from memory after this call
+    CacheEntry<?, ?> removed = entries == null ? null : entries.peek(key);
+    return target == null || next == null || removed == null
         ? CompletableFuture.completedStage(null)
-        : target.remove(String.valueOf(key)).thenApplyAsync(done -> true, next);
+        : target
+            .remove(String.valueOf(key), frame(removed.getValue()))
+            .thenApplyAsync(done -> true, next);
+  }
+
+  private static byte[] frame(Object value) {
+    return value instanceof WrappedByteArray wrapped ? wrapped.getBytes() : (byte[]) value;
   }
 
   @Override

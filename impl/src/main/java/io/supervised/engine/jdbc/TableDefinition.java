@@ -34,13 +34,15 @@ public record TableDefinition(String probe, UnaryOperator<String> definition) {
     return state != null && state.startsWith(CONSTRAINT);
   }
 
-  /** Makes the table unless it is there; what the connection has not committed is undone then. */
-  public void makeIfMissing(Connection connection) throws SQLException {
+  /** Creates the table if it is missing, which rolls the transaction back; returns whether it was missing. */
+  public boolean makeIfMissing(Connection connection) throws SQLException {
     try {
       look(connection);
+      return false;
     } catch (SQLException missing) {
       connection.rollback();
       make(connection, missing);
+      return true;
     }
   }
 
@@ -65,8 +67,9 @@ public record TableDefinition(String probe, UnaryOperator<String> definition) {
         connection.rollback();
         refused.addSuppressed(missing);
         throw new SQLException(
-            "the table is missing, or has other columns, and could not be made; make it by: "
-                + making,
+            "the table cannot be read: " + SqlErrors.describe(stillMissing) + "; nor created: "
+                + SqlErrors.describe(refused)
+                + "; if it is missing, or has other columns, make it by: " + making,
             refused);
       }
     }

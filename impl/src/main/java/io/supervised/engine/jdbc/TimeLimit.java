@@ -18,7 +18,11 @@ final class TimeLimit {
 
   private static final int MOST_LATE = 3;
 
+  /** Late work may hang for ever, so further attempts are only delayed: by this much for each late thread. */
+  private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final Set<Thread> late = ConcurrentHashMap.newKeySet();
+  private volatile long lastGivenUp;
 
   /**
    * Does the work, or gives up.
@@ -29,14 +33,12 @@ final class TimeLimit {
    */
   <V> V within(Duration limit, Callable<V> work, Runnable giveUp) throws Exception {
     late.removeIf(thread -> !thread.isAlive());
-    if (late.size() >= MOST_LATE) {
+    if (late.size() >= MOST_LATE && System.nanoTime() - lastGivenUp < late.size() * DELAY_NANOS) {
       throw new SQLTimeoutException(
-          "the database has not answered " + MOST_LATE + " earlier questions yet");
+          "the database has not answered " + late.size() + " earlier questions yet");
     }
     FutureTask<V> task = new FutureTask<>(work);
-    Thread thread = new Thread(task, Thread.currentThread().getName() + "-jdbc");
-    thread.setDaemon(true);
-    thread.start();
+    Thread thread = start(task);
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
@@ -48,10 +50,18 @@ final class TimeLimit {
       throw new SQLTimeoutException("the database has not answered within " + limit);
     } finally {
       if (!task.isDone()) {
+        lastGivenUp = System.nanoTime();
         late.add(thread);
+        start(giveUp); // some drivers open a connection for that, which may hang too
         task.cancel(true);
-        giveUp.run();
       }
     }
+  }
+
+  private static Thread start(Runnable task) {
+    Thread thread = new Thread(task, Thread.currentThread().getName() + "-jdbc");
+    thread.setDaemon(true);
+    thread.start();
+    return thread;
   }
 }

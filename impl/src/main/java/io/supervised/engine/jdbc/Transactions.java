@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /** Transactions of our own in one table, which is made if it is missing and the database allows it. Thread-safe. */
 public final class Transactions {
@@ -40,47 +39,65 @@ public final class Transactions {
    * @throws Exception what the work throws, or the database
    */
   public <V> V within(Duration longest, Work<V> work) throws Exception {
-    AtomicReference<@Nullable Connection> borrowed = new AtomicReference<>();
-    return time.within(
-        longest, () -> borrow(work, borrowed), () -> abort(borrowed.getAndSet(null)));
-  }
-
-  /** Whatever closes the connection finds no transaction open, and all settings as before. */
-  private <V> V borrow(Work<V> work, AtomicReference<@Nullable Connection> borrowed)
-      throws SQLException, IOException {
-    try (Connection connection = dataSource.get().getConnection()) {
-      borrowed.set(connection);
-      boolean autoCommit = connection.getAutoCommit();
+    return borrow(longest, connection -> {
       int isolation = connection.getTransactionIsolation();
       try {
         connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        connection.setAutoCommit(false);
-        table.makeIfMissing(connection);
-        return work.on(connection);
+        return inTransaction(connection, same -> {
+          table.makeIfMissing(same);
+          return work.on(same);
+        });
       } finally {
-        giveBack(connection, autoCommit, isolation);
-        borrowed.set(null); // it may soon be somebody else's
+        restoreIsolation(connection, isolation);
       }
+    });
+  }
+
+  /** As {@link #within}, without the round trips that set the isolation level and look for the table. */
+  public <V> V withoutSetup(Duration longest, Work<V> work) throws Exception {
+    return borrow(longest, connection -> inTransaction(connection, work));
+  }
+
+  private <V> V borrow(Duration longest, Work<V> work) throws Exception {
+    Cancellation cancellation = new Cancellation();
+    Callable<V> task = () -> {
+      try (Connection connection = dataSource.get().getConnection()) {
+        try {
+          return work.on(cancellation.track(connection));
+        } finally {
+          cancellation.release();
+        }
+      }
+    };
+    return time.within(longest, task, cancellation::cancel);
+  }
+
+  /** Leaves no transaction open, since some pools commit on close. */
+  private static <V> V inTransaction(Connection connection, Work<V> work)
+      throws SQLException, IOException {
+    boolean autoCommit = connection.getAutoCommit();
+    try {
+      connection.setAutoCommit(false);
+      return work.on(connection);
+    } finally {
+      giveBack(connection, autoCommit);
     }
   }
 
-  private static void abort(@Nullable Connection connection) {
-    if (connection != null) {
-      try {
-        connection.abort(Runnable::run);
-      } catch (SQLException | RuntimeException | AbstractMethodError impossible) {
-        // then it ends when the driver finds out by itself
-      }
+  private static void restoreIsolation(Connection connection, int isolation) {
+    try {
+      connection.setTransactionIsolation(isolation);
+    } catch (SQLException broken) {
+      // the pool discards a broken connection
     }
   }
 
-  private static void giveBack(Connection connection, boolean autoCommit, int isolation) {
+  private static void giveBack(Connection connection, boolean autoCommit) {
     try {
       if (!connection.getAutoCommit()) {
         connection.rollback();
       }
       connection.setAutoCommit(autoCommit);
-      connection.setTransactionIsolation(isolation);
     } catch (SQLException broken) {
       // what was committed is committed; and what was not ends with the connection
     }

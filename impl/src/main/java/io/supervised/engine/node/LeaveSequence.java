@@ -10,6 +10,7 @@ import io.supervised.engine.hosting.SegmentPlan;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.store.Store;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -76,5 +77,6 @@ record LeaveSequence(
       loop.post(new End());
       loop.awaitInSpite(state -> state.standing() == Standing.GONE, Duration.ofSeconds(1));
     }
+    configuration.cluster().store().ifPresent(Store::prepareClose);
   }
 }

@@ -2,7 +2,6 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.Restoration;
@@ -11,8 +10,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Children that outlive the cluster: what a store has of them comes back when a node starts. */
@@ -46,25 +43,12 @@ record StoredChildren(Store store, String node, Duration timeout) {
       LockSupport.parkNanos(RETRY_NANOS);
       missing = restoration.bring(missing);
     }
-    store.keep(action -> {
-      // a horizon hides what was not written since, so it comes last
-      forEachIf(key -> !Horizon.isKey(key), present, action);
-      forEachIf(Horizon::isKey, present, action);
-    });
+    store.keep(present::forEachHere, present::get);
     if (!former.isEmpty()) {
       JoinLog.LOG.restored(
           node, former.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
     }
     long lastRound = former.values().stream().mapToLong(EntryCodec::round).max().orElse(0);
     return new Restored(lastRound, restoration.discarded());
-  }
-
-  private static void forEachIf(
-      Predicate<String> which, ReplicatedMap present, BiConsumer<String, byte[]> action) {
-    present.forEachHere((key, entry) -> {
-      if (which.test(key)) {
-        action.accept(key, entry);
-      }
-    });
   }
 }

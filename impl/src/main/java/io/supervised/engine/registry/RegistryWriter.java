@@ -207,14 +207,25 @@ final class RegistryWriter implements AutoCloseable {
     }
     GridView after = replicated.view();
     for (String key : written) {
-      tell(key, requireNonNull(batch.get(key)), before, after);
+      confirm(key, requireNonNull(batch.get(key)), requireNonNull(frames.get(key)), before, after);
     }
     return written;
   }
 
-  private void tell(String key, ChildEntry entry, GridView before, GridView after) {
+  /** Every successful write ends here, also a retry that found its entry in the grid, so none bypasses the store. */
+  private void confirm(
+      String key, ChildEntry entry, byte[] frame, GridView before, GridView after) {
+    WriteListener hearing = requireNonNull(listener);
+    Runnable written =
+        () -> orRetry(key, entry, () -> hearing.written(key, entry.written(), before, after));
+    Runnable overdue =
+        () -> orRetry(key, entry, () -> hearing.notStored(key, entry.written(), before, after));
+    orRetry(key, entry, () -> requireNonNull(map).confirm(key, frame, written, overdue));
+  }
+
+  private void orRetry(String key, ChildEntry entry, Runnable step) {
     try {
-      requireNonNull(listener).written(key, entry.written(), before, after);
+      step.run();
     } catch (RuntimeException | Error problem) {
       failed(key, entry, problem);
     }
@@ -266,7 +277,7 @@ final class RegistryWriter implements AutoCloseable {
     return replicated
         .replace(child, present, frame)
         .thenApply(other -> other.isEmpty()
-            ? () -> hearing.written(child, entry.written(), before, replicated.view())
+            ? () -> confirm(child, entry, frame, before, replicated.view())
             : () -> putOver(child, other.get(), entry));
   }
 

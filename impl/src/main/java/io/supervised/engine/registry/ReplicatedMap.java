@@ -28,6 +28,17 @@ public interface ReplicatedMap {
   Set<String> writeTogether(Map<String, byte[]> entries);
 
   /**
+   * Asks whether the store allows an entry that the members have to be acknowledged. Returns at once; the callbacks must not block.
+   *
+   * @param confirmed runs at once, or with {@code supervised.store.on-failure=refuse} when the store has the entry; once overdue, it may be
+   *     dropped in favour of the callback of a newer entry
+   * @param overdue runs if the store fails or times out before that
+   */
+  default void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+    confirmed.run();
+  }
+
+  /**
    * Removes an entry, if the present one is as expected.
    *
    * @return whether it did, once the members know

@@ -14,6 +14,12 @@ public interface WriteListener {
   void written(String key, Version version, GridView before, GridView after);
 
   /**
+   * The members of the grid have the entry, but it must not be acknowledged, because the store lacks it. {@link #written} follows, for this
+   * version or a newer one, once the store has caught up.
+   */
+  default void notStored(String key, Version version, GridView before, GridView after) {}
+
+  /**
    * The cluster has a newer entry than the one to be written, or a later holder of its segment, which comes to the same: the write is
    * dropped.
    *

@@ -2,13 +2,19 @@ package io.supervised.engine.store;
 
 import io.supervised.StartupException;
 import io.supervised.engine.jdbc.Transactions;
+import io.supervised.engine.registry.Horizon;
+import io.supervised.engine.store.EntryTable.Row;
 import io.supervised.engine.store.JournalFormat.Origin;
+import io.supervised.engine.store.Store.Entries;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Map.Entry;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -17,8 +23,6 @@ final class Database implements Place {
 
   /** The first connection of a pool takes its time, and so do many rows. */
   private static final Duration TO_READ = Duration.ofMinutes(2);
-
-  private static final Duration TO_WRITE = Duration.ofSeconds(10);
 
   private final Supplier<DataSource> dataSource;
   private final EntryTable table;
@@ -30,23 +34,24 @@ final class Database implements Place {
     this.transactions = new Transactions(dataSource, EntryTable.DEFINITION);
   }
 
-  Supplier<DataSource> dataSource() {
-    return dataSource;
+  TransactionalRows transactionalRows(FailurePolicy policy) {
+    return new TransactionalRows(dataSource, table, policy.hardLimit());
   }
 
   @Override
-  public Opened open(String node) {
+  public Opened open(String node, FailurePolicy policy) {
     try {
       Map<String, byte[]> entries = new HashMap<>();
       transactions.within(TO_READ, connection -> {
         table.read(connection, entries::put);
+        table.checkWritable(connection);
         return entries;
       });
-      return new Opened(entries, new Rows(entries));
+      return new Opened(entries, new Rows(entries, policy.hardLimit()));
     } catch (StartupException clear) {
       throw clear;
     } catch (Exception unusable) {
-      throw StoreLog.LOG.noDatabase(String.valueOf(unusable.getMessage()), unusable);
+      throw StoreLog.LOG.noDatabase(FailureText.of(unusable), unusable);
     }
   }
 
@@ -57,51 +62,87 @@ final class Database implements Place {
 
   private final class Rows implements Medium {
 
-    private Map<String, byte[]> known;
+    private final Duration limit;
+    private final AtomicBoolean stale = new AtomicBoolean();
+    private final RowWriter writer = new RowWriter(table, () -> stale.set(true));
+    private volatile boolean unreachable;
 
-    /**
-     * What is written.
-     *
-     * @param known what was just read, and need not be written
-     */
-    Rows(Map<String, byte[]> known) {
+    /** What was read at startup, which the first synchronization need not look up. */
+    private volatile Map<String, byte[]> known;
+
+    Rows(Map<String, byte[]> known, Duration limit) {
       this.known = known;
+      this.limit = limit;
     }
 
     @Override
-    public void begin() {}
+    public Map<String, String> write(List<Change> changes) throws Exception {
+      if (changes.isEmpty()) {
+        checkWritable();
+        return Map.of();
+      }
+      Map<String, String> later =
+          transactions.withoutSetup(limit, connection -> writer.write(connection, changes));
+      reached();
+      return later;
+    }
 
-    @Override
-    public void write(List<Entry<String, byte[]>> entries) throws Exception {
-      List<String> removed = entries.stream()
-          .filter(entry -> entry.getValue().length == 0)
-          .map(Entry::getKey)
-          .toList();
-      List<Entry<String, byte[]>> others = entries.stream()
-          .filter(entry -> entry.getValue().length > 0)
-          .filter(entry -> !Arrays.equals(known.get(entry.getKey()), entry.getValue()))
-          .toList();
-      if (!others.isEmpty() || !removed.isEmpty()) {
-        transactions.within(TO_WRITE, connection -> {
-          table.write(connection, others);
-          table.remove(connection, removed);
-          return others;
-        });
+    private void checkWritable() throws Exception {
+      transactions.withoutSetup(limit, connection -> {
+        if (EntryTable.DEFINITION.makeIfMissing(connection)) {
+          stale.set(true);
+        }
+        table.checkWritable(connection);
+        return true;
+      });
+      reached();
+    }
+
+    private void reached() {
+      if (unreachable) {
+        unreachable = false;
+        stale.set(true); // the database may have come back from a backup or a lagging replica
       }
     }
 
     @Override
-    public void complete() {
+    public boolean rejectsSingleEntries() {
+      boolean wasUnreachable = unreachable;
+      try {
+        checkWritable();
+        return !wasUnreachable;
+      } catch (Exception | Error alsoFails) {
+        unreachable = true;
+        return false;
+      }
+    }
+
+    @Override
+    public void synchronize(Entries entries, Consumer<Change> missing) throws Exception {
+      List<Change> changes = new ArrayList<>();
+      entries.forEach((key, entry) -> {
+        if (!Arrays.equals(known.get(key), entry)) {
+          changes.add(Change.write(key, entry));
+        }
+      });
       known = Map.of();
+      // a horizon hides what was not rewritten before it, so it comes last
+      changes.sort(Comparator.comparing(change -> Horizon.isKey(change.key())));
+      for (int from = 0; from < changes.size(); from += EntryTable.IDS_PER_QUERY) {
+        int to = Math.min(changes.size(), from + EntryTable.IDS_PER_QUERY);
+        List<Row> rows = changes.subList(from, to).stream().map(table::row).toList();
+        Map<String, String> stored =
+            transactions.withoutSetup(limit, connection -> table.newness(connection, rows));
+        rows.stream()
+            .filter(row -> row.newness().compareTo(stored.getOrDefault(row.id(), "")) > 0)
+            .forEach(row -> missing.accept(row.change()));
+      }
     }
 
     @Override
     public boolean isStale() {
-      return false;
+      return stale.getAndSet(false);
     }
-
-    @Override
-    public void end() {}
 
     @Override
     public String toString() {

@@ -12,16 +12,18 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Map.Entry;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one cluster in the table of entries. Each says how new it is, and gives way to newer ones alone.
+ * The rows of one cluster in the table of entries. {@link RowWriter} decides which of them to replace.
  *
  * <p>A row holds the number of its format, the number of segments of the cluster, the length of the key, the key in UTF-8, and the entry. Later
  * builds read this for ever. What changes gets another number.
@@ -38,7 +40,13 @@ record EntryTable(Origin origin) {
           + TableDefinition.clusterName(product) + ", newness VARCHAR(200) NOT NULL, content "
           + bytes(product) + " NOT NULL)");
 
+  private static final String UPDATE =
+      "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND newness = ?";
   private static final int ROWS_AT_A_TIME = 1_000;
+  private static final int HEADER = 3 * Integer.BYTES;
+
+  /** A power of two below Oracle's limit of 1,000 values in a list. */
+  static final int IDS_PER_QUERY = 512;
 
   private static String bytes(String product) {
     return Map.of(
@@ -56,20 +64,38 @@ record EntryTable(Origin origin) {
    */
   void read(Connection connection, BiConsumer<String, byte[]> action) throws SQLException {
     try (PreparedStatement query = connection.prepareStatement(
-        "SELECT cluster_name, content FROM supervised_entry WHERE cluster_name = ?")) {
+        "SELECT cluster_name, content, id FROM supervised_entry WHERE cluster_name = ?")) {
       query.setString(1, origin.cluster());
       query.setFetchSize(ROWS_AT_A_TIME);
       try (ResultSet rows = query.executeQuery()) {
         while (rows.next()) {
           if (origin.cluster().equals(rows.getString(1))) { // not in every database
-            tell(ByteBuffer.wrap(rows.getBytes(2)), action);
+            decode(rows.getString(3), ByteBuffer.wrap(rows.getBytes(2)), action);
           }
         }
       }
     }
   }
 
-  private void tell(ByteBuffer content, BiConsumer<String, byte[]> action) {
+  Optional<byte[]> entry(Connection connection, String key) throws SQLException {
+    String id = id(key.getBytes(UTF_8));
+    Map<String, byte[]> found = new HashMap<>();
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT content FROM supervised_entry WHERE id = ?")) {
+      query.setString(1, id);
+      try (ResultSet rows = query.executeQuery()) {
+        if (rows.next()) {
+          decode(id, ByteBuffer.wrap(rows.getBytes(1)), found::put);
+        }
+      }
+    }
+    return Optional.ofNullable(found.get(key));
+  }
+
+  private void decode(String id, ByteBuffer content, BiConsumer<String, byte[]> action) {
+    if (content.remaining() < HEADER) {
+      throw StoreLog.LOG.damagedRow(id);
+    }
     int number = content.getInt();
     if (number > NUMBER) {
       throw StoreLog.LOG.laterFormat("table supervised_entry", number, NUMBER);
@@ -78,81 +104,34 @@ record EntryTable(Origin origin) {
     if (segments != origin.segments()) {
       throw StoreLog.LOG.otherSegments("table supervised_entry", segments, origin.segments());
     }
-    byte[] key = new byte[content.getInt()];
+    int length = content.getInt();
+    if (length < 0 || length >= content.remaining()) {
+      throw StoreLog.LOG.damagedRow(id);
+    }
+    byte[] key = new byte[length];
     content.get(key);
     byte[] value = new byte[content.remaining()];
     content.get(value);
     action.accept(new String(key, UTF_8), value);
   }
 
-  /** Writes entries in transactions of their own, but for those of which the table has newer ones. */
-  void write(Connection connection, List<Entry<String, byte[]>> entries) throws SQLException {
-    List<Row> rows = newest(entries);
-    List<Row> missing = update(connection, rows);
-    connection.commit();
-    try {
-      insert(connection, missing);
-      connection.commit();
-    } catch (SQLException taken) { // another node was faster, or that row is newer
-      connection.rollback();
-      for (Row row : missing) {
-        writeOne(connection, row);
-      }
-    }
+  /** A change with the values of its columns. */
+  record Row(String id, String newness, Change change) {}
+
+  Row row(Change change) {
+    return new Row(id(change.key().getBytes(UTF_8)), EntryCodec.newness(change.entry()), change);
   }
 
-  /** Removes the entries with these keys. */
-  void remove(Connection connection, List<String> keys) throws SQLException {
-    if (keys.isEmpty()) {
-      return;
-    }
-    try (PreparedStatement delete =
-        connection.prepareStatement("DELETE FROM supervised_entry WHERE id = ?")) {
-      for (String key : keys) {
-        delete.setString(1, id(key.getBytes(UTF_8)));
-        delete.addBatch();
-      }
-      delete.executeBatch();
-    }
-    connection.commit();
-  }
-
-  private void writeOne(Connection connection, Row row) throws SQLException {
-    try {
-      insert(connection, List.of(row));
-    } catch (SQLException taken) {
-      connection.rollback();
-      if (!TableDefinition.isTaken(taken)) {
-        throw taken;
-      }
-      update(connection, List.of(row));
-    }
-    connection.commit();
-  }
-
-  private record Row(String id, String newness, ByteBuffer content) {}
-
-  private List<Row> newest(List<Entry<String, byte[]>> entries) {
-    Map<String, Row> newest = new HashMap<>();
-    for (Entry<String, byte[]> entry : entries) {
-      newest.merge(
-          entry.getKey(),
-          row(entry),
-          (one, other) -> one.newness().compareTo(other.newness()) > 0 ? one : other);
-    }
-    return List.copyOf(newest.values());
-  }
-
-  private Row row(Entry<String, byte[]> entry) {
-    byte[] key = entry.getKey().getBytes(UTF_8);
-    ByteBuffer content = ByteBuffer.allocate(
-            3 * Integer.BYTES + key.length + entry.getValue().length)
+  private byte[] content(Row row) {
+    byte[] key = row.change().key().getBytes(UTF_8);
+    byte[] entry = row.change().entry();
+    return ByteBuffer.allocate(HEADER + key.length + entry.length)
         .putInt(NUMBER)
         .putInt(origin.segments())
         .putInt(key.length)
         .put(key)
-        .put(entry.getValue());
-    return new Row(id(key), EntryCodec.newness(entry.getValue()), content);
+        .put(entry)
+        .array();
   }
 
   /** A name can be longer than a key of a table, and databases differ in which names they take for the same. */
@@ -167,42 +146,121 @@ record EntryTable(Origin origin) {
     }
   }
 
-  /** Gives those that are not there, or have newer ones in their place. */
-  private static List<Row> update(Connection connection, List<Row> rows) throws SQLException {
-    List<Row> missing = new ArrayList<>();
-    try (PreparedStatement update = connection.prepareStatement(
-        "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND newness <= ?")) {
-      for (Row row : rows) {
-        update.setString(1, row.newness());
-        update.setBytes(2, row.content().array());
-        update.setString(3, row.id());
-        update.setString(4, row.newness());
-        update.addBatch();
-      }
-      int[] changed = rows.isEmpty() ? new int[0] : update.executeBatch();
-      for (int i = 0; i < changed.length; i++) {
-        if (changed[i] < 1) { // some drivers do not say
-          missing.add(rows.get(i));
+  /** The stored newness, by id, of those rows that exist. */
+  Map<String, String> newness(Connection connection, List<Row> rows) throws SQLException {
+    Map<String, String> stored = new HashMap<>();
+    for (int from = 0; from < rows.size(); from += IDS_PER_QUERY) {
+      int count = Math.min(IDS_PER_QUERY, rows.size() - from);
+      int padded = Integer.highestOneBit(2 * count - 1); // few distinct statements to cache
+      try (PreparedStatement query =
+          connection.prepareStatement("SELECT id, newness FROM supervised_entry WHERE id IN (?"
+              + ", ?".repeat(padded - 1) + ")")) {
+        for (int i = 0; i < padded; i++) {
+          query.setString(i + 1, rows.get(from + Math.min(i, count - 1)).id());
+        }
+        try (ResultSet found = query.executeQuery()) {
+          while (found.next()) {
+            stored.put(found.getString(1), found.getString(2));
+          }
         }
       }
     }
-    return missing;
+    return stored;
   }
 
-  private void insert(Connection connection, List<Row> rows) throws SQLException {
-    if (rows.isEmpty()) {
-      return;
+  /** Returns whether the driver reports that each row was inserted. */
+  boolean insert(Connection connection, List<Row> rows) throws SQLException {
+    return batch(
+        connection,
+        "INSERT INTO supervised_entry (id, cluster_name, newness, content) VALUES (?, ?, ?, ?)",
+        rows,
+        (insert, row) -> {
+          insert.setString(1, row.id());
+          insert.setString(2, origin.cluster());
+          insert.setString(3, row.newness());
+          insert.setBytes(4, content(row));
+        });
+  }
+
+  /** Replaces the rows that have the expected newness; returns whether the driver reports that all had. */
+  boolean update(Connection connection, List<Row> rows, Map<String, String> expected)
+      throws SQLException {
+    return batch(
+        connection, UPDATE, rows, (update, row) -> bindUpdate(update, row, expected.get(row.id())));
+  }
+
+  /** Replaces one row, and returns whether it had the expected newness. */
+  boolean update(Connection connection, Row row, String expected) throws SQLException {
+    try (PreparedStatement update = connection.prepareStatement(UPDATE)) {
+      bindUpdate(update, row, expected);
+      return update.executeUpdate() == 1;
     }
-    try (PreparedStatement insert = connection.prepareStatement(
-        "INSERT INTO supervised_entry (id, cluster_name, newness, content) VALUES (?, ?, ?, ?)")) {
-      for (Row row : rows) {
-        insert.setString(1, row.id());
-        insert.setString(2, origin.cluster());
-        insert.setString(3, row.newness());
-        insert.setBytes(4, row.content().array());
-        insert.addBatch();
+  }
+
+  private void bindUpdate(PreparedStatement update, Row row, @Nullable String expected)
+      throws SQLException {
+    update.setString(1, row.newness());
+    update.setBytes(2, content(row));
+    update.setString(3, row.id());
+    update.setString(4, expected);
+  }
+
+  /** Locks a row, and returns its latest newness even if the transaction reads from a snapshot. */
+  Optional<String> lock(Connection connection, Row row) throws SQLException {
+    boolean sqlServer =
+        connection.getMetaData().getDatabaseProductName().equals("Microsoft SQL Server");
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT newness FROM supervised_entry "
+            + (sqlServer ? "WITH (UPDLOCK) WHERE id = ?" : "WHERE id = ? FOR UPDATE"))) {
+      query.setString(1, row.id());
+      try (ResultSet found = query.executeQuery()) {
+        return found.next() ? Optional.of(found.getString(1)) : Optional.empty();
       }
-      insert.executeBatch();
+    }
+  }
+
+  /** Deletes the rows that have the expected newness; returns whether the driver reports that all had. */
+  boolean delete(Connection connection, List<Row> rows, Map<String, String> expected)
+      throws SQLException {
+    return batch(
+        connection,
+        "DELETE FROM supervised_entry WHERE id = ? AND newness = ?",
+        rows,
+        (delete, row) -> {
+          delete.setString(1, row.id());
+          delete.setString(2, expected.get(row.id()));
+        });
+  }
+
+  /** Fails if the table cannot be written, for example because it is read-only. Leaves it unchanged. */
+  void checkWritable(Connection connection) throws SQLException {
+    Row probe = row(Change.write(UUID.randomUUID().toString(), new byte[1]));
+    insert(connection, List.of(probe));
+    update(connection, List.of(probe), Map.of(probe.id(), probe.newness()));
+    connection.rollback();
+    if (!newness(connection, List.of(probe))
+        .isEmpty()) { // a table without transactions, such as MyISAM
+      delete(connection, List.of(probe), Map.of(probe.id(), probe.newness()));
+    }
+    connection.commit();
+  }
+
+  private interface Binder {
+    void bind(PreparedStatement statement, Row row) throws SQLException;
+  }
+
+  private static boolean batch(Connection connection, String sql, List<Row> rows, Binder binder)
+      throws SQLException {
+    if (rows.isEmpty()) {
+      return true;
+    }
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (Row row : rows) {
+        binder.bind(statement, row);
+        statement.addBatch();
+      }
+      return Arrays.stream(statement.executeBatch()).filter(count -> count == 1).count()
+          == rows.size();
     }
   }
 }

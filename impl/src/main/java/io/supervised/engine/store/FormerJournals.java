@@ -1,6 +1,8 @@
 package io.supervised.engine.store;
 
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.store.JournalFormat.Header;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,26 +10,26 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What nodes of one cluster have written to a directory so far, also those that run. Not thread-safe. */
+/** Reads the journals that a starting node finds, including those of running nodes, and removes obsolete files. Only {@link #problems} is thread-safe. */
 final class FormerJournals {
 
-  private final Origin origin;
-  private final List<Former> read = new ArrayList<>();
-
+  private final JournalDirectory directory;
+  private final JournalNames names;
+  private final List<Path> read = new ArrayList<>();
+  private final Map<Path, Problem> damaged = new ConcurrentHashMap<>();
   private Map<String, byte[]> newest = new HashMap<>();
 
-  private record Former(Path path, long damaged) {}
-
-  /** None are read yet. */
-  FormerJournals(Origin origin) {
-    this.origin = origin;
+  FormerJournals(JournalDirectory directory, JournalNames names) {
+    this.directory = directory;
+    this.names = names;
   }
 
   /**
@@ -35,40 +37,53 @@ final class FormerJournals {
    *
    * @throws io.supervised.StartupException if one was written by a later build, or for another number of segments
    */
-  void read(Path directory) throws IOException {
-    List<Path> journals;
-    try (Stream<Path> files = Files.list(directory)) {
-      journals = files.filter(JournalNames::isJournal).sorted().toList();
-    }
-    for (Path journal : journals) {
-      try (JournalReader reader = JournalReader.open(journal)) {
-        readOne(journal, reader);
-      } catch (NoSuchFileException over) {
-        StoreLog.LOG.debugf("'%s' is over: a later one has its entries", journal);
+  void read() throws IOException {
+    Set<Path> seen = new HashSet<>();
+    boolean replaced;
+    do {
+      replaced = false;
+      for (Path journal : list(file -> JournalNames.isJournal(file) && seen.add(file))) {
+        try (JournalReader reader = JournalReader.open(journal)) {
+          readOne(journal, reader);
+        } catch (
+            NoSuchFileException compacted) { // by a running node: its next journal has the entries
+          replaced = true;
+        }
       }
+    } while (replaced);
+  }
+
+  private List<Path> list(Predicate<Path> which) throws IOException {
+    try (Stream<Path> files = Files.list(directory.directory())) {
+      return files.filter(which).sorted().toList();
     }
   }
 
   private void readOne(Path journal, JournalReader reader) throws IOException {
-    OptionalInt format = reader.format();
-    if (format.isPresent() && format.getAsInt() > JournalFormat.NUMBER) {
-      throw StoreLog.LOG.laterFormat(journal, format.getAsInt(), JournalFormat.NUMBER);
-    }
-    Optional<Origin> found = format.isPresent() ? reader.origin() : Optional.empty();
-    if (found.isEmpty()) {
-      found(journal, reader.isCutOff() ? 0 : Files.size(journal));
-    } else if (found.get().cluster().equals(origin.cluster())) {
-      if (found.get().segments() != origin.segments()) {
-        throw StoreLog.LOG.otherSegments(journal, found.get().segments(), origin.segments());
+    Origin ours = directory.origin();
+    reader.laterFormat().ifPresent(format -> {
+      throw StoreLog.LOG.laterFormat(journal, format, JournalFormat.NUMBER);
+    });
+    Origin found = reader.header().map(Header::origin).orElse(reader.names(ours) ? ours : null);
+    if (found == null) {
+      found(journal, reader.forEach((key, entry) -> {
+        throw StoreLog.LOG.unknownOrigin(journal);
+      }));
+    } else if (found.cluster().equals(ours.cluster())) {
+      if (found.segments() != ours.segments()) {
+        throw StoreLog.LOG.otherSegments(journal, found.segments(), ours.segments());
       }
       found(journal, reader.forEach(this::add));
     }
   }
 
-  private void found(Path journal, long damaged) {
-    read.add(new Former(journal, damaged));
-    if (damaged > 0) {
-      StoreLog.LOG.damaged(damaged, journal);
+  private void found(Path journal, long damagedBytes) {
+    read.add(journal);
+    if (damagedBytes > 0) {
+      String message = StoreLog.LOG.damaged(journal, damagedBytes);
+      StoreLog.LOG.warn(message);
+      damaged.put(
+          journal, new Problem("store-damaged", message, 1, directory.clock().instant()));
     }
   }
 
@@ -83,17 +98,42 @@ final class FormerJournals {
     return found;
   }
 
-  /** Removes those that are over, now that their entries are written elsewhere; damaged ones are put aside. */
-  void drop(Predicate<Path> isOver) throws IOException {
-    for (Former former : read) {
-      if (isOver.test(former.path())) {
-        if (former.damaged() > 0) {
-          Files.move(former.path(), Path.of(former.path() + ".damaged"));
-        } else {
-          Files.deleteIfExists(former.path());
-        }
-      }
-    }
+  /** Removes the journals of stopped nodes, whose entries are in a new snapshot now, and renames damaged ones. Never fails. */
+  void drop() {
+    read.stream().filter(names::isOver).forEach(this::remove);
     read.clear();
+  }
+
+  /** Removes the snapshots that a crash or a failure has left incomplete. */
+  void removeTemporaryFiles() throws IOException {
+    list(file -> names.isTemporary(file) && names.isOver(file)).forEach(this::remove);
+  }
+
+  /** Logs a failure instead of throwing it, since an obsolete file only takes space. */
+  void remove(Path file) {
+    Problem damage = damaged.get(file);
+    try {
+      if (damage == null) {
+        directory.disk().delete(file);
+      } else {
+        Path kept = JournalNames.damaged(file);
+        directory.disk().rename(file, kept);
+        damaged.put(kept, damage);
+        damaged.remove(file);
+      }
+    } catch (NoSuchFileException gone) {
+      StoreLog.LOG.debugf("another node has removed '%s'", file);
+    } catch (IOException failed) {
+      StoreLog.LOG.notRemoved(file, FailureText.of(failed));
+    }
+  }
+
+  /** An operator dismisses the problem of a damaged file by deleting the file. */
+  void forgetDeleted() {
+    damaged.keySet().removeIf(Files::notExists);
+  }
+
+  List<Problem> problems() {
+    return List.copyOf(damaged.values());
   }
 }

@@ -13,23 +13,33 @@ import java.time.Clock;
  * @param origin whose journals are read
  * @param force whether to wait for the disk
  */
-record JournalDirectory(Path directory, Origin origin, boolean force, Clock clock)
+record JournalDirectory(Path directory, Origin origin, boolean force, Clock clock, Disk disk)
     implements Place {
 
   @Override
-  public Opened open(String node) {
-    FormerJournals former = new FormerJournals(origin);
+  public Opened open(String node, FailurePolicy policy) {
+    JournalNames names = new JournalNames(directory, node, origin.cluster(), clock);
+    FormerJournals former = new FormerJournals(this, names);
     try {
-      Files.createDirectories(directory);
+      create(directory.toAbsolutePath());
       if (!Files.isWritable(directory)) {
         throw new IOException("it can't be written");
       }
-      former.read(directory);
+      former.read();
     } catch (IOException unusable) {
-      throw StoreLog.LOG.unusable(directory, String.valueOf(unusable.getMessage()), unusable);
+      throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
-    JournalNames names = new JournalNames(directory, node, clock);
-    return new Opened(former.handOver(), new Journals(names, origin, force, former));
+    return new Opened(former.handOver(), new Journals(this, names, former));
+  }
+
+  /** A new directory is durable only once its parent is synced. */
+  private void create(Path path) throws IOException {
+    Path parent = path.getParent();
+    if (parent != null && !Files.isDirectory(path)) {
+      create(parent);
+      Files.createDirectories(path);
+      disk.syncDirectory(parent);
+    }
   }
 
   @Override

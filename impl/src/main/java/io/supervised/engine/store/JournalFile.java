@@ -3,109 +3,123 @@ package io.supervised.engine.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.store.JournalFormat.Head;
+import io.supervised.engine.store.JournalFormat.Header;
 import io.supervised.engine.store.JournalFormat.Origin;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
-/** A journal that is being written. After a failure it is of no more use, but what was flushed before can be read. Not thread-safe. */
-final class JournalFile implements Closeable {
+/** A journal that is being written. After a failure, {@link #close} and {@link #reopenIfClosed} return to the last commit. Not thread-safe. */
+final class JournalFile {
 
   private static final int BUFFER = 1 << 16;
 
-  private final Path path;
-  private final FileChannel channel;
+  private final Disk disk;
+  private final Origin origin;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
-  private long size;
+  private Path path;
+  private FileChannel channel;
+  private long position;
+  private long committed;
 
-  private JournalFile(Path path, FileChannel channel) {
+  /** Creates the file. */
+  JournalFile(Path path, Origin origin, Disk disk) throws IOException {
+    this.disk = disk;
+    this.origin = origin;
     this.path = path;
-    this.channel = channel;
+    this.channel = disk.create(path);
+    buffer.put(header());
   }
 
-  /** A new journal, which only the user of this process may read: what applications keep is nobody else's business. */
-  static JournalFile create(Path path, Origin origin) throws IOException {
-    FileAttribute<?>[] ours = path.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-        }
-        : new FileAttribute<?>[0];
-    FileChannel channel = FileChannel.open(
-        path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ours);
-    JournalFile journal = new JournalFile(path, channel);
-    try {
-      journal.buffer.putLong(JournalFormat.MAGIC).putInt(JournalFormat.NUMBER);
-      journal.append(origin.cluster(), origin.entry());
-      journal.flush(false);
-      return journal;
-    } catch (IOException failed) {
-      journal.close();
-      throw failed;
-    }
+  private ByteBuffer header() {
+    return new Header(origin, JournalFormat.NUMBER, committed).bytes();
   }
 
   Path path() {
     return path;
   }
 
-  /** In bytes, with what is not flushed yet. */
+  /** The committed length in bytes. */
   long size() {
-    return size;
+    return committed;
   }
 
   void append(String key, byte[] entry) throws IOException {
     byte[] name = key.getBytes(UTF_8);
     if (buffer.remaining() < JournalFormat.HEAD) {
-      flush(false);
+      flush();
     }
     Head.of(name, entry).write(buffer);
     put(name);
     put(entry);
-    size += JournalFormat.HEAD + name.length + entry.length;
   }
 
   private void put(byte[] bytes) throws IOException {
     if (buffer.remaining() < bytes.length) {
-      flush(false);
+      flush();
     }
     if (buffer.remaining() < bytes.length) {
-      writeOut(ByteBuffer.wrap(bytes));
+      position = write(ByteBuffer.wrap(bytes), position);
     } else {
       buffer.put(bytes);
     }
   }
 
   /**
-   * Gives all to the operating system, which keeps it also if this process is killed.
+   * Hands the appended records to the operating system, then records the new length in the header.
    *
-   * @param force whether to wait until the disk has it, so that it outlives a loss of power
+   * @param sync whether to wait until the disk has the records
    */
-  void flush(boolean force) throws IOException {
-    buffer.flip();
-    writeOut(buffer);
+  void commit(boolean sync) throws IOException {
+    flush();
+    if (sync) {
+      sync();
+    }
+    committed = position;
+    write(header(), 0);
+  }
+
+  void sync() throws IOException {
+    disk.sync(channel);
+  }
+
+  private void flush() throws IOException {
+    position = write(buffer.flip(), position);
     buffer.clear();
-    if (force) {
-      channel.force(false);
-    }
   }
 
-  private void writeOut(ByteBuffer bytes) throws IOException {
+  private long write(ByteBuffer bytes, long start) throws IOException {
+    long end = start;
     while (bytes.hasRemaining()) {
-      channel.write(bytes);
+      end += disk.write(channel, bytes, end);
+    }
+    return end;
+  }
+
+  void rename(Path target) throws IOException {
+    disk.rename(path, target);
+    path = target;
+  }
+
+  /** Cuts off what a failed write has left, so that retries take no additional space. */
+  void reopenIfClosed() throws IOException {
+    if (!channel.isOpen()) {
+      channel = disk.reopen(path);
+      if (channel.size() < committed) {
+        throw new IOException(path + " was truncated by another process");
+      }
+      disk.truncate(channel, committed);
+      position = committed;
+      buffer.clear();
     }
   }
 
-  /** What was flushed before outlives a loss of power, too, unless this fails. */
-  @Override
-  public void close() throws IOException {
-    try (channel) {
-      channel.force(false);
+  void close() {
+    try {
+      channel.close();
+    } catch (IOException failed) {
+      StoreLog.LOG.debugf(failed, "'%s' not closed", path);
     }
   }
 }

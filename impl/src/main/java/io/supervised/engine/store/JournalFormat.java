@@ -1,5 +1,7 @@
 package io.supervised.engine.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a journal looks on disk. It begins with {@link #MAGIC} and the number of the format. Then come records, the first of which says whose
  * journal it is. Each has a mark that fits its lengths, a checksum over key and entry, the two lengths, the key in UTF-8, and the entry.
+ *
+ * <p>The entry of the first record holds the number of segments, then the number of the format again and the committed length of the file. The
+ * last two are optional: earlier versions neither write nor read them.
  *
  * <p>Later builds read this for ever. What changes gets another number.
  */
@@ -30,14 +35,37 @@ final class JournalFormat {
    *
    * @param segments how many the names of the cluster hash to, since keys depend on it
    */
-  record Origin(String cluster, int segments) {
+  record Origin(String cluster, int segments) {}
 
-    byte[] entry() {
-      return ByteBuffer.allocate(Integer.BYTES).putInt(segments).array();
+  /**
+   * The first record.
+   *
+   * @param committed the minimum length of the file in bytes; 0 if it is not recorded
+   */
+  record Header(Origin origin, int format, long committed) {
+
+    private static final int ENTRY = 2 * Integer.BYTES + Long.BYTES;
+
+    static Header of(String key, byte[] entry) {
+      ByteBuffer in = ByteBuffer.wrap(entry);
+      Origin origin = new Origin(key, in.getInt());
+      return entry.length < ENTRY
+          ? new Header(origin, 1, 0)
+          : new Header(origin, in.getInt(), in.getLong());
     }
 
-    static Origin of(String key, byte[] entry) {
-      return new Origin(key, ByteBuffer.wrap(entry).getInt());
+    /** The start of the file, up to the end of this record. It fits into one disk sector, so it can be overwritten atomically. */
+    ByteBuffer bytes() {
+      byte[] key = origin.cluster().getBytes(UTF_8);
+      byte[] entry = ByteBuffer.allocate(ENTRY)
+          .putInt(origin.segments())
+          .putInt(format)
+          .putLong(committed)
+          .array();
+      ByteBuffer out =
+          ByteBuffer.allocate(START + HEAD + key.length + ENTRY).putLong(MAGIC).putInt(format);
+      Head.of(key, entry).write(out);
+      return out.put(key).put(entry).flip();
     }
   }
 

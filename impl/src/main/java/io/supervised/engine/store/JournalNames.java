@@ -3,13 +3,12 @@ package io.supervised.engine.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How the journals of one life of a node are called, and which others are over. A running node touches its journal now and then: locks would
+ * How the journals of one life of a node are called, and which others are over. A running node rewrites the header of its journal every few seconds: locks would
  * not do, since a JVM loses them when somebody else in it reads the file.
  */
 final class JournalNames {
@@ -22,11 +21,13 @@ final class JournalNames {
 
   private final Path directory;
   private final String node;
+  private final String temporary;
   private final Clock clock;
   private final long begun;
   private int last;
 
-  JournalNames(Path directory, String node, Clock clock) {
+  JournalNames(Path directory, String node, String cluster, Clock clock) {
+    this.temporary = "." + Integer.toHexString(cluster.hashCode()) + ".tmp";
     this.directory = directory;
     this.node = node;
     this.clock = clock;
@@ -43,22 +44,27 @@ final class JournalNames {
     return directory.resolve(node + "-" + begun + "-" + ++last + ENDING);
   }
 
-  Path directory() {
-    return directory;
+  /** The name of a journal until its snapshot is complete. It depends on the cluster, since clusters may share node names. */
+  Path temporary(Path journal) {
+    return journal.resolveSibling(journal.getFileName() + temporary);
   }
 
-  Instant now() {
-    return clock.instant();
+  boolean isTemporary(Path file) {
+    return file.toString().endsWith(ENDING + temporary);
   }
 
-  /** Shows that the journal is still written. */
-  void touch(Path journal) throws IOException {
-    Files.setLastModifiedTime(journal, FileTime.from(clock.instant()));
+  /** An unused name under which to keep a damaged journal. */
+  static Path damaged(Path journal) {
+    Path free = journal.resolveSibling(journal.getFileName() + ".damaged");
+    for (int copy = 2; Files.exists(free); copy++) {
+      free = journal.resolveSibling(journal.getFileName() + "." + copy + ".damaged");
+    }
+    return free;
   }
 
   /** Whether nobody writes a journal any more: one of a former life of this node, or one that nobody touches. */
   boolean isOver(Path journal) {
-    String name = String.valueOf(journal.getFileName());
+    String name = String.valueOf(journal.getFileName()).replace(temporary, "");
     boolean ours = name.startsWith(node) && name.substring(node.length()).matches(LIFE);
     return ours || isSilent(journal);
   }

@@ -3,6 +3,7 @@ package io.supervised.engine.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.store.JournalFormat.Head;
+import io.supervised.engine.store.JournalFormat.Header;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,12 +17,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a journal, which may still be written. Behind a damaged record it goes on with the next whole one. A record that is cut off at the end is
- * no damage: whoever wrote it was killed before it was told to anybody. Not thread-safe.
+ * Reads a journal, which may still be written. After a damaged record it continues with the next intact one. An incomplete record
+ * beyond the committed length is not damage, since it was never acknowledged. Not thread-safe.
  */
 final class JournalReader implements Closeable {
 
   private static final int WINDOW = 1 << 20;
+  private static final int MAX_FORMAT = 255;
 
   private final FileChannel channel;
   private final long size;
@@ -30,47 +32,67 @@ final class JournalReader implements Closeable {
 
   private JournalReader(FileChannel channel) throws IOException {
     this.channel = channel;
+    fill(0, WINDOW); // the header first: a running node appends before it updates the header
     this.size = channel.size();
   }
 
   static JournalReader open(Path path) throws IOException {
     FileChannel channel = FileChannel.open(path);
     try {
-      return new JournalReader(channel);
+      JournalReader reader = new JournalReader(channel);
+      // a read that overlaps an update of the header can see half of it
+      return reader.header().isPresent() ? reader : new JournalReader(channel);
     } catch (IOException failed) {
       channel.close();
       throw failed;
     }
   }
 
-  /** The number of its format; empty if it is no journal. */
-  OptionalInt format() throws IOException {
-    ByteBuffer start = at(0, JournalFormat.START);
-    return start != null && start.getLong() == JournalFormat.MAGIC
-        ? OptionalInt.of(start.getInt())
+  /** The number of the format, if a later version has written the file. The number has no checksum, so it must be plausible. */
+  OptionalInt laterFormat() throws IOException {
+    int stated = statedFormat();
+    int checked = header().map(Header::format).orElse(stated);
+    int format = stated == 0 || stated > MAX_FORMAT || Integer.bitCount(stated ^ checked) == 1
+        ? checked
+        : stated;
+    return format > JournalFormat.NUMBER && format <= MAX_FORMAT
+        ? OptionalInt.of(format)
         : OptionalInt.empty();
   }
 
-  /** Whose it is; empty if that was never written, or is damaged. */
-  Optional<Origin> origin() throws IOException {
-    return Optional.ofNullable(recordAt(JournalFormat.START))
-        .map(first -> Origin.of(first.entry().getKey(), first.entry().getValue()));
+  /** Returns 0 if the file does not begin with the magic number. */
+  private int statedFormat() throws IOException {
+    ByteBuffer start = at(0, JournalFormat.START);
+    return start != null && start.getLong() == JournalFormat.MAGIC ? start.getInt() : 0;
   }
 
-  /** Whether whoever began it was killed before it said whose it is. */
-  boolean isCutOff() throws IOException {
-    return isCutOff(JournalFormat.START);
+  /** Empty if the first record is missing or damaged. */
+  Optional<Header> header() throws IOException {
+    return Optional.ofNullable(recordAt(JournalFormat.START))
+        .map(first -> Header.of(first.entry().getKey(), first.entry().getValue()));
+  }
+
+  /** Whether the first record names this origin, even if the rest of the record is damaged. */
+  boolean names(Origin origin) throws IOException {
+    byte[] cluster = origin.cluster().getBytes(UTF_8);
+    ByteBuffer expected = ByteBuffer.allocate(cluster.length + Integer.BYTES)
+        .put(cluster)
+        .putInt(origin.segments())
+        .flip();
+    return expected.equals(at(JournalFormat.START + JournalFormat.HEAD, expected.remaining()));
   }
 
   /**
-   * Tells all entries.
+   * Reads all intact entries.
    *
-   * @return how many bytes are damaged
+   * @return how many bytes are damaged or missing
    */
   long forEach(BiConsumer<String, byte[]> action) throws IOException {
     Written first = recordAt(JournalFormat.START);
+    long committed = header().map(Header::committed).orElse(0L);
     long end = first == null ? JournalFormat.START : first.end(); // of what is read, or is damaged
-    long damaged = 0;
+    long damaged =
+        first != null && statedFormat() == JournalFormat.NUMBER ? 0 : JournalFormat.START;
     long next = end;
     while (next < size) {
       Written found = recordAt(next);
@@ -83,7 +105,8 @@ final class JournalReader implements Closeable {
         next = end;
       }
     }
-    return isCutOff(end) ? damaged : damaged + size - end;
+    boolean unacknowledgedTail = committed > 0 && end >= committed && isCutOff(end);
+    return unacknowledgedTail ? damaged : damaged + Math.max(0, Math.max(size, committed) - end);
   }
 
   private record Written(Map.Entry<String, byte[]> entry, long end) {}
@@ -126,16 +149,20 @@ final class JournalReader implements Closeable {
       return null;
     }
     if (start < windowAt || start + length > windowAt + window.limit()) {
-      ByteBuffer more = ByteBuffer.allocate(Math.max(length, WINDOW));
-      int read = 0;
-      while (more.hasRemaining() && read >= 0) {
-        read = channel.read(more, start + more.position());
-      }
-      window = more.flip();
-      windowAt = start;
+      fill(start, Math.max(length, WINDOW));
     }
     int from = (int) (start - windowAt);
     return from + length > window.limit() ? null : window.slice(from, length);
+  }
+
+  private void fill(long start, int length) throws IOException {
+    ByteBuffer more = ByteBuffer.allocate(length);
+    int read = 0;
+    while (more.hasRemaining() && read >= 0) {
+      read = channel.read(more, start + more.position());
+    }
+    window = more.flip();
+    windowAt = start;
   }
 
   @Override

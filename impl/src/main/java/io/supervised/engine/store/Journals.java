@@ -1,122 +1,186 @@
 package io.supervised.engine.store;
 
-import io.supervised.engine.store.JournalFormat.Origin;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.store.Store.Entries;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map.Entry;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The journals of one life of a node, one after the other: a new one makes those before it superfluous once it is complete. */
+/**
+ * The journal of a running node. Compaction writes a snapshot to a temporary file while appends continue, and replaces the journal only once the
+ * snapshot is durable. Thread-safe, with one compaction at a time.
+ */
 final class Journals implements Medium {
 
-  /** A journal goes on up to so many bytes, or up to so many times what it began with. */
+  /** A journal is compacted when it exceeds both this size and {@link #GROWTH} times its snapshot. */
   private static final long SMALL = 16 << 20;
 
   private static final int GROWTH = 4;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** So often a journal that nobody writes to is touched. */
-  private static final Duration TOUCH = Duration.ofMinutes(1);
-
+  private final JournalDirectory directory;
   private final JournalNames names;
-  private final Origin origin;
-  private final boolean force;
   private final FormerJournals former;
-  private final List<Path> over = new ArrayList<>();
-  private @Nullable JournalFile journal;
-  private long largest;
-  private Instant touched = Instant.MIN;
 
-  /**
-   * There is no journal yet.
-   *
-   * @param force whether to wait for the disk
-   * @param former those that are over once the first journal of this life is complete
-   */
-  Journals(JournalNames names, Origin origin, boolean force, FormerJournals former) {
+  /** Appended entries that no snapshot has seen. The data grid stores an entry before it shows it, so a snapshot alone could miss one. */
+  private final Map<String, Change> appended = new ConcurrentHashMap<>();
+
+  private @Nullable JournalFile journal;
+  private long limit;
+  private long checked = System.nanoTime();
+  private boolean broken;
+  private boolean closed;
+
+  Journals(JournalDirectory directory, JournalNames names, FormerJournals former) {
+    this.directory = directory;
     this.names = names;
-    this.origin = origin;
-    this.force = force;
     this.former = former;
   }
 
   @Override
-  public void begin() throws IOException {
-    end();
-    journal = JournalFile.create(names.next(), origin);
-    touched = names.now();
-    largest = Long.MAX_VALUE;
-  }
-
-  @Override
-  public void write(List<Entry<String, byte[]>> entries) throws IOException {
-    JournalFile current = open();
-    for (Entry<String, byte[]> entry : entries) {
-      current.append(entry.getKey(), entry.getValue());
+  public synchronized Map<String, String> write(List<Change> changes) throws IOException {
+    if (journal != null) { // otherwise the node is starting, and its first snapshot includes them
+      append(journal, changes);
     }
-    current.flush(force);
-  }
-
-  private JournalFile open() throws IOException {
-    if (journal == null) {
-      throw new IOException("there is no journal");
+    for (Change change : changes) {
+      if (change.removal()) {
+        appended.remove(change.key());
+      } else {
+        appended.merge(change.key(), change, (last, next) -> next.covers(last) ? next : last);
+      }
     }
-    return journal;
+    return Map.of();
   }
 
-  @Override
-  public void complete() throws IOException {
-    JournalFile current = open();
-    current.flush(true);
-    largest = Math.max(SMALL, GROWTH * current.size());
-    for (Path file : over) {
-      Files.deleteIfExists(file);
-    }
-    over.clear();
-    former.drop(names::isOver);
-  }
-
-  /** Also if somebody has removed the journal. */
-  @Override
-  public boolean isStale() {
-    JournalFile current = journal;
-    return current == null || current.size() > largest || !isTouched(current);
-  }
-
-  private boolean isTouched(JournalFile current) {
-    if (names.now().isBefore(touched.plus(TOUCH))) {
-      return true;
-    }
-    touched = names.now();
+  private void append(JournalFile file, List<Change> changes) throws IOException {
+    broken = true;
     try {
-      names.touch(current.path());
-      return true;
+      file.reopenIfClosed();
+      for (Change change : changes) {
+        if (!change.removal()) { // the next snapshot omits a removed entry
+          file.append(change.key(), change.entry());
+        }
+      }
+      file.commit(directory.force());
+      broken = false;
+    } finally {
+      if (broken) {
+        file.close();
+      }
+    }
+  }
+
+  @Override
+  public void synchronize(Entries entries, Consumer<Change> missing) throws IOException {
+    former.removeTemporaryFiles();
+    Path target = names.next();
+    JournalFile next =
+        new JournalFile(names.temporary(target), directory.origin(), directory.disk());
+    Optional<JournalFile> obsolete = Optional.of(next);
+    try {
+      entries.forEach((key, entry) -> copy(Change.write(key, entry), next));
+      next.commit(true); // the long fsync, outside the lock
+      obsolete = switchTo(next, target);
+    } finally {
+      obsolete.ifPresent(file -> {
+        file.close();
+        former.remove(file.path());
+      });
+    }
+    former.drop();
+  }
+
+  private void copy(Change change, JournalFile snapshot) {
+    try {
+      snapshot.append(change.key(), change.entry());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    appended.computeIfPresent(change.key(), (key, last) -> change.covers(last) ? null : last);
+  }
+
+  /** Returns the previous journal. */
+  private synchronized Optional<JournalFile> switchTo(JournalFile next, Path target)
+      throws IOException {
+    if (closed) {
+      throw new IOException("the store is closed");
+    }
+    for (Change change : appended.values()) {
+      next.append(change.key(), change.entry());
+    }
+    next.commit(false);
+    next.sync();
+    next.rename(target);
+    directory.disk().syncDirectory(directory.directory());
+    Optional<JournalFile> previous = Optional.ofNullable(journal);
+    journal = next;
+    limit = Math.max(SMALL, GROWTH * next.size());
+    broken = false;
+    appended.clear();
+    return previous;
+  }
+
+  @Override
+  public synchronized boolean isStale() {
+    JournalFile current = journal;
+    if (current == null || closed) {
+      return false;
+    }
+    if (System.nanoTime() - checked > CHECK_INTERVAL.toNanos()) {
+      checked = System.nanoTime();
+      former.forgetDeleted();
+      if (!isIntact(current)) {
+        broken = true;
+        current.close(); // appends to a deleted file would succeed
+      }
+    }
+    return broken || current.size() > limit;
+  }
+
+  private boolean isIntact(JournalFile current) {
+    try {
+      return Files.size(current.path()) >= current.size();
     } catch (IOException gone) {
       return false;
     }
   }
 
-  /** What is in the journal stays there until a later one is complete. */
   @Override
-  public void end() {
-    JournalFile ending = journal;
-    journal = null;
-    if (ending != null) {
-      over.add(ending.path());
+  public boolean rejectsSingleEntries() {
+    return false;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return former.problems();
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    JournalFile last = journal;
+    if (last != null) {
       try {
-        ending.close();
+        last.reopenIfClosed();
+        last.sync();
       } catch (IOException failed) {
-        StoreLog.LOG.debugf(failed, "'%s' not closed", ending.path());
+        StoreLog.LOG.notSynced(last.path(), FailureText.of(failed));
+      } finally {
+        last.close();
       }
     }
   }
 
   @Override
   public String toString() {
-    return names.directory().toString();
+    return "directory " + directory.directory();
   }
 }

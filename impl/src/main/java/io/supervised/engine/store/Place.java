@@ -18,7 +18,7 @@ interface Place {
    *
    * @throws StartupException if the place can't be used, or has something that must not be forgotten and can't be read
    */
-  Opened open(String node);
+  Opened open(String node, FailurePolicy policy);
 
   /** Whether all nodes write to the same. */
   boolean isShared();

@@ -1,5 +1,7 @@
 package io.supervised.engine.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.StartupException;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.JournalFormat.Origin;
@@ -16,17 +18,21 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps entries of the registry for later lives of the cluster. Life, as often as the node lives: {@link #open}, {@link #keep}, {@link #close}.
- * Thread-safe.
+ * Persists the entries of the registry, so that they survive a restart of all nodes. Each incarnation of a node calls {@link #open}, {@link #keep}
+ * and {@link #close}, in this order. Thread-safe.
  */
 public final class Store {
 
   private final Place place;
+  private final FailurePolicy policy;
   private final Clock clock;
+  private volatile String node = "";
+  private volatile @Nullable Medium medium;
   private volatile @Nullable StoreWriter writer;
 
-  private Store(Place place, Clock clock) {
+  Store(Place place, FailurePolicy policy, Clock clock) {
     this.place = place;
+    this.policy = policy;
     this.clock = clock;
   }
 
@@ -38,7 +44,10 @@ public final class Store {
    */
   public static Store in(Path directory, String cluster, int segments, boolean force, Clock clock) {
     Origin origin = new Origin(cluster, segments);
-    return new Store(new JournalDirectory(directory, origin, force, clock), clock);
+    return new Store(
+        new JournalDirectory(directory, origin, force, clock, Disk.REAL),
+        FailurePolicy.DEFAULT,
+        clock);
   }
 
   /**
@@ -49,7 +58,17 @@ public final class Store {
    */
   public static Store in(
       Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
-    return new Store(new Database(dataSource, new Origin(cluster, segments)), clock);
+    return new Store(
+        new Database(dataSource, new Origin(cluster, segments)), FailurePolicy.DEFAULT, clock);
+  }
+
+  /** An unopened store at the same location with another policy. */
+  public Store with(FailurePolicy other) {
+    return new Store(place, other, clock);
+  }
+
+  public FailurePolicy policy() {
+    return policy;
   }
 
   /** Whether all nodes write to the same place, so that one of them is enough for each entry. */
@@ -64,37 +83,89 @@ public final class Store {
    * @throws StartupException if there is nowhere to write to, or something that must not be forgotten and can't be read
    */
   public Map<String, byte[]> open(String node) {
-    Place.Opened opened = place.open(node);
-    writer = new StoreWriter(node, opened.medium(), clock);
+    Place.Opened opened = place.open(node, policy);
+    this.node = node;
+    medium = opened.medium();
+    StoreLog.LOG.opened(node, opened.medium(), policy.refuses() ? "refuse" : "continue");
     return opened.entries();
   }
 
   /**
-   * Writes all that the node has, after which what its former lives have written is not needed any more; and does so again whenever the place
-   * needs it. Returns once it is done, or has failed; then the user is told, and it is tried again.
+   * Writes all entries that the store lacks, and accepts writes from then on.
+   *
+   * @param present the entries that this node has; read again for compaction and after an outage
+   * @param registry distinguishes a newer row of this cluster from a row of a second cluster
+   * @throws StartupException if the store cannot be written
    */
+  public void keep(Entries present, Lookup registry) {
+    StoreWriter created =
+        new StoreWriter(node, requireNonNull(medium, "not open"), policy, present, registry, clock);
+    writer = created;
+    created.start();
+  }
+
+  /** As {@link #keep(Entries, Lookup)}, for the only writer of a store. */
   public void keep(Entries present) {
+    keep(present, key -> null);
+  }
+
+  /** Writes an entry. Completes normally once it is stored, or once the store fails or times out; the entry is then written later. */
+  public CompletionStage<Void> write(String key, byte[] entry) {
+    return submit(Change.write(key, entry));
+  }
+
+  /** Removes an entry unless a newer one has replaced it. Completes as {@link #write} does. */
+  public CompletionStage<Void> remove(String key, byte[] entry) {
+    return submit(new Change(key, entry, true));
+  }
+
+  private CompletionStage<Void> submit(Change change) {
     StoreWriter open = writer;
-    if (open != null) {
-      open.begin(present);
+    return open == null ? CompletableFuture.completedFuture(null) : open.write(change);
+  }
+
+  /** Implements {@link io.supervised.engine.registry.ReplicatedMap#confirm}. Writes the entry unless this node has just done so. */
+  public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+    StoreWriter open = writer;
+    if (!policy.refuses()) {
+      confirmed.run();
+    } else if (open == null) {
+      overdue.run();
+    } else {
+      open.confirm(new DirtyEntry.Waiter(Change.write(key, entry), confirmed, overdue));
     }
   }
 
-  /** Writes an entry; done once it outlives this process, or the user was told that nothing can be written now. Never fails. */
-  public CompletionStage<Void> write(String key, byte[] entry) {
+  /** Whether work that needs the store must be refused now. Never blocks. */
+  public boolean isRefusing() {
     StoreWriter open = writer;
-    return open == null ? CompletableFuture.completedFuture(null) : open.write(key, entry);
+    return policy.refuses() && open != null && open.isFailing();
   }
 
-  /** Removes an entry, where that is not done by writing anew what there is; done as {@link #write} is. */
-  public CompletionStage<Void> remove(String key) {
-    return isShared() ? write(key, Medium.REMOVED) : CompletableFuture.completedFuture(null);
+  /** Writes, in the background, those of the entries that their previous writer has not stored in a shared store. */
+  public void inherit(Entries entries) {
+    StoreWriter open = writer;
+    if (open != null && isShared()) {
+      open.synchronize(entries);
+    }
   }
 
-  /** The data source of a database store; empty for a directory. */
-  public Optional<Supplier<DataSource>> dataSource() {
+  /** Makes {@link #close} also write what other nodes have not stored in a shared store. Must be called while the data grid runs. */
+  public void prepareClose() {
+    StoreWriter open = writer;
+    if (open != null && isShared()) {
+      try {
+        open.synchronizeAtClose();
+      } catch (RuntimeException gridStopped) {
+        StoreLog.LOG.debug("entries not read before shutdown", gridStopped);
+      }
+    }
+  }
+
+  /** Direct access to the rows of a database store; empty for a directory. */
+  public Optional<TransactionalRows> transactionalRows() {
     return place instanceof Database database
-        ? Optional.of(database.dataSource())
+        ? Optional.of(database.transactionalRows(policy))
         : Optional.empty();
   }
 
@@ -104,13 +175,20 @@ public final class Store {
     return open == null ? List.of() : open.problems();
   }
 
-  /** Returns once all is written. */
+  /** Flushes the backlog, and logs an error with the number of entries that could not be written. */
   public void close() {
     StoreWriter open = writer;
     writer = null;
+    medium = null;
     if (open != null) {
       open.close();
     }
+  }
+
+  /** Reads the cluster's current entry of a key. May block. */
+  @FunctionalInterface
+  public interface Lookup {
+    byte @Nullable [] get(String key);
   }
 
   /** All entries that a node has at some moment. */

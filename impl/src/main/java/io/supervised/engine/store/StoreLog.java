@@ -3,7 +3,6 @@ package io.supervised.engine.store;
 import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -11,7 +10,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 420 to 439. */
+/** Ids 420 to 439 and 1000 to 1049. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface StoreLog extends BasicLogger {
 
@@ -21,7 +20,7 @@ interface StoreLog extends BasicLogger {
   @Message(
       id = 420,
       value =
-          "supervised.store.path is %s, which can't be used: %s. Name a directory that this process may write to")
+          "supervised.store.path is %s, which can't be used: %s. Name a directory that this process may write to, and that has no journals of other system users")
   StartupException unusable(Path directory, String reason, @Cause Throwable cause);
 
   @Message(
@@ -38,29 +37,108 @@ interface StoreLog extends BasicLogger {
               + " if its children may be forgotten")
   StartupException otherSegments(Object where, int segments, int present);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 423,
       value =
-          "%d bytes of '%s' are damaged, and what they held of children is missing, unless other nodes have it. The rest is read. The"
-              + " file is kept with the ending .damaged. Check the disk")
-  void damaged(long bytes, Path journal);
+          "Journal '%s' is damaged or truncated: %d bytes are unreadable or missing. All intact entries were read; the others are lost"
+              + " unless another node has them. The file is kept with the suffix .damaged. Check the disk, restore a backup if needed, then delete the file")
+  String damaged(Path journal, long bytes);
 
-  @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 424,
       value =
-          "Nothing can be written to %s: %s. Children go on, but what they do from now on is lost if all nodes end. It is tried again"
-              + " every %s. Make room, or mend the disk")
-  void notWritten(Medium medium, String reason, Duration retry, @Cause Throwable cause);
+          "Cannot write to %s: %s. %s. The node retries until it has caught up. Make the store available again before you stop the nodes")
+  String notWritten(Medium medium, String reason, String consequence);
+
+  @Message(
+      id = Message.NONE,
+      value = "Children continue, but unwritten changes are lost if all nodes stop")
+  String continuing();
+
+  @Message(id = Message.NONE, value = "Calls and operations that depend on these writes fail")
+  String refusing();
 
   @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 425, value = "All that is known of children is written to %s again")
+  @Message(id = 425, value = "Writes to %s succeed again, and the backlog is written")
   void writesAgain(Medium medium);
 
   @Message(
       id = 426,
       value =
-          "The database of supervised.store.data-source can't be used: %s. Start it, or correct the name")
+          "The database of supervised.store.data-source can't be used: %s. Check the name, that the database runs, and that its user"
+              + " has SELECT, INSERT, UPDATE and DELETE on table supervised_entry")
   StartupException noDatabase(String reason, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 1000, value = "Node '%s' stores children in %s (supervised.store.on-failure=%s)")
+  void opened(String node, Medium medium, String mode);
+
+  @Message(
+      id = 1001,
+      value =
+          "The first write to %s failed: %s. Stored entries are unchanged. Remove the cause, and start the node again")
+  StartupException firstWriteFailed(Medium medium, String reason);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 1002,
+      value =
+          "The node stops with %d entries that could not be written to %s. These changes are lost unless another node stores them."
+              + " Keep the remaining nodes running until the store works")
+  void notFlushed(int entries, Medium medium);
+
+  @Message(
+      id = 1003,
+      value =
+          "A row cannot be written to %s, for child '%s' (%d bytes): %s. %s. Other rows are written, and this one is retried."
+              + " Check the size limits, constraints and locks of the database")
+  String rowRejected(Medium medium, String child, int bytes, String reason, String consequence);
+
+  @Message(
+      id = 1004,
+      value =
+          "A second cluster with the same name has written to %s, or this node is partitioned from its cluster: the row of child '%s'"
+              + " is newer than this node's entry, and is not overwritten. %s. Stop the other cluster and change its supervised.cluster.name, then follow"
+              + " 'A second cluster' in the store manual before you restart any node")
+  String secondCluster(Medium medium, String child, String consequence);
+
+  @Message(
+      id = 1005,
+      value =
+          "Cannot synchronize %s with the entries in memory: %s. Until that succeeds, journals are not compacted and rows that other"
+              + " nodes left unwritten stay outdated. Check the store and its free space")
+  String notSynchronized(Medium medium, String reason);
+
+  @Message(
+      id = 1006,
+      value =
+          "The header of journal '%s' is damaged, so its entries cannot be attributed to a cluster. Restore the file from a backup,"
+              + " or move it away if another node has the entries")
+  StartupException unknownOrigin(Path journal);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1007,
+      value =
+          "Cannot remove the obsolete file '%s': %s. Writing continues. Delete the file to free its space")
+  void notRemoved(Path file, String reason);
+
+  @Message(
+      id = 1008,
+      value =
+          "The row with id '%s' in table supervised_entry is damaged. Restore it from a backup, or delete it if its child may be lost")
+  StartupException damagedRow(String id);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1009,
+      value =
+          "Cannot sync journal '%s' at shutdown: %s. Its last entries may not survive a power failure. Check the disk")
+  void notSynced(Path journal, String reason);
+
+  @Message(
+      id = 1010,
+      value =
+          "A connection of supervised.store.data-source is in auto-commit mode inside a transaction. Configure a JTA data source")
+  String notEnlisted();
 }

@@ -1,171 +1,277 @@
 package io.supervised.engine.store;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.store.DirtyEntry.Waiter;
 import io.supervised.engine.store.Store.Entries;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Map.Entry;
-import java.util.concurrent.BlockingQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes entries on a thread of its own, all that wait at a time.
- *
- * <p>Nobody waits for a medium that fails: the user is told, and all that there is is written anew, again and again, until that succeeds.
- * Thread-safe.
+ * Writes the {@link Backlog} in batches (group commit) on a thread of its own, and retries until each batch is written. A watchdog releases the
+ * waiting writers when a batch times out. While the store is failing, no writer waits. Thread-safe.
  */
 final class StoreWriter {
 
-  private static final int AT_A_TIME = 200;
-  private static final Duration RETRY = Duration.ofSeconds(10);
-  private static final long MILLIS_TO_END = 10_000;
-  private static final Write WAKE =
-      new Write(Map.entry("", new byte[0]), new CompletableFuture<>());
+  private static final long TICK_MILLIS = 100;
+  private static final int PERIODIC_TASKS = 3;
+  private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
+  private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
+  private static final int RECENT_KEYS = 4_096;
 
   private final Medium medium;
-  private final Clock clock;
+  private final FailurePolicy policy;
+  private final Entries all;
+  private final Backlog backlog = new Backlog();
+  private final StoreStatus status;
+  private final IsolatedWrites isolated;
+  private final Synchronizer synchronizer;
   private final Thread thread;
-  private final BlockingQueue<Write> waiting = new LinkedBlockingQueue<>();
-  private volatile boolean open;
-  private volatile List<Problem> problems = List.of();
+  private final ScheduledExecutorService maintenance;
+  private final Retries retries = new Retries(MAX_RETRY_DELAY);
 
-  // one thread after the other has these: the one that begins, then the writer's own
-  private Entries present = action -> {};
-  private boolean failing;
-  private boolean told;
-  private Instant retry = Instant.MIN;
+  /** Saves {@link #confirm} a second write of what the data grid has just written through. */
+  private final Map<String, Change> recent = LruMap.withCapacity(RECENT_KEYS);
 
-  private record Write(Entry<String, byte[]> entry, CompletableFuture<Void> done) {}
+  /** The age of the current batch, or -1 without one. Counted in ticks, so that a pause of the JVM is not taken for an outage. */
+  private int batchTicks = -1;
 
-  /** Writes nothing yet. */
-  StoreWriter(String node, Medium medium, Clock clock) {
+  private volatile boolean failing;
+  private volatile boolean closing;
+  private volatile boolean abandoned;
+  private volatile @Nullable Entries lastEntries;
+
+  StoreWriter(
+      String node,
+      Medium medium,
+      FailurePolicy policy,
+      Entries all,
+      Store.Lookup registry,
+      Clock clock) {
     this.medium = medium;
-    this.clock = clock;
-    this.thread = new Thread(this::work, "supervised-" + node + "-store");
-    this.thread.setDaemon(true);
+    this.policy = policy;
+    this.all = all;
+    this.status = new StoreStatus(medium, policy.refuses(), clock);
+    this.isolated = new IsolatedWrites(medium, backlog, status, registry);
+    this.synchronizer = new Synchronizer(medium, backlog, status, all);
+    String name = "supervised-" + node + "-store";
+    this.thread = daemon(this::work, name);
+    this.maintenance = Executors.newScheduledThreadPool(
+        PERIODIC_TASKS, task -> daemon(task, name + "-maintenance"));
   }
 
-  /** Writes all entries, and from now on each that is told. */
-  void begin(Entries all) {
-    present = all;
-    open = true;
-    writeAll();
+  private static Thread daemon(Runnable task, String name) {
+    Thread thread = new Thread(task, name);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Starts the threads, and writes all entries that the medium lacks. */
+  void start() {
     thread.start();
+    everyTick(this::watch);
+    everyTick(() -> isolated.retryDue(() -> !failing && !closing));
+    synchronizer.runNow(all).ifPresent(reason -> {
+      throw StoreLog.LOG.firstWriteFailed(medium, reason);
+    });
+    everyTick(synchronizer::runIfDue);
+    backlog.awaitCatchUp();
   }
 
-  /** Done once the entry is written, or can't be. What comes before the beginning is among all that is written then. */
-  CompletableFuture<Void> write(String key, byte[] value) {
-    Write write = new Write(Map.entry(key, value), new CompletableFuture<>());
-    waiting.add(write);
-    if (!open) {
-      waiting.remove(write);
-      write.done().complete(null);
+  private void everyTick(Runnable task) {
+    Runnable guarded = () -> {
+      try {
+        task.run();
+      } catch (RuntimeException | Error failure) { // or the executor would never run it again
+        StoreLog.LOG.debug("maintenance of the store failed", failure);
+      }
+    };
+    var unused = maintenance.scheduleWithFixedDelay(
+        guarded, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Completes once the change is written or overdue. */
+  CompletableFuture<Void> write(Change change) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Runnable complete = () -> done.complete(null);
+    if (status.isReported(change.key())) {
+      backlog.add(change);
+      complete.run();
+    } else {
+      backlog.add(new Waiter(change, complete, complete));
     }
-    return write.done();
+    return done;
+  }
+
+  void confirm(Waiter waiter) {
+    Change last = recent.get(waiter.change().key());
+    if (last != null && last.covers(waiter.change())) {
+      waiter.stored().run();
+    } else {
+      backlog.add(waiter);
+    }
+  }
+
+  void synchronize(Entries entries) {
+    synchronizer.request(entries);
+  }
+
+  /** Copies the references to all entries, for a last synchronization after the data grid has stopped. */
+  void synchronizeAtClose() {
+    Map<String, byte[]> copy = new HashMap<>();
+    all.forEach(copy::put);
+    lastEntries = copy::forEach;
+  }
+
+  boolean isFailing() {
+    return failing;
   }
 
   List<Problem> problems() {
-    return problems;
+    return status.problems(backlog.size());
   }
 
   private void work() {
-    while (open) {
-      try {
-        Write first = waiting.poll(1, TimeUnit.SECONDS);
-        if (first != null) {
-          writeWaiting(first);
-        }
-        if (failing ? !clock.instant().isBefore(retry) : medium.isStale()) {
-          writeAll();
-        }
-      } catch (InterruptedException unexpected) { // nobody has a reason to
-        StoreLog.LOG.debug("interrupted", unexpected);
-      }
+    while (!closing) {
+      writeNextBatch();
     }
-    do {
-      writeWaiting(WAKE);
-    } while (!waiting.isEmpty());
-    medium.end();
+    retries.reset();
+    flush();
+    Entries last = lastEntries;
+    if (last != null && !abandoned) {
+      synchronizer.runNow(last).ifPresent(status::synchronizationFailed);
+      flush();
+    }
+    if (!abandoned) {
+      isolated.retryAll();
+    }
+    medium.close();
   }
 
-  private void writeWaiting(Write first) {
-    List<Write> some = new ArrayList<>(List.of(first));
-    waiting.drainTo(some, AT_A_TIME);
-    some.removeAll(List.of(WAKE));
-    if (!failing && !some.isEmpty()) {
-      try {
-        medium.write(some.stream().map(Write::entry).toList());
-      } catch (Exception failed) {
-        fail(failed);
-      }
+  private void flush() {
+    while (!abandoned && backlog.queued() > 0) {
+      writeNextBatch();
     }
-    some.forEach(write -> write.done().complete(null));
+    synchronized (this) {
+      var unused = Thread.interrupted(); // close() meant a batch that has ended meanwhile
+    }
   }
 
-  private void writeAll() {
-    failing = false;
+  private void writeNextBatch() {
+    List<Change> batch = List.of();
     try {
-      medium.begin();
-      List<Entry<String, byte[]>> some = new ArrayList<>();
-      present.forEach((key, value) -> {
-        some.add(Map.entry(key, value));
-        if (some.size() == AT_A_TIME) {
-          writeSome(some);
-          writeWaiting(WAKE); // or the whole cluster waits
-        }
-      });
-      writeSome(some);
-      medium.complete();
-      if (told) {
-        StoreLog.LOG.writesAgain(medium);
+      TimeUnit.NANOSECONDS.sleep(retries.nanosUntilDue());
+      batch = backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
+      if (!batch.isEmpty() || !closing) {
+        batchBegins();
+        written(batch, medium.write(batch).keySet());
       }
-      told = false;
-      problems = List.of();
-    } catch (Exception failed) {
-      fail(failed);
+    } catch (InterruptedException byClose) {
+      retries.reset();
+    } catch (Exception | Error failure) {
+      retries.failed();
+      if ((failing || retries.failures() > 1) && medium.rejectsSingleEntries()) {
+        batch.forEach(backlog::isolate);
+        batchEnds();
+      } else if (retries.isPersistent()) {
+        fail(FailureText.of(failure));
+      }
     }
   }
 
-  private void writeSome(List<Entry<String, byte[]>> some) {
-    try {
-      medium.write(some);
-      some.clear();
-    } catch (Exception failed) {
-      throw new CompletionException(failed.getMessage(), failed);
+  private void written(List<Change> batch, Set<String> notReplaced) {
+    List<Change> written = new ArrayList<>(batch.size());
+    for (Change change : batch) {
+      if (notReplaced.contains(change.key())) {
+        backlog.isolate(change);
+      } else {
+        written.add(change);
+        if (change.removal()) {
+          recent.remove(change.key());
+        } else if (policy.refuses()) {
+          recent.put(change.key(), change);
+        }
+      }
+    }
+    batchEnds();
+    backlog.written(written);
+    if (!backlog.isBehind()) {
+      status.caughtUp();
     }
   }
 
-  private void fail(Exception failed) {
-    medium.end();
+  private synchronized void batchBegins() {
+    batchTicks = Math.max(batchTicks, 0); // a retry does not restart the timeout
+  }
+
+  private synchronized void batchEnds() {
+    retries.reset();
+    batchTicks = -1;
+    if (failing && !abandoned) {
+      backlog.resume();
+      failing = false;
+    }
+  }
+
+  private synchronized void watch() {
+    int limit = (int) (policy.timeout().toMillis() / TICK_MILLIS);
+    String reason = "no write has succeeded within " + policy.timeout();
+    if (!failing && batchTicks >= 0 && ++batchTicks > limit) {
+      fail(reason);
+    }
+    isolated.releaseOverdue(limit, reason);
+  }
+
+  private synchronized void fail(String reason) {
     failing = true;
-    retry = clock.instant().plus(RETRY);
-    if (!told && open) {
-      StoreLog.LOG.notWritten(medium, String.valueOf(failed.getMessage()), RETRY, failed);
-      told = true;
-      problems = List.of(
-          new Problem("store-failing", "SUPV00424: Cannot write to " + medium, 1, clock.instant()));
-    }
+    status.failing(reason);
+    backlog.suspend();
   }
 
-  /** Returns once all that waits is written. */
+  /** Flushes for as long as the backlog shrinks, and logs how many entries remain unwritten. */
   void close() {
-    open = false;
-    waiting.add(WAKE);
+    maintenance.shutdownNow();
+    synchronized (this) {
+      closing = true;
+      backlog.wake();
+      if (failing) {
+        thread.interrupt(); // retry now, and not on the connection that hangs
+      }
+    }
     boolean interrupted = Thread.interrupted();
     try {
-      thread.join(MILLIS_TO_END);
+      int before;
+      do {
+        before = backlog.size();
+        thread.join(policy.hardLimit().toMillis());
+      } while (thread.isAlive() && backlog.size() != before);
+      abandon();
+      thread.join(TICK_MILLIS);
+      var unused = maintenance.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException again) {
+      abandon();
       interrupted = true;
+    }
+    if (backlog.size() > 0) {
+      StoreLog.LOG.notFlushed(backlog.size(), medium);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private synchronized void abandon() {
+    abandoned = true;
+    thread.interrupt();
+    backlog.suspend();
   }
 }

@@ -1,0 +1,19 @@
+package io.supervised;
+
+/**
+ * The call or operation ran, but the store has not confirmed its change, and {@code supervised.store.on-failure} is {@code refuse}. The change
+ * stays in memory and is stored when the store recovers; it may be lost if all nodes stop before that. Retry only if running it twice does no harm.
+ */
+public class StoreOutcomeUnknownException extends OutcomeUnknownException {
+
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * Creates an exception.
+   *
+   * @param message id, fact, value, and what to do
+   */
+  public StoreOutcomeUnknownException(String message) {
+    super(message);
+  }
+}

@@ -1,0 +1,111 @@
+package io.supervised.engine.store;
+
+import io.supervised.engine.problem.Problem;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks what is wrong with the store, logs each condition once, and lists the current ones as problems. Thread-safe. */
+final class StoreStatus {
+
+  private static final int MAX_LOGGED_ROWS = 10;
+
+  private record Fault(String message, Instant since) {}
+
+  private final Medium medium;
+  private final Clock clock;
+  private final String consequence;
+  private final Map<String, Fault> rejected = new LinkedHashMap<>();
+  private final Map<String, Fault> foreign = new LinkedHashMap<>();
+  private @Nullable Fault outage;
+  private @Nullable Fault unsynchronized;
+
+  StoreStatus(Medium medium, boolean refuses, Clock clock) {
+    this.medium = medium;
+    this.clock = clock;
+    this.consequence = refuses ? StoreLog.LOG.refusing() : StoreLog.LOG.continuing();
+  }
+
+  synchronized void failing(String reason) {
+    outage = update(outage, StoreLog.LOG.notWritten(medium, reason, consequence));
+  }
+
+  synchronized void caughtUp() {
+    if (outage != null) {
+      outage = null;
+      StoreLog.LOG.writesAgain(medium);
+    }
+  }
+
+  synchronized void synchronizationFailed(String reason) {
+    if (outage == null) {
+      unsynchronized = update(unsynchronized, StoreLog.LOG.notSynchronized(medium, reason));
+    }
+  }
+
+  synchronized void synchronizationDone() {
+    unsynchronized = null;
+  }
+
+  private Fault update(@Nullable Fault known, String message) {
+    if (known == null) {
+      StoreLog.LOG.error(message);
+    }
+    return new Fault(message, known == null ? clock.instant() : known.since());
+  }
+
+  synchronized void rejected(Change change, String reason) {
+    if (!foreign.containsKey(change.key())) {
+      add(
+          rejected,
+          change,
+          StoreLog.LOG.rowRejected(
+              medium, change.child(), change.entry().length, reason, consequence));
+    }
+  }
+
+  synchronized void foreign(Change change) {
+    rejected.remove(change.key());
+    add(foreign, change, StoreLog.LOG.secondCluster(medium, change.child(), consequence));
+  }
+
+  private void add(Map<String, Fault> faults, Change change, String message) {
+    Fault known = faults.get(change.key());
+    boolean quiet = known == null && faults.size() >= MAX_LOGGED_ROWS;
+    faults.put(change.key(), quiet ? new Fault(message, clock.instant()) : update(known, message));
+  }
+
+  synchronized void written(String key) {
+    rejected.remove(key);
+    foreign.remove(key);
+  }
+
+  synchronized boolean isForeign(String key) {
+    return foreign.containsKey(key);
+  }
+
+  synchronized boolean isReported(String key) {
+    return rejected.containsKey(key) || foreign.containsKey(key);
+  }
+
+  synchronized List<Problem> problems(int backlog) {
+    List<Problem> problems = new ArrayList<>();
+    list("store-failing", Stream.ofNullable(outage), backlog, problems);
+    list("store-second-cluster", foreign.values().stream(), foreign.size(), problems);
+    list("store-rejected-rows", rejected.values().stream(), rejected.size(), problems);
+    list("store-maintenance", Stream.ofNullable(unsynchronized), 1, problems);
+    problems.addAll(medium.problems());
+    return problems;
+  }
+
+  private static void list(String kind, Stream<Fault> faults, int count, List<Problem> problems) {
+    faults
+        .findFirst()
+        .ifPresent(first -> problems.add(new Problem(kind, first.message(), count, first.since())));
+  }
+}

@@ -1,0 +1,104 @@
+package io.supervised.engine.store;
+
+import io.supervised.engine.jdbc.SqlErrors;
+import io.supervised.engine.jdbc.Transactions;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.store.EntryTable.Row;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Direct access to single rows, for children whose state is written in the application's transaction. No exception contains state. Thread-safe. */
+public final class TransactionalRows {
+
+  private final Supplier<DataSource> dataSource;
+  private final EntryTable table;
+  private final Transactions transactions;
+  private final Duration limit;
+
+  TransactionalRows(Supplier<DataSource> dataSource, EntryTable table, Duration limit) {
+    this.dataSource = dataSource;
+    this.table = table;
+    this.transactions = new Transactions(dataSource, EntryTable.DEFINITION);
+    this.limit = limit;
+  }
+
+  /** Reads the committed entry of a key, outside the caller's transaction; null if there is none. */
+  public byte @Nullable [] read(String key) throws SQLException {
+    return inOwnTransaction(connection -> table.entry(connection, key)).orElse(null);
+  }
+
+  /**
+   * Replaces an entry if the row has the expected version, outside the caller's transaction. Waits for a row lock.
+   *
+   * @param expected null if there must be no row
+   * @throws SQLException if the outcome is unknown
+   */
+  public boolean replace(String key, byte @Nullable [] expected, byte[] entry) throws SQLException {
+    Row row = table.row(Change.write(key, entry));
+    return inOwnTransaction(connection -> {
+      boolean replaced = expected == null
+          ? insert(connection, row)
+          : table.update(connection, row, EntryCodec.newness(expected));
+      if (replaced) {
+        connection.commit();
+      }
+      return replaced;
+    });
+  }
+
+  private boolean insert(Connection connection, Row row) throws SQLException {
+    try {
+      table.insert(connection, List.of(row));
+      return true;
+    } catch (SQLException failed) {
+      connection.rollback();
+      if (table.newness(connection, List.of(row)).isEmpty()) {
+        throw failed;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Replaces an older entry within the transaction of the calling thread, and does not commit.
+   *
+   * @return false if the row is missing or not older
+   * @throws SQLException also if the connection is not enlisted in a transaction
+   */
+  public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
+    Row row = table.row(Change.write(key, entry));
+    try (Connection connection = dataSource.get().getConnection()) {
+      if (connection.getAutoCommit()) {
+        throw new SQLException(StoreLog.LOG.notEnlisted());
+      }
+      // compared here, since an ordering in SQL would depend on the collation
+      Optional<String> older =
+          table.lock(connection, row).filter(stored -> stored.compareTo(row.newness()) < 0);
+      return older.isPresent() && table.update(connection, row, older.get());
+    } catch (SQLException failed) {
+      throw withoutState(failed);
+    }
+  }
+
+  private <V> V inOwnTransaction(Transactions.Work<V> work) throws SQLException {
+    try {
+      return transactions.withoutSetup(limit, work);
+    } catch (Exception failed) {
+      if (failed instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw withoutState(failed);
+    }
+  }
+
+  private static SQLException withoutState(Exception failed) {
+    return new SQLException(
+        SqlErrors.describe(failed), failed instanceof SQLException sql ? sql.getSQLState() : null);
+  }
+}
