@@ -44,6 +44,7 @@
     <!-- the one of Infinispan 16.1.4 is not published -->
     <infinispan-annotations.version>16.1.0</infinispan-annotations.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <picocli.version>4.7.7</picocli.version>
     <!-- Infinispan and smallrye-config each bring a different one -->
     <smallrye-common.version>2.17.1</smallrye-common.version>
 
@@ -116,6 +117,11 @@
         <groupId>org.wildfly.security</groupId>
         <artifactId>wildfly-elytron-x500-cert</artifactId>
         <version>2.6.4.Final</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>com.cronutils</groupId>

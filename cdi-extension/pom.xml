@@ -162,6 +162,10 @@
                   <pattern>io.smallrye.common</pattern>
                   <shadedPattern>io.supervised.shaded.smallrye.common</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>picocli</pattern>
+                  <shadedPattern>io.supervised.shaded.picocli</shadedPattern>
+                </relocation>
               </relocations>
               <filters>
                 <filter>
@@ -189,6 +193,7 @@
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
                     <Main-Class>io.supervised.engine.admin.AdminCommand</Main-Class>
+                    <Implementation-Version>${project.version}</Implementation-Version>
                     <Dependencies>jdk.unsupported, jdk.httpserver, jdk.jfr optional</Dependencies>
                   </manifestEntries>
                 </transformer>

@@ -39,6 +39,10 @@
       <artifactId>jboss-logging</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <!-- makes certificates, which the JDK can only read -->
       <groupId>org.wildfly.security</groupId>
       <artifactId>wildfly-elytron-x500-cert</artifactId>
@@ -159,6 +163,7 @@
             <manifestEntries>
               <!-- WildFly shows sun.reflect to those alone who ask -->
               <Dependencies>jdk.unsupported, jdk.jfr optional</Dependencies>
+              <Implementation-Version>${project.version}</Implementation-Version>
             </manifestEntries>
           </archive>
         </configuration>

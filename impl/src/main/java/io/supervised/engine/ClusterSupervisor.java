@@ -4,7 +4,6 @@ import io.supervised.Child;
 import io.supervised.StartupException;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminEndpoint;
-import io.supervised.engine.admin.CallReports;
 import io.supervised.engine.admin.EventRecorder;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.call.CallRouter;
@@ -28,7 +27,6 @@ import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -143,7 +141,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       EngineLog.LOG.joined(
           localNode(), cluster.name(), joining.place(), millis, nodes(), cluster.trust());
       joined = true;
-      openAdmin(cluster.name());
+      openAdmin(joining);
     } catch (RuntimeException | Error failed) {
       slot.set(null);
       joining.giveUp();
@@ -151,15 +149,14 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     }
   }
 
-  private void openAdmin(String cluster) {
+  private void openAdmin(Node node) {
     AdminOptions options = plan.configuration().admin();
     if (options.isOpen()) {
-      // with the children of all supervisors, by the names that the cluster calls them
-      Supervisor all =
-          new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
-      CallReports calls = (named, busiest) ->
-          slot.present().map(running -> running.calls(named, busiest)).orElse(Map.of());
-      admin = AdminEndpoint.open(options, cluster, all, calls, events, this::health, plan.loader());
+      admin = AdminEndpoint.open(
+          options,
+          Optional.empty(),
+          AdminWiring.routes(plan, node, slot, events, this::health),
+          plan.loader());
     }
   }
 

@@ -3,12 +3,11 @@ package io.supervised.engine.admin;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
-import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 390 to 399. */
+/** Ids 390, 391, 394 to 399, and 1120 to 1139. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface AdminLog extends BasicLogger {
 
@@ -27,14 +26,6 @@ interface AdminLog extends BasicLogger {
               + " supervised.admin.port to others")
   void notOpen(int first, int last, String address, String why);
 
-  @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 392, value = "By the admin endpoint, %s was asked for from %s: %s")
-  void ordered(String what, String by, String how);
-
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(id = 393, value = "A request to the admin endpoint failed: %s")
-  void failed(String request, @Cause Throwable cause);
-
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 394,
@@ -42,4 +33,10 @@ interface AdminLog extends BasicLogger {
           "There is no admin endpoint on this node, which runs all the same: the application can't see the JDK's HTTP server (%s). Let"
               + " the server give it the module jdk.httpserver, or remove supervised.admin.port")
   void noHttpServer(String missing);
+
+  @Message(id = 1120, value = "There is no child '%s'. Check the name")
+  String noChild(String name);
+
+  @Message(id = 1121, value = "%s = '%s' is not valid: give %s")
+  IllegalArgumentException invalid(String parameter, String value, String expected);
 }

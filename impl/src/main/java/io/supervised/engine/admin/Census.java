@@ -57,7 +57,7 @@ final class Census {
       return states.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** As {@link Json} and {@link TextTable} write it. */
+    /** Returns the counts as fields of a response. */
     Map<String, Object> told() {
       Map<String, Object> told = new LinkedHashMap<>();
       told.put("children", children());

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** What can be read, as maps and lists for {@link Json} and {@link TextTable}. Thread-safe. */
+/** Answers read requests with maps and lists. Thread-safe. */
 final class Reports {
 
   private static final int USUAL = 100;
@@ -34,20 +34,14 @@ final class Reports {
   private final Supplier<NodeHealth> health;
   private final List<Setting> settings;
 
-  Reports(
-      String cluster,
-      Supervisor supervisor,
-      CallReports calls,
-      RecentEvents events,
-      Supplier<NodeHealth> health,
-      List<Setting> settings) {
-    this.cluster = cluster;
-    this.supervisor = supervisor;
+  Reports(AdminContext node) {
+    this.cluster = node.cluster();
+    this.supervisor = node.supervisor();
     this.census = new Census(supervisor, System::nanoTime);
-    this.traffic = new Traffic(supervisor, census, calls);
-    this.events = events;
-    this.health = health;
-    this.settings = settings;
+    this.traffic = new Traffic(supervisor, census, node.calls());
+    this.events = node.events();
+    this.health = node.health();
+    this.settings = node.settings();
   }
 
   /** The nodes, and how the one that answers is. */
@@ -136,17 +130,19 @@ final class Reports {
     Explanation explained = supervisor.explain(name);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("child", name);
+    answer.put("exists", explained.child().isPresent());
     explained.child().ifPresent(child -> rows(List.of(child)).forEach(answer::putAll));
     answer.put("why", explained.why());
     answer.put("holder", explained.holder().map(ClusterNode::name).orElse(""));
     answer.put(
         "candidates", explained.candidates().stream().map(ClusterNode::name).toList());
     String at = asked.get("at");
-    if (at != null) {
+    if (at != null) { // the unescaped plus sign of an offset arrives as a space
       answer.put(
           "then",
           Retrospect.at(
-              Retrospect.moment(at, events.now()), events.about(name, RecentEvents.MOST)));
+              Retrospect.moment(at.replace(' ', '+'), events.now()),
+              events.about(name, RecentEvents.MOST)));
     }
     answer.put("events", told(events.about(name, LAST_EVENTS)));
     return answer;

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.TestNodes;
 import io.supervised.engine.TestPorts;
+import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.engine.admin.cli.ExitCodes;
 import io.supervised.engine.child.InstanceFactory;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.options.AdminOptions;
@@ -46,23 +48,22 @@ class AdminCommandTest {
     nodes.close();
   }
 
-  private int run(String... words) throws InterruptedException {
+  private int run(String... words) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     int status = run(text, words);
     said = text.toString(StandardCharsets.UTF_8);
     return status;
   }
 
-  private int run(ByteArrayOutputStream text, String... words) throws InterruptedException {
+  private int run(ByteArrayOutputStream text, String... words) {
     return run(false, text, words);
   }
 
-  private int run(boolean terminal, ByteArrayOutputStream text, String... words)
-      throws InterruptedException {
+  private int run(boolean terminal, ByteArrayOutputStream text, String... words) {
     PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
     String[] all = Arrays.copyOf(words, words.length + 1);
     all[words.length] = "--url=http://127.0.0.1:" + port;
-    return AdminCommand.run(terminal, out, out, all);
+    return CommandRunner.run(terminal, out, out, all);
   }
 
   private static List<String> in(ByteArrayOutputStream text, String expression) {
@@ -80,22 +81,22 @@ class AdminCommandTest {
         "a",
         SupervisedBean.of("a lamp", Lamp.class, InstanceFactory.of(Lamp::new)));
     await().atMost(SOON).until(() -> node.whereIs("a lamp").isPresent());
-    assertThat(run("status")).isEqualTo(AdminCommand.YES);
+    assertThat(run("status")).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("cluster      command-test", "node  children  active");
-    assertThat(run("children", "--name=lamp", "--json")).isEqualTo(AdminCommand.YES);
+    assertThat(run("children", "--name=lamp", "--json")).isEqualTo(ExitCodes.OK);
     assertThat(said).startsWith("{\"children\":[{\"child\":\"a lamp\"");
-    assertThat(run("explain", "a lamp")).isEqualTo(AdminCommand.YES);
+    assertThat(run("explain", "a lamp")).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("why          the name belongs to segment");
-    assertThat(run("explain", "a lamp", "--at=" + Instant.now())).isEqualTo(AdminCommand.YES);
+    assertThat(run("explain", "a lamp", "--at=" + Instant.now())).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("node a, since", "because started on a");
-    assertThat(run("explain", "a lamp", "--at=noon")).isEqualTo(AdminCommand.NO);
+    assertThat(run("explain", "a lamp", "--at=noon")).isEqualTo(ExitCodes.FAILED);
     assertThat(said).contains("give a time in UTC");
-    assertThat(run("health", "ready")).isEqualTo(AdminCommand.YES);
-    assertThat(run("restart", "a lamp")).isEqualTo(AdminCommand.NO);
+    assertThat(run("health", "ready")).isEqualTo(ExitCodes.OK);
+    assertThat(run("restart", "a lamp")).isEqualTo(ExitCodes.FAILED);
     assertThat(said).contains("supervised.admin.token");
-    assertThat(run("restart", "a lamp", "--token=" + TOKEN)).isEqualTo(AdminCommand.YES);
-    assertThat(run("restart", "no lamp", "--token=" + TOKEN)).isEqualTo(AdminCommand.NO);
-    assertThat(run("events")).isEqualTo(AdminCommand.YES);
+    assertThat(run("restart", "a lamp", "--token=" + TOKEN)).isEqualTo(ExitCodes.OK);
+    assertThat(run("restart", "no lamp", "--token=" + TOKEN)).isEqualTo(ExitCodes.FAILED);
+    assertThat(run("events")).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("node up");
   }
 
@@ -105,13 +106,7 @@ class AdminCommandTest {
     AdminOptions options = new AdminOptions(port, "127.0.0.1", Optional.of(TOKEN), false);
     nodes.start(options, "a");
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    Thread following = new Thread(() -> {
-      try {
-        run(text, "events", "--follow", form);
-      } catch (InterruptedException end) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    Thread following = new Thread(() -> run(text, "events", "--follow", form));
     following.start();
     nodes.start("b");
     await().atMost(SOON).until(() -> in(text, "node up").size() >= 2);
@@ -130,24 +125,18 @@ class AdminCommandTest {
         SupervisedBean.of("lamp", Lamp.class, InstanceFactory.of(Lamp::new)));
     await().atMost(SOON).until(() -> node.whereIs("lamp").isPresent());
     node.child(Lamp.class, "lamp").run(Lamp::shine);
-    assertThat(run("top")).isEqualTo(AdminCommand.YES);
+    assertThat(run("top")).isEqualTo(ExitCodes.OK);
     assertThat(said)
         .startsWith("calls        1\n")
         .containsPattern("\nbean +calls +failed .*\nlamp +1 +0 ")
         .containsPattern("\nchild +calls +failed .*\nlamp +1 +0 ")
         .doesNotContain("\033");
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    assertThat(run(true, text, "top", "--once")).isEqualTo(AdminCommand.YES);
-    assertThat(run(true, text, "top", "--json")).isEqualTo(AdminCommand.YES);
+    assertThat(run(true, text, "top", "--once")).isEqualTo(ExitCodes.OK);
+    assertThat(run(true, text, "top", "--json")).isEqualTo(ExitCodes.OK);
     assertThat(in(text, "\033")).isEmpty();
     assertThat(in(text, "(?m)^\\{\"calls\":1,\"failed\":0,")).hasSize(1);
-    Thread looking = new Thread(() -> {
-      try {
-        run(true, text, "top");
-      } catch (InterruptedException end) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    Thread looking = new Thread(() -> run(true, text, "top"));
     looking.start();
     await().atMost(SOON).until(() -> in(text, "\033\\[H\033\\[Jcalls +1").size() >= 2);
     looking.interrupt();
@@ -156,11 +145,11 @@ class AdminCommandTest {
 
   @Test
   void what_makes_no_sense_and_who_does_not_answer_are_told_apart() throws Exception {
-    assertThat(run("explain")).isEqualTo(AdminCommand.USAGE);
-    assertThat(said).contains("explain <child>");
-    assertThat(run("status")).isEqualTo(AdminCommand.SILENCE);
+    assertThat(run("explain")).isEqualTo(ExitCodes.USAGE);
+    assertThat(said).contains("supervised explain", "<child>");
+    assertThat(run("status")).isEqualTo(ExitCodes.UNREACHABLE);
     assertThat(said).contains("Nobody answers at http://127.0.0.1:" + port);
-    assertThat(run("completion")).isEqualTo(AdminCommand.YES);
+    assertThat(run("completion")).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("explain", " top ");
   }
 }

@@ -7,6 +7,7 @@ import io.supervised.engine.WithoutLibrary;
 import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.options.AdminOptions;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,11 +22,14 @@ public class AdminEndpointTest {
     public Optional<String> get() {
       Optional<AdminEndpoint> opened = AdminEndpoint.open(
           new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.empty(), false),
-          "endpoint-test",
-          null,
-          (children, busiest) -> Map.of(),
-          new RecentEvents(Clock.systemUTC()),
-          () -> NodeHealth.ABSENT,
+          Optional.empty(),
+          AdminRoutes.of(new AdminContext(
+              "endpoint-test",
+              null,
+              (children, busiest) -> Map.of(),
+              new RecentEvents(Clock.systemUTC()),
+              () -> NodeHealth.ABSENT,
+              List.of())),
           Opening.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);
       return opened.map(AdminEndpoint::url);

@@ -1,4 +1,4 @@
-package io.supervised.engine.admin;
+package io.supervised.engine.admin.http;
 
 import java.util.ArrayList;
 import java.util.Collection;

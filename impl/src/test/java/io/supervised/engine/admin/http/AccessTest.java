@@ -1,4 +1,4 @@
-package io.supervised.engine.admin;
+package io.supervised.engine.admin.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.supervised.engine.admin;
+package io.supervised.engine.admin.http;
 
 import com.sun.net.httpserver.Headers;
 import io.supervised.engine.options.AdminOptions;
@@ -33,9 +33,9 @@ record Access(AdminOptions options) {
   private boolean hasToken(Headers headers) {
     String shown = Optional.ofNullable(headers.getFirst("Authorization")).orElse("");
     return options.token().isPresent()
-        && shown.startsWith(BEARER)
+        && shown.regionMatches(true, 0, BEARER, 0, BEARER.length())
         && MessageDigest.isEqual(
-            bytes(options.token().get()), bytes(shown.substring(BEARER.length())));
+            bytes(options.token().get()), bytes(shown.substring(BEARER.length()).strip()));
   }
 
   /**

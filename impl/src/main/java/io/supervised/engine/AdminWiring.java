@@ -1,0 +1,36 @@
+package io.supervised.engine;
+
+import io.supervised.Supervisor;
+import io.supervised.engine.admin.AdminContext;
+import io.supervised.engine.admin.AdminRoutes;
+import io.supervised.engine.admin.RecentEvents;
+import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.directory.SupervisorScope;
+import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.node.Node;
+import io.supervised.engine.node.NodePlan;
+import io.supervised.engine.options.Configuration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Connects the routes of the admin endpoint to the running node. */
+final class AdminWiring {
+
+  private AdminWiring() {}
+
+  static Routes routes(
+      NodePlan plan, Node node, NodeSlot slot, RecentEvents events, Supplier<NodeHealth> health) {
+    Configuration configuration = plan.configuration();
+    Supervisor all =
+        new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
+    AdminContext context = new AdminContext(
+        configuration.cluster().name(),
+        all,
+        node::calls,
+        events,
+        health,
+        configuration.admin().given());
+    return AdminRoutes.of(context);
+  }
+}

@@ -1,0 +1,21 @@
+package io.supervised.engine.admin;
+
+import io.supervised.Supervisor;
+import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.options.Setting;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The parts of a node that the built-in routes use.
+ *
+ * @param cluster the cluster's name
+ * @param supervisor sees the children of all named supervisors, by their full names
+ */
+public record AdminContext(
+    String cluster,
+    Supervisor supervisor,
+    CallReports calls,
+    RecentEvents events,
+    Supplier<NodeHealth> health,
+    List<Setting> settings) {}

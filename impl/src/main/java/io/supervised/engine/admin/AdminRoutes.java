@@ -1,0 +1,52 @@
+package io.supervised.engine.admin;
+
+import static io.supervised.engine.admin.http.Permission.PUBLIC;
+import static io.supervised.engine.admin.http.Permission.READ;
+import static io.supervised.engine.admin.http.Permission.TOKEN;
+
+import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.admin.http.Routes;
+import java.util.List;
+import java.util.Map;
+
+/** Lists the routes for the page, the probes, the reports and the actions. */
+public final class AdminRoutes {
+
+  private AdminRoutes() {}
+
+  /** Returns a table to which the caller may add further routes. */
+  public static Routes of(AdminContext node) {
+    Routes routes = new Routes();
+    routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
+    routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));
+    routes.get("/page.js", PUBLIC, new PageRoute("page.js", "text/javascript"));
+    routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));
+    routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
+
+    Reports reports = new Reports(node);
+    routes.get("/api/status", READ, request -> Response.of(reports.status()));
+    routes.get("/api/beans", READ, request -> Response.of(reports.beans()));
+    routes.get("/api/top", READ, request -> Response.of(reports.top(request.parameters())));
+    routes.get("/api/settings", READ, request -> Response.of(reports.settings()));
+    routes.get("/api/plan", READ, request -> Response.of(reports.plan()));
+    routes.get("/api/events", READ, request -> Response.of(reports.events(request.parameters())));
+    routes.get(
+        "/api/children", READ, request -> Response.of(reports.children(request.parameters())));
+
+    AdminActions actions = new AdminActions(node.supervisor());
+    Route explain =
+        request -> Response.of(reports.child(request.required("name"), request.parameters()));
+    // the name can be in the query too, because browsers remove "." and ".." from a path
+    for (String child : List.of("/api/children/{name}", "/api/child")) {
+      routes.get(child, READ, explain);
+      routes.post(child + "/restart", actions::restart, "name");
+      routes.post(child + "/terminate", actions::terminate, "name");
+      routes.post(child + "/move", actions::move, "name", "node");
+    }
+    routes.post("/api/drain", new DrainRoute(node.supervisor()), "wait");
+    routes.post("/api/resume", request -> actions.resume());
+    routes.post("/api/rebalance", request -> actions.rebalance());
+    return routes;
+  }
+}

@@ -1,0 +1,57 @@
+package io.supervised.engine.admin;
+
+import io.supervised.Supervisor;
+import io.supervised.engine.admin.http.Request;
+import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.text.Durations;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Starts to drain the local node, and waits for the end of the drain for as long as the parameter {@code wait} allows. */
+record DrainRoute(Supervisor supervisor) implements Route {
+
+  @Override
+  public Response handle(Request request) {
+    Duration wait = request.optional("wait").map(DrainRoute::duration).orElse(Duration.ZERO);
+    Map<String, Object> answer = new LinkedHashMap<>();
+    answer.put("done", completes(supervisor.drain().toCompletableFuture(), wait));
+    answer.put("node", supervisor.localNode().name());
+    return Response.of(answer);
+  }
+
+  private static Duration duration(String text) {
+    try {
+      Duration wait = Durations.parse(text);
+      if (!wait.isNegative() && wait.compareTo(Duration.ofDays(1)) <= 0) {
+        return wait;
+      }
+    } catch (DateTimeParseException malformed) {
+      // reported below
+    }
+    throw AdminLog.LOG.invalid("wait", text, "a duration of up to 24h, such as 30s");
+  }
+
+  private static boolean completes(CompletableFuture<Void> drain, Duration wait) {
+    try {
+      drain.get(wait.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException inProgress) {
+      return false;
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause
+          ? cause
+          : new CompletionException(failed);
+    }
+  }
+}

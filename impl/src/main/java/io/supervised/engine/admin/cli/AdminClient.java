@@ -1,0 +1,152 @@
+package io.supervised.engine.admin.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.time.Duration;
+
+/**
+ * Sends requests to the admin endpoint. Methods throw {@link CommandFailure}: with the node's message if it refuses the request, or with
+ * {@link ExitCodes#UNREACHABLE} if it does not answer. A POST is never sent twice.
+ */
+final class AdminClient {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int CHUNK_BYTES = 64 * 1024;
+  private static final int HIGHEST_PORT = 65_535;
+
+  private final String url;
+  private final String token;
+  private final boolean json;
+  private Duration readTimeout = TIMEOUT;
+
+  AdminClient(RootCommand options) {
+    this.url = baseUrl(options.url.strip());
+    this.token = options.token.replace("\uFEFF", "").strip();
+    this.json = options.json;
+    if (token.chars().anyMatch(Character::isISOControl)) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "The token contains a line break or a control character");
+    }
+  }
+
+  /** The message omits the value, which may contain a password. */
+  private static String baseUrl(String text) {
+    try {
+      URL url = new URI(text).toURL();
+      if (url.getProtocol().matches("https?")
+          && !url.getHost().isEmpty()
+          && url.getPort() <= HIGHEST_PORT
+          && url.getUserInfo() == null
+          && url.getQuery() == null) {
+        return text.replaceFirst("/?(#.*)?$", "/");
+      }
+    } catch (URISyntaxException | IOException | IllegalArgumentException malformed) {
+      // reported below
+    }
+    throw new CommandFailure(
+        ExitCodes.USAGE,
+        "--url or SUPERVISED_ADMIN_URL is not valid: give http://HOST:PORT or https://HOST:PORT");
+  }
+
+  /** Lets the node stay silent for this long, at most 24 days, in addition to the usual 30 seconds. */
+  AdminClient waiting(Duration extra) {
+    readTimeout = TIMEOUT.plus(extra);
+    return this;
+  }
+
+  String get(Target target) {
+    return exchange(target, connection -> text(body(connection)));
+  }
+
+  /** Returns true for a success, and false for status 503. */
+  boolean probe(Target target) {
+    return exchange(target, connection -> {
+      if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE) {
+        return false;
+      }
+      body(connection).close();
+      return true;
+    });
+  }
+
+  String post(Target target) {
+    return exchange(target, connection -> {
+      connection.setDoOutput(true);
+      connection.setFixedLengthStreamingMode(0); // otherwise the JDK repeats a failed POST
+      connection.getOutputStream().close();
+      return text(body(connection));
+    });
+  }
+
+  /** Streams the response to a GET. A read fails if the node aborts the response. The caller closes the stream. */
+  InputStream download(Target target) {
+    return exchange(target, AdminClient::body);
+  }
+
+  /** Streams a POST body of any length, and then the response. The caller closes both streams. */
+  InputStream upload(Target target, InputStream content) {
+    get(Target.of("api", "token")); // a refusal during the upload would look like a lost connection
+    return exchange(target, connection -> {
+      connection.setDoOutput(true);
+      connection.setChunkedStreamingMode(CHUNK_BYTES);
+      connection.setRequestProperty("Content-Type", "application/octet-stream");
+      OutputStream out = connection.getOutputStream();
+      try {
+        content.transferTo(out);
+      } catch (IOException | RuntimeException failed) {
+        connection.disconnect(); // closing the stream would mark the body as complete
+        throw failed;
+      }
+      out.close();
+      return body(connection);
+    });
+  }
+
+  private interface Exchange<T> {
+    T over(HttpURLConnection connection) throws IOException;
+  }
+
+  private <T> T exchange(Target target, Exchange<T> exchange) {
+    try {
+      HttpURLConnection connection =
+          (HttpURLConnection) URI.create(url + target.encoded()).toURL().openConnection();
+      connection.setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()));
+      connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
+      connection.setRequestProperty("Accept", json ? "application/json" : "text/plain");
+      if (!token.isEmpty()) {
+        connection.setRequestProperty("Authorization", "Bearer " + token);
+      }
+      return exchange.over(connection);
+    } catch (IOException silence) {
+      throw new CommandFailure(
+          ExitCodes.UNREACHABLE,
+          "Nobody answers at " + url + ": " + silence.getMessage()
+              + ". Set supervised.admin.port on a node, and give its address with --url or SUPERVISED_ADMIN_URL");
+    }
+  }
+
+  private static InputStream body(HttpURLConnection connection) throws IOException {
+    int status = connection.getResponseCode();
+    if (status / 100 == 2) {
+      return connection.getInputStream();
+    }
+    InputStream error = connection.getErrorStream();
+    String message = error == null ? "" : text(error).strip();
+    throw new CommandFailure(
+        ExitCodes.FAILED,
+        message.isEmpty() ? "The server answered with HTTP status " + status : message);
+  }
+
+  private static String text(InputStream body) throws IOException {
+    try (body) {
+      return new String(body.readAllBytes(), UTF_8);
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.supervised.engine.admin.cli;
+
+import java.io.PrintStream;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** Lists the commands, and holds the options that all of them accept. */
+@Command(
+    name = "supervised",
+    description = "Monitors and manages a cluster through the admin endpoint of a node.",
+    synopsisSubcommandLabel = "COMMAND",
+    versionProvider = RootCommand.Version.class,
+    footer = "%nPut -- before a name that starts with a dash.",
+    subcommands = {
+      StatusCommand.class,
+      TopCommand.class,
+      BeansCommand.class,
+      ChildrenCommand.class,
+      ExplainCommand.class,
+      EventsCommand.class,
+      PlanCommand.class,
+      SettingsCommand.class,
+      HealthCommand.class,
+      RestartCommand.class,
+      TerminateCommand.class,
+      MoveCommand.class,
+      DrainCommand.class,
+      ResumeCommand.class,
+      RebalanceCommand.class,
+      CompletionCommand.class,
+    })
+final class RootCommand {
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      scope = ScopeType.INHERIT,
+      description =
+          "The node's admin endpoint. Default: SUPERVISED_ADMIN_URL, or http://127.0.0.1:17700.")
+  String url = System.getenv().getOrDefault("SUPERVISED_ADMIN_URL", "http://127.0.0.1:17700/");
+
+  @Option(
+      names = "--token",
+      paramLabel = "TOKEN",
+      scope = ScopeType.INHERIT,
+      description = "The admin token. Default: SUPERVISED_ADMIN_TOKEN.")
+  String token = System.getenv().getOrDefault("SUPERVISED_ADMIN_TOKEN", "");
+
+  @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
+  boolean json;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Print this help and exit.")
+  boolean help;
+
+  @Option(names = "--version", versionHelp = true, description = "Print the version and exit.")
+  boolean version;
+
+  final boolean terminal;
+  final PrintStream out;
+  final PrintStream err;
+
+  RootCommand(boolean terminal, PrintStream out, PrintStream err) {
+    this.terminal = terminal;
+    this.out = out;
+    this.err = err;
+  }
+
+  /** Reads the version from the manifest of the jar. */
+  static final class Version implements CommandLine.IVersionProvider {
+
+    @Override
+    public String[] getVersion() {
+      String version = RootCommand.class.getPackage().getImplementationVersion();
+      return new String[] {"supervised " + Objects.toString(version, "(not packaged)")};
+    }
+  }
+}

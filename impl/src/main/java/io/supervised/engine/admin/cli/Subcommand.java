@@ -1,0 +1,38 @@
+package io.supervised.engine.admin.cli;
+
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** The base of all commands. {@link #call} returns one of the {@link ExitCodes}, or throws {@link CommandFailure}. */
+abstract class Subcommand implements Callable<Integer> {
+
+  @CommandLine.Spec
+  CommandLine.Model.@Nullable CommandSpec spec;
+
+  final CommandLine.Model.CommandSpec rootSpec() {
+    return Objects.requireNonNull(spec).root();
+  }
+
+  final RootCommand root() {
+    return (RootCommand) rootSpec().userObject();
+  }
+
+  final AdminClient client() {
+    return new AdminClient(root());
+  }
+
+  /** Prints an answer to standard output, and returns {@link ExitCodes#OK}. */
+  final int print(String answer) {
+    root().out.print(answer.endsWith("\n") ? answer : answer + "\n");
+    return ExitCodes.OK;
+  }
+
+  /** Whether an answer has a field with that literal value. Users' text cannot match: JSON escapes quotes, and tables remove line breaks. */
+  final boolean hasField(String answer, String field, String value) {
+    return root().json
+        ? answer.contains("\"" + field + "\":" + value)
+        : answer.lines().anyMatch(line -> line.matches(field + " +" + value));
+  }
+}

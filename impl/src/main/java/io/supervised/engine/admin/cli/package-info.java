@@ -1,0 +1,5 @@
+/** The command line, a client of the admin endpoint. Each command is a class that {@link io.supervised.engine.admin.cli.RootCommand} lists. */
+@NullMarked
+package io.supervised.engine.admin.cli;
+
+import org.jspecify.annotations.NullMarked;
