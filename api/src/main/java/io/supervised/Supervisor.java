@@ -77,7 +77,8 @@ public interface Supervisor {
    * Starts a child, somewhere in the cluster, unless it is there already from an equal specification. Arguments are equal
    * if their {@code equals} says so, arrays if what is in them is; those of a class without an {@code equals} of its own, if their bytes
    * are. It returns once every member knows of the child, and the node that is responsible for it is starting it: calls
-   * wait for that. A constructor that fails is tried again as after any crash.
+   * wait for that. A passivated child
+   * counts as present, and is activated with its state. A constructor that fails is tried again as after any crash; see also {@link Supervised#onDemand()}.
    *
    * @param <T> the type by which the child is called
    * @param spec what it is to be
@@ -134,7 +135,7 @@ public interface Supervisor {
    *
    * @param name a child's name
    * @throws NoSuchChildException if there is no such child
-   * @throws NotExecutedException if it surely was not restarted
+   * @throws NotExecutedException if it surely was not restarted, as when its state cannot be saved
    * @throws OutcomeUnknownException if that is not known, after {@code supervised.call.deadline} and the time that the child may take
    *     to stop
    * @throws IllegalArgumentException if the name can't be one
@@ -156,7 +157,7 @@ public interface Supervisor {
    * @param name a child's name
    * @param node the name of a member
    * @throws NoSuchChildException if there is no such child
-   * @throws NotExecutedException if it surely was not moved
+   * @throws NotExecutedException if it surely was not moved, as when its state cannot be saved
    * @throws OutcomeUnknownException if that is not known, after {@code supervised.call.deadline} and the time that the child may take
    *     to stop
    * @throws IllegalArgumentException if the name can't be one; if there is no such node, or it is drained, leaves, or is not eligible;
@@ -177,7 +178,7 @@ public interface Supervisor {
    * What its owner told of a child.
    *
    * @param name a child's name
-   * @return empty if there is no such child, or it is declared by a bean and has never started
+   * @return empty if there is no such child, it is passivated, or it is declared by a bean and has never started
    */
   Optional<ChildInfo> find(String name);
 
@@ -233,6 +234,48 @@ public interface Supervisor {
   long countChildren();
 
   /**
+   * Whether a child exists, passivated or not. This neither creates nor activates a child.
+   *
+   * @param name a child's name
+   * @return true if {@link #find} finds the child or it is passivated
+   */
+  default boolean exists(String name) {
+    return find(name).isPresent() || isPassivated(name);
+  }
+
+  /**
+   * Whether a child is passivated. This does not activate it.
+   *
+   * @param name a child's name
+   * @return false if it has an instance, is about to get one, or does not exist
+   */
+  default boolean isPassivated(String name) {
+    return false;
+  }
+
+  /**
+   * One page of the passivated children of the cluster, which {@link #children()} and {@link #find} omit. A child that stays passivated from the
+   * first page to the last is on exactly one page.
+   *
+   * @param from {@link PassivatedPage#next} of the previous page; null for the first page
+   * @param limit the maximum size of the page, at least 1
+   * @return a page
+   * @throws IllegalArgumentException if the limit is less than 1, or {@code from} is not a cursor
+   */
+  default PassivatedPage passivatedChildren(@Nullable String from, int limit) {
+    return new PassivatedPage(List.of(), Optional.empty());
+  }
+
+  /**
+   * The number of passivated children in the cluster.
+   *
+   * @return the number; the cost grows with the number of all children
+   */
+  default long countPassivatedChildren() {
+    return 0;
+  }
+
+  /**
    * The names of the children that run on this node.
    *
    * @return an immutable set, made at the call
@@ -260,7 +303,7 @@ public interface Supervisor {
    *
    * @return completed once nothing that others may have runs here; a second drain, while one is under way or done, ends as and when
    *     the first does; completed exceptionally with a {@link NotExecutedException} if no other member may take anything, from the beginning or by now, so that the node goes on
-   *     as before; if {@link #resume} is called meanwhile; or if the node has not joined or leaves. What follows runs on a thread of
+   *     as before; if the state of a child cannot be saved; if {@link #resume} is called meanwhile; or if the node has not joined or leaves. What follows runs on a thread of
    *     the supervisor's own
    */
   CompletionStage<Void> drain();

@@ -32,7 +32,7 @@ final class CronMethods {
           continue;
         }
         method.setAccessible(true);
-        methods.add(new CronMethod(method, times, cron.missed()));
+        methods.add(new CronMethod(method, times, cron.missed(), cron.value() + " " + cron.zone()));
       } catch (IllegalArgumentException unreadable) {
         objections.accept(what + "(\"" + cron.value()
             + "\"), which is not a cron expression of five fields, for instance 0 3 * * *: "

@@ -5,6 +5,7 @@ import io.supervised.ChildPage;
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.Explanation;
+import io.supervised.PassivatedPage;
 import io.supervised.PlannedMove;
 import io.supervised.Responsibility;
 import io.supervised.Supervisor;
@@ -133,6 +134,30 @@ abstract class ScopedQueries implements Supervisor {
   @Override
   public long countChildren() {
     return directory().map(running -> running.countChildren(this::isOurs)).orElse(0L);
+  }
+
+  @Override
+  public boolean exists(String name) {
+    String full = scope.full(name);
+    return directory().map(running -> running.exists(full)).orElse(false);
+  }
+
+  @Override
+  public boolean isPassivated(String name) {
+    String full = scope.full(name);
+    return directory().map(running -> running.passivated().contains(full)).orElse(false);
+  }
+
+  @Override
+  public PassivatedPage passivatedChildren(@Nullable String from, int limit) {
+    return directory()
+        .map(running -> running.passivated().page(from, limit, scope))
+        .orElseGet(() -> new PassivatedPage(List.of(), Optional.empty()));
+  }
+
+  @Override
+  public long countPassivatedChildren() {
+    return directory().map(running -> running.passivated().count(scope)).orElse(0L);
   }
 
   @Override

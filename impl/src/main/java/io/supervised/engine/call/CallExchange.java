@@ -258,7 +258,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       if (refused.reason() == RefusalReason.ELSEWHERE) {
         outgoing.learn(refused.id(), refused.detail());
       }
-      outgoing.refused(by, refused.id());
+      outgoing.refused(by, refused.id(), refused.detail());
     } else {
       if (absent) {
         outgoing.forget(refused.id());

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.ActivationFailedException;
 import io.supervised.CallCycleException;
 import io.supervised.GivenUpException;
 import io.supervised.NoSuchChildException;
@@ -193,4 +194,10 @@ interface CallLog extends BasicLogger {
 
   @Message(id = 197, value = "%s can't be supervised: %s")
   StartupException unfit(String bean, String objections);
+
+  @Message(
+      id = 1750,
+      value =
+          "The call to child '%s' did not run, because the child failed to start: %s. The log of its node has the stack trace")
+  ActivationFailedException startFailed(String child, String cause);
 }

@@ -2,9 +2,11 @@ package io.supervised.engine.call;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.call.CallFrame.Bytes;
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.NodeId;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -107,8 +109,14 @@ final class CallOutcomes {
     };
   }
 
-  /** The deadline has come, while {@code host} had the call, if anybody had. */
+  /** The deadline has come or the child cannot start, while {@code host} had the call, if anybody had. */
   Outcome late(PendingCall call, @Nullable NodeId host) {
+    Optional<StartFailure> failure = call.startFailure();
+    if (host == null && failure.isPresent()) {
+      return () -> {
+        throw CallLog.LOG.startFailed(call.child(), failure.get().cause());
+      };
+    }
     Duration allowed = allowed(call);
     String node = host == null ? "" : cluster.nameOf(host);
     return () -> {

@@ -2,6 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.Collection;
 import java.util.Optional;
@@ -32,6 +33,16 @@ public interface ChildLocations {
    */
   default boolean startsOnDemand(String child, Predicate<Class<?>> called) {
     return false;
+  }
+
+  /** The class of the bean of a passivated child, if this node is responsible for the child and has the bean. */
+  default Optional<Class<?>> passivatedType(String child) {
+    return Optional.empty();
+  }
+
+  /** Why the last start of the child on this node has failed, if it has. */
+  default Optional<StartFailure> startFailure(String child) {
+    return Optional.empty();
   }
 
   /** Why the child was given up; empty if it was not, or this node is not responsible for it. */

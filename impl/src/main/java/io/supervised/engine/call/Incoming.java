@@ -2,6 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.Collection;
 import java.util.List;
@@ -99,13 +100,18 @@ final class Incoming {
   private void refuse(String absent, Predicate<Class<?>> called, Answer reply) {
     Optional<String> elsewhere = cluster.elsewhere(absent);
     Optional<String> givenUp = cluster.givenUp(absent);
+    Optional<Class<?>> otherType = cluster.passivatedType(absent).filter(called.negate());
     if (elsewhere.isPresent()) {
       reply.refused(RefusalReason.ELSEWHERE, elsewhere.get());
     } else if (givenUp.isPresent()) {
       reply.refused(RefusalReason.GIVEN_UP, givenUp.get());
+    } else if (otherType.isPresent()) {
+      reply.refused(RefusalReason.WRONG_TYPE, otherType.get().getName());
     } else {
+      // Read first, so that the caller sees a failure of the start that it causes as a new one.
+      String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean never = cluster.lacks(absent) && !cluster.startsOnDemand(absent, called);
-      reply.refused(never ? RefusalReason.NO_SUCH_CHILD : RefusalReason.NOT_HERE, "");
+      reply.refused(never ? RefusalReason.NO_SUCH_CHILD : RefusalReason.NOT_HERE, failure);
     }
   }
 

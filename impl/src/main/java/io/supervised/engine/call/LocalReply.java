@@ -33,7 +33,7 @@ record LocalReply(
   @Override
   public void refused(RefusalReason reason, String detail) {
     if (reason.isPassing()) {
-      calls.refused(host, id);
+      calls.refused(host, id, detail);
     } else {
       calls.answered(id, call -> outcomes.refused(call, host, reason, detail));
     }

@@ -2,11 +2,13 @@ package io.supervised.engine.call;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -40,6 +42,7 @@ final class Outbox {
   private boolean paused;
   private int pause = 1;
   private boolean retired;
+  private Optional<StartFailure> startFailure = Optional.empty(); // as reported in this stream
 
   /**
    * An outbox for the calls to one child.
@@ -168,6 +171,24 @@ final class Outbox {
     }
   }
 
+  /** The host has reported, with a refusal, whether the last start of the child has failed. */
+  synchronized void noteStart(CallId id, Optional<StartFailure> failure) {
+    if (id.stream() == stream && failure.isPresent()) {
+      startFailure = failure;
+    }
+  }
+
+  /** Ends the calls for which a start on demand has failed. */
+  private void endAfterFailedStart(NodeId refusing) {
+    Optional<StartFailure> failure = startFailure;
+    startFailure = Optional.empty();
+    List<PendingCall> failed = new ArrayList<>();
+    waiting.values().removeIf(call -> call.givesUpAfter(refusing, failure) && failed.add(call));
+    if (!failed.isEmpty()) { // not under the lock
+      transport.later(0, () -> failed.forEach(call -> call.ended(transport.late(call, null))));
+    }
+  }
+
   /**
    * The host has not made a call, and the child may be elsewhere, or there soon.
    *
@@ -280,6 +301,7 @@ final class Outbox {
       probing = true;
       endStream();
       transport.settled(refusing, stream);
+      endAfterFailedStart(refusing);
       if (refusing.equals(transport.hostOf(child))) {
         pause();
       }

@@ -6,6 +6,7 @@ import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.call.CallFrame.Request;
 import io.supervised.engine.call.CallFrame.Settled;
 import io.supervised.engine.call.Incoming.Arrival;
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.Collection;
 import java.util.Map;
@@ -174,8 +175,11 @@ final class Outgoing implements CallTransport {
   }
 
   /** A call was refused for a reason that passes. */
-  void refused(NodeId by, CallId id) {
+  void refused(NodeId by, CallId id, String detail) {
     Outbox outbox = streams.get(id.stream());
+    if (outbox != null) {
+      outbox.noteStart(id, StartFailure.parse(detail));
+    }
     if (outbox == null || !outbox.refused(id)) {
       settled(by, id.stream()); // it came late, and nobody waits for the stream any more
     }

@@ -1,7 +1,9 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ final class PendingCall {
   private final List<String> context;
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
   private volatile @Nullable Sending sending;
+  private volatile Optional<StartFailure> startFailure = Optional.empty();
+  private @Nullable NodeId refusedBy; // under the lock of its outbox
 
   /** Where a call was sent, and as what. */
   record Sending(NodeId host, CallId id) {}
@@ -87,6 +91,18 @@ final class PendingCall {
   @Nullable
   Sending sending() {
     return sending;
+  }
+
+  /** Notes what a host has reported with a refusal; true if a start on demand has failed since its last one. */
+  boolean givesUpAfter(NodeId host, Optional<StartFailure> failure) {
+    boolean isNew = host.equals(refusedBy) && !failure.equals(startFailure);
+    refusedBy = host;
+    startFailure = failure;
+    return isNew && failure.filter(StartFailure::onDemand).isPresent();
+  }
+
+  Optional<StartFailure> startFailure() {
+    return startFailure;
   }
 
   boolean isLate(long now) {

@@ -32,9 +32,11 @@ record ActivationStart(
       return child.care().make(keeper);
     } catch (Throwable failed) {
       String name = child.plan().name();
+      host.problems().startFailed(name, child.bean(), failed);
+      // By bean: one cause usually affects all of its children.
       host.failures()
           .tell(
-              name,
+              child.bean().name(),
               failed,
               told -> ChildLog.LOG.startFailed(name, child.node(), child.token(), told));
       child.end().startFailed(failed);
@@ -45,6 +47,7 @@ record ActivationStart(
   /** False if it ends already. */
   private boolean becomesActive(Instance created) {
     SupervisedBean bean = child.bean();
+    host.problems().started(child.plan().name());
     child.receive(created);
     boolean active = child.end().permitsActive(() -> {
       host.reports().started(child);

@@ -7,6 +7,7 @@ import io.supervised.engine.commit.CallModes;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ public final class ChildHost {
   private final ChildReports reports;
   private final Clock clock;
   private final Codec states;
+  private final ChildProblems problems = new ChildProblems();
+  private final Instant since;
   private final CallChains chains = new CallChains();
   private final FailureLog failures = new FailureLog(System::nanoTime);
   private final Map<Class<?>, List<TimedMethod>> timed = new ConcurrentHashMap<>();
@@ -58,6 +61,7 @@ public final class ChildHost {
     this.permission = permission;
     this.reports = reports;
     this.clock = clock;
+    this.since = clock.instant();
     this.states = states;
   }
 
@@ -264,6 +268,15 @@ public final class ChildHost {
 
   ChildReports reports() {
     return reports;
+  }
+
+  public ChildProblems problems() {
+    return problems;
+  }
+
+  /** When this node started. */
+  public Instant since() {
+    return since;
   }
 
   FailureLog failures() {

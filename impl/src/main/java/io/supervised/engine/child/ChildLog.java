@@ -13,7 +13,7 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 150 to 169. */
+/** Ids 150 to 169 and 1650 to 1699. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface ChildLog extends BasicLogger {
 
@@ -124,10 +124,7 @@ interface ChildLog extends BasicLogger {
   OutcomeUnknownException notKept(String child, ClusterNode node, String why);
 
   @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 168,
-      value =
-          "The same has happened to child '%s' %d more times since it was last told of, which is done once a minute")
+  @Message(id = 168, value = "'%s' failed %d more times with the same error (logged once a minute)")
   void repeated(String child, int times);
 
   @Message(id = 159, value = "A task can't be scheduled after %s. Give a time of at most %s")
@@ -146,4 +143,22 @@ interface ChildLog extends BasicLogger {
           "Child '%s' on node '%s' (%s) is replaced, since a call has been running for %s, which is longer than"
               + " supervised.call.abandon-after. Its thread is interrupted, and then left to itself")
   void replaced(String child, ClusterNode node, Token token, Duration time, @Cause Throwable stack);
+
+  @Message(
+      id = 1650,
+      value =
+          "Children of bean '%s' cannot start: %d, such as '%s' (%s). The log of the node has the stack trace")
+  String startsFailing(String bean, int count, String child, String cause);
+
+  @Message(
+      id = 1651,
+      value =
+          "Children of bean '%s' have a state that cannot be saved: %d, such as '%s' (%s). Correct it before the node stops")
+  String statesUnsaved(String bean, int count, String child, String cause);
+
+  @Message(
+      id = 1652,
+      value =
+          "The last scheduled run of %s failed in %d children, such as '%s' (%s). The log of the node has the stack trace")
+  String runsFailed(String method, int count, String child, String cause);
 }

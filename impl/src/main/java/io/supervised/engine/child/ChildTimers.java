@@ -31,19 +31,21 @@ final class ChildTimers {
   }
 
   private TimedRun run() {
-    return new TimedRun(child, host.chains());
+    return new TimedRun(child, host.chains(), host.problems());
   }
 
   /** Begins what the bean declares; called when the child has become active. */
   void begin(List<TimedMethod> methods, List<CronMethod> crons) {
     for (TimedMethod each : methods) {
-      Work call = instance -> instance.invoke(each.method(), new Object[0]);
+      Work call = run()
+          .monitored(
+              each.method().getName(), instance -> instance.invoke(each.method(), new Object[0]));
       new Timed(call, each.period(), Source.BEAN).after(each.period());
     }
     ticking = crons.stream()
         .map(each -> new CronTimer(each, child, run(), host.threads(), host.clock()))
         .toList();
-    ticking.forEach(CronTimer::begin);
+    ticking.forEach(timer -> timer.begin(host.since()));
     if (over) {
       end();
     }
@@ -52,13 +54,19 @@ final class ChildTimers {
   Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
     Duration checked = TimerRules.delay(delay);
     Runnable given = TimerRules.task(task);
-    return new Timed(instance -> instance.run(given), null, Source.INSTANCE).after(checked);
+    return new Timed(
+            run().monitored("schedule", instance -> instance.run(given)), null, Source.INSTANCE)
+        .after(checked);
   }
 
   Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
     Duration checked = TimerRules.period(period);
     Runnable given = TimerRules.task(task);
-    return new Timed(instance -> instance.run(given), checked, Source.INSTANCE).after(checked);
+    return new Timed(
+            run().monitored("scheduleEvery", instance -> instance.run(given)),
+            checked,
+            Source.INSTANCE)
+        .after(checked);
   }
 
   /** Calls a method of the bean with something that has happened, as soon as the child is active and idle and has heard what came before. */

@@ -37,16 +37,16 @@ final class CronTimer implements Delivery {
   }
 
   /** Begins to wait for ticks; what was missed is due at once, if it is to be made up for. */
-  synchronized void begin() {
+  synchronized void begin(Instant deployed) {
     Instant now = clock.instant();
-    done = firstMissable(now);
+    done = firstMissable(now, deployed);
     orTell(this::waitForNext);
   }
 
-  private Instant firstMissable(Instant now) {
-    Instant last = child.plan().ticks().get(method.name());
+  private Instant firstMissable(Instant now, Instant deployed) {
+    Instant last = method.lastTick(child.plan().ticks(), deployed).orElse(null);
     if (last == null) {
-      var unused = child.note(method.name(), now); // from here on ticks can be missed
+      var unused = child.note(method.tickKey(), now); // from here on ticks can be missed
       return now;
     }
     return method.missed() == Missed.RUN_ONCE || last.isAfter(now) ? last : now;
@@ -64,7 +64,7 @@ final class CronTimer implements Delivery {
     Instant now = clock.instant();
     if (!TickTime.isCredible(done, now)) {
       TimerLog.LOG.clockWasAhead(method.name(), child.plan().name(), done, now);
-      var unused = child.note(method.name(), now);
+      var unused = child.note(method.tickKey(), now);
       done = now;
     }
     return done;
@@ -123,12 +123,14 @@ final class CronTimer implements Delivery {
       return;
     }
     Instant now = clock.instant();
-    if (!child.isNoted(method.name(), now)) {
+    if (!child.isNoted(method.tickKey(), now)) {
       after(ONCE_MORE); // it is about to stop
       return;
     }
     isDone(now);
-    run.of(running -> running.invoke(method.method(), new Object[0]), instance);
+    run.of(
+        run.monitored(method.name(), running -> running.invoke(method.method(), new Object[0])),
+        instance);
     waitForNext();
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.Stateful;
 import io.supervised.engine.child.InstanceFactory.Instance;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -32,6 +33,9 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
   @Override
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
+    if (method.getDeclaringClass() == Stateful.class) {
+      return instance.invoke(method, arguments); // a checkpoint is no call
+    }
     Run run = observer.begins(method);
     Object result;
     try {

@@ -108,4 +108,18 @@ public record SupervisedBean(
     }
     return Optional.empty();
   }
+
+  /** Whether its children work without being called. */
+  public boolean hasOwnWork() {
+    return workLoop().isPresent() || !crons.isEmpty() || !TimedMethod.of(type).isEmpty();
+  }
+
+  /** The {@code @Every} methods that run so often that a child never counts as unused. */
+  public List<String> timersThatKeepItActive() {
+    return policy.onDemand().flatMap(OnDemand::unused).stream()
+        .flatMap(unused ->
+            TimedMethod.of(type).stream().filter(timed -> timed.period().compareTo(unused) <= 0))
+        .map(timed -> timed.method().getName())
+        .toList();
+  }
 }

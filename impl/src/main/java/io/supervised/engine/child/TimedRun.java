@@ -5,11 +5,24 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
 /** How what is due by the clock runs: as a call that nobody has made. */
-record TimedRun(LiveChild child, CallChains chains) {
+record TimedRun(LiveChild child, CallChains chains, ChildProblems problems) {
 
   /** What runs at its time. */
   interface Work {
     void on(Instance instance) throws InvocationTargetException, IllegalAccessException;
+  }
+
+  /** The same work, listed as a problem from a failure until its next success. */
+  Work monitored(String method, Work work) {
+    return instance -> {
+      try {
+        work.on(instance);
+        problems.ran(child.plan(), method);
+      } catch (InvocationTargetException | RuntimeException | Error thrown) {
+        problems.runFailed(child.plan(), method, thrown);
+        throw thrown;
+      }
+    };
   }
 
   void of(Work work, Instance instance) {

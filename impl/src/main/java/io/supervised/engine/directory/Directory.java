@@ -136,10 +136,12 @@ public final class Directory {
   }
 
   private static boolean isNear(ChildEntry entry, String child) {
-    return entry.desired() instanceof DesiredState.Started started
-        && ConstraintText.read(started.spec().constraint())
-            .filter(new NearTo(child)::equals)
-            .isPresent();
+    return entry
+        .storedSpec()
+        .map(StoredSpec::constraint)
+        .flatMap(ConstraintText::read)
+        .filter(new NearTo(child)::equals)
+        .isPresent();
   }
 
   /** The constraint of a placement group, as text. */
@@ -183,12 +185,9 @@ public final class Directory {
   }
 
   private Optional<StoredSpec> specOf(ChildEntry entry) {
-    if (entry.desired() instanceof DesiredState.Moved moved) {
-      return Optional.of(moved.spec());
-    }
-    return entry.desired() instanceof DesiredState.Started started
-        ? Optional.of(started.spec())
-        : entry.child().flatMap(child -> specifications.declared(child.bean()));
+    return entry
+        .storedSpec()
+        .or(() -> entry.child().flatMap(child -> specifications.declared(child.bean())));
   }
 
   /** The same as its users gave it, with arguments and all. */
@@ -210,7 +209,7 @@ public final class Directory {
 
   /** Some of the children that are wanted. */
   public ChildPage children(@Nullable String from, int limit, Predicate<ChildInfo> wanted) {
-    return pages.read(from, limit, (key, entry) -> told(key, entry).filter(wanted));
+    return pages.read(from, limit, (key, entry) -> told(key, entry).filter(wanted), ChildPage::new);
   }
 
   public long countChildren(Predicate<ChildInfo> wanted) {
@@ -218,6 +217,19 @@ public final class Directory {
     registry.forEach((key, entry) ->
         told(key, entry).filter(wanted).ifPresent(there -> count.incrementAndGet()));
     return count.get();
+  }
+
+  /** Reads the entry once, so that a child that is being passivated or activated is not missed. */
+  public boolean exists(String name) {
+    return registry
+        .of(name)
+        .filter(
+            entry -> entry.isPassivated() || told(name, entry, segmentOf(name)).isPresent())
+        .isPresent();
+  }
+
+  public PassivatedChildren passivated() {
+    return new PassivatedChildren(registry, pages);
   }
 
   public Set<String> localChildren() {

@@ -1,7 +1,5 @@
 package io.supervised.engine.directory;
 
-import io.supervised.ChildInfo;
-import io.supervised.ChildPage;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.registry.ChildEntry;
 import java.util.ArrayList;
@@ -9,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,32 +32,36 @@ record Pages(int segments, IntFunction<Map<String, ChildEntry>> source) {
 
   /** What a reader of pages makes of what is known under a registry key; nothing if it is to be left out. */
   @FunctionalInterface
-  interface View {
-    Optional<ChildInfo> of(String key, ChildEntry known);
+  interface View<T> {
+    Optional<T> of(String key, ChildEntry known);
   }
 
   /** The next children that the view shows. */
-  ChildPage read(@Nullable String from, int limit, View view) {
+  <T, P> P read(
+      @Nullable String from,
+      int limit,
+      View<T> view,
+      BiFunction<List<T>, Optional<String>, P> page) {
     if (limit < 1) {
       throw EngineLog.LOG.emptyPage(limit);
     }
     Place begin = from == null ? new Place(0, "") : place(from);
-    List<ChildInfo> found = new ArrayList<>();
+    List<T> found = new ArrayList<>();
     String after = begin.after();
     for (int segment = begin.segment(); segment < segments; segment++) {
       TreeMap<String, ChildEntry> named = new TreeMap<>(source.apply(segment));
       for (Map.Entry<String, ChildEntry> each : named.tailMap(after, false).entrySet()) {
-        Optional<ChildInfo> child = view.of(each.getKey(), each.getValue());
+        Optional<T> child = view.of(each.getKey(), each.getValue());
         if (child.isPresent() && found.size() == limit) {
           String place = new Place(segment, after).toString();
-          return new ChildPage(found, Optional.of(place));
+          return page.apply(found, Optional.of(place));
         }
         child.ifPresent(found::add);
         after = each.getKey();
       }
       after = "";
     }
-    return new ChildPage(found, Optional.empty());
+    return page.apply(found, Optional.empty());
   }
 
   private Place place(String from) {

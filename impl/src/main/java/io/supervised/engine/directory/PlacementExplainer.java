@@ -52,7 +52,10 @@ public record PlacementExplainer(
         history.of(segment),
         child,
         why(now, segment, holder.orElse(null), candidates, constraint, ruling)
-            + whatItWaitsFor(now, holder, candidates, child));
+            + whatItWaitsFor(now, holder, candidates, child)
+            + (directory.passivated().contains(name)
+                ? "; the child is passivated until its next call"
+                : ""));
   }
 
   /** A move for the sake of balance interrupts no work, and some beans want none. */

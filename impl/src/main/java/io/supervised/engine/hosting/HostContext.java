@@ -4,6 +4,7 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.WriteRule;
@@ -82,6 +83,17 @@ abstract class HostContext implements SegmentContext {
   @Override
   public Optional<DeclaredChild> declared(String child) {
     return host.reader().declared(child);
+  }
+
+  @Override
+  public Optional<SupervisedBean> bean(StoredSpec spec) {
+    return Optional.ofNullable(host.plan().beans().get(spec.bean()));
+  }
+
+  @Override
+  public CompletionStage<Optional<DesiredState.Passivated>> identify(
+      String child, Optional<StoredSpec> wanted) {
+    return host.threads().compare(() -> host.plan().identify().apply(child, wanted));
   }
 
   @Override

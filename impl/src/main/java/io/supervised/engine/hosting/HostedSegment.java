@@ -4,6 +4,7 @@ import io.supervised.Token;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OnDemand;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.GridView;
@@ -15,6 +16,7 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Handover;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.state.Snapshot;
@@ -213,6 +215,20 @@ final class HostedSegment extends HostContext {
   }
 
   @Override
+  public void expireLater(String child, ChildEntry passivated) {
+    passivated
+        .storedSpec()
+        .flatMap(this::bean)
+        .flatMap(bean -> bean.policy().onDemand())
+        .filter(demand -> !demand.sleeps())
+        .flatMap(OnDemand::unused)
+        .ifPresent(delay -> host.threads()
+            .after(
+                delay.toMillis(),
+                () -> new SegmentPassivation(supervisor).expire(child, passivated)));
+  }
+
+  @Override
   public void put(String child, ChildEntry entry) {
     writes.begun(child, entry);
     host.groups().heard(child, entry);
@@ -228,7 +244,7 @@ final class HostedSegment extends HostContext {
   @Override
   public void forgetState(String child, StoredSpec spec, Version version) {
     SupervisedBean bean = host.plan().beans().get(spec.bean());
-    if (bean != null && bean.state().isPresent()) {
+    if (bean == null || bean.state().isPresent()) {
       DesiredState nothing = new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED);
       var unused = states.kept().write(child, new ChildEntry(nothing, version, version, null));
     }

@@ -8,18 +8,21 @@ import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.History;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentRegistrar;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.WantedChild;
 import io.supervised.event.ChildEvent;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -184,10 +187,37 @@ public final class SegmentHost implements AutoCloseable {
             segment.supervisor().wanted(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
   }
 
-  /** Tells of the children of this node's segments that sleep, with what is remembered of them; on the thread of the segments. */
-  public void sleeping(BiConsumer<String, History> consumer) {
-    threads.execute(
-        () -> segments.values().forEach(segment -> segment.supervisor().sleeping(consumer)));
+  /** Visits the passivated children of this node's segments, on the thread of the segments. */
+  public void forEachPassivated(BiConsumer<String, ChildEntry> consumer) {
+    threads.execute(() ->
+        segments.values().forEach(segment -> segment.supervisor().forEachPassivated(consumer)));
+  }
+
+  /** Passivates or activates a child in its segment; the reply is {@code UNSETTLED} if this node does not hold that. */
+  public CompletableFuture<Reply> passivation(
+      String child, Function<SegmentPassivation, CompletionStage<Reply>> operation) {
+    return ask(
+        reader.segmentOf(child),
+        new Reply(Registrar.Kind.UNSETTLED, ""),
+        segment -> operation.apply(new SegmentPassivation(segment)));
+  }
+
+  /** The entry of a name in a segment that is open on this node. */
+  public Optional<ChildEntry> entry(String child) {
+    return Optional.ofNullable(find(reader.segmentOf(child)))
+        .filter(SegmentSupervisor::isOpen)
+        .map(segment -> segment.known(child));
+  }
+
+  /** The problems of the children in this node's segments. */
+  public List<Problem> problems() {
+    return children
+        .problems()
+        .list(
+            child -> entry(child)
+                .filter(known -> known.runs() || known.isPassivated())
+                .isPresent(),
+            children.runningStates());
   }
 
   // ---- for calls

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.group.ChildGroups;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
@@ -38,6 +39,7 @@ import java.util.function.UnaryOperator;
  * @param stopTimeout how long a child may take to stop, unless its specification says otherwise
  * @param mostOrders how many operations of users may wait
  * @param hasLocalStore whether each node stores entries in a directory of its own
+ * @param identify as {@link io.supervised.engine.segment.SegmentContext#identify}; may block
  */
 public record SegmentPlan(
     Map<String, SupervisedBean> beans,
@@ -53,7 +55,8 @@ public record SegmentPlan(
     Duration rememberEnded,
     Duration stopTimeout,
     int mostOrders,
-    boolean hasLocalStore) {
+    boolean hasLocalStore,
+    BiFunction<String, Optional<StoredSpec>, Optional<DesiredState.Passivated>> identify) {
 
   private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);
 

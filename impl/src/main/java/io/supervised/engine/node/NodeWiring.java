@@ -55,7 +55,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -197,13 +196,15 @@ final class NodeWiring {
         plan.beans(),
         new ChildOperations(operations, registrars, this::child),
         host,
-        new SleepingChildren(registry),
+        segments,
+        registry,
+        plan.codec(supervision.maxState()),
         full -> scope(full).local(full),
         threads.endings());
     this.alarm = new AlarmClock(
         plan.beans(),
         Clock.systemUTC(),
-        now -> segments.sleeping((child, history) -> onDemand.wakeIfDue(child, history, now)));
+        now -> segments.forEachPassivated((child, entry) -> onDemand.wakeIfDue(child, entry, now)));
     this.beans = new BeanComparison(configuration.cluster().name());
     this.past = configuration.admin().isOpen()
         ? Optional.of(new SharedPast(
@@ -269,7 +270,8 @@ final class NodeWiring {
         configuration.supervision().rememberEnded(),
         configuration.childStopTimeout(),
         configuration.calls().outstanding(),
-        configuration.cluster().store().filter(store -> !store.isShared()).isPresent());
+        configuration.cluster().store().filter(store -> !store.isShared()).isPresent(),
+        (child, wanted) -> onDemand.legacy().identify(child, wanted));
   }
 
   private CallExchange exchange(FrameChannel channel) {
@@ -280,8 +282,9 @@ final class NodeWiring {
             names,
             known,
             this::lacks,
-            this::startsOnDemand,
+            () -> onDemand,
             this::givenUp,
+            host.problems()::startFailure,
             open.network()::certificateOf),
         new NodeCallees(name, host, segments),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
@@ -309,10 +312,6 @@ final class NodeWiring {
   /** What this node knows of its segments is true as long as its lease is valid, so that is looked at last. */
   private boolean lacks(String child) {
     return segments.lacks(child) && gate.isValid();
-  }
-
-  private boolean startsOnDemand(String child, Predicate<Class<?>> called) {
-    return onDemand.begin(child, called);
   }
 
   private Optional<String> givenUp(String child) {

@@ -1,13 +1,20 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildSpec;
+import io.supervised.StartResult;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OnDemand;
 import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.hosting.SegmentHost;
 import io.supervised.engine.log.OperationLog;
 import io.supervised.engine.operation.ChildOperations;
-import io.supervised.engine.registry.History;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.StartCause;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +39,8 @@ final class OnDemandChildren {
   private final List<SupervisedBean> beans;
   private final ChildOperations operations;
   private final ChildHost host;
-  private final SleepingChildren sleeping;
+  private final SegmentHost segments;
+  private final LegacyPassivation legacy;
   private final UnaryOperator<String> shown;
   private final Executor waiting;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
@@ -47,13 +55,16 @@ final class OnDemandChildren {
       List<SupervisedBean> beans,
       ChildOperations operations,
       ChildHost host,
-      SleepingChildren sleeping,
+      SegmentHost segments,
+      ChildRegistry registry,
+      Codec states,
       UnaryOperator<String> shown,
       Executor waiting) {
     this.beans = beans;
     this.operations = operations;
     this.host = host;
-    this.sleeping = sleeping;
+    this.segments = segments;
+    this.legacy = new LegacyPassivation(registry, beans, this::candidates, operations, states);
     this.shown = shown;
     this.waiting = waiting;
   }
@@ -64,41 +75,77 @@ final class OnDemandChildren {
    * @param called whether a bean of that class has what is called
    */
   boolean begin(String child, Predicate<Class<?>> called) {
-    Optional<SupervisedBean> fitting = beanOf(child, called);
-    if (fitting.isPresent() && underWay.add(child)) {
-      waiting.execute(() -> start(child, fitting.get()));
+    if (passivatedSpec(child).isPresent()) {
+      if (mayTry(child)) {
+        var unused = segments
+            .passivation(child, segment -> segment.wake(child))
+            .thenRun(() -> underWay.remove(child));
+      }
+      return true;
     }
-    return fitting.isPresent();
+    List<SupervisedBean> fitting =
+        candidates(child).filter(bean -> called.test(bean.type())).toList();
+    if (fitting.size() == 1 && mayTry(child)) {
+      waiting.execute(() -> start(child, fitting.get(0)));
+    }
+    return fitting.size() == 1
+        || segments
+            .entry(child)
+            .filter(ChildEntry::runs)
+            .isPresent(); // another call may have activated it
   }
 
-  private Optional<SupervisedBean> beanOf(String child, Predicate<Class<?>> called) {
+  private boolean mayTry(String child) {
+    return !host.problems().hasJustFailed(child) && underWay.add(child);
+  }
+
+  private Optional<StoredSpec> passivatedSpec(String child) {
+    return segments.entry(child).filter(ChildEntry::isPassivated).flatMap(ChildEntry::storedSpec);
+  }
+
+  /** The bean of a passivated child of this node's segments. */
+  Optional<SupervisedBean> passivatedBean(String child) {
+    return passivatedSpec(child)
+        .flatMap(spec ->
+            beans.stream().filter(bean -> bean.name().equals(spec.bean())).findFirst());
+  }
+
+  private Stream<SupervisedBean> candidates(String child) {
     String name = shown.apply(child);
-    List<SupervisedBean> fitting = beans.stream()
-        .filter(bean -> mayHave(name, bean))
-        .filter(bean -> called.test(bean.type()))
-        .toList();
-    return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
+    return beans.stream().filter(bean -> mayHave(name, bean));
   }
 
-  /** Wakes a child that sleeps if a tick of it is due, by what is remembered of it. */
-  void wakeIfDue(String child, History history, Instant now) {
-    beanOf(child, bean -> true)
-        .filter(bean -> bean.crons().stream().anyMatch(cron -> cron.isDue(history.ticks(), now)))
+  LegacyPassivation legacy() {
+    return legacy;
+  }
+
+  /** Activates a passivated child if one of its ticks is due. */
+  void wakeIfDue(String child, ChildEntry entry, Instant now) {
+    (entry.isLegacyPassivation() ? candidates(child) : passivatedBean(child).stream())
+        .filter(bean -> bean.crons().stream()
+            .anyMatch(cron -> cron.isDue(entry.history().ticks(), host.since(), now)))
+        .findFirst()
         .ifPresent(bean -> begin(child, bean.type()::equals));
   }
 
   private void start(String child, SupervisedBean bean) {
     try {
+      // A holder of release d8b219a finds the state only if the request names its life.
+      UUID life = legacy
+          .state(child)
+          .map(DesiredState.Kept::life)
+          .orElseGet(() -> StartCause.firstCall(UUID.randomUUID()));
       var unused = operations
-          .startWhereItBelongs(
-              ChildSpec.of(bean.type()).named(child).build(),
-              sleeping.life(child).orElseGet(UUID::randomUUID))
-          .whenComplete((started, failure) -> {
-            underWay.remove(child);
+          .startWhereItBelongs(ChildSpec.of(bean.type()).named(child).build(), life)
+          .whenComplete((result, failure) -> {
             if (failure != null) {
               OperationLog.LOG.notStartedOnDemand(
                   child, String.valueOf(ChildOperations.reason(failure).getMessage()));
+            } else if (result instanceof StartResult.Rejected rejected
+                && segments.entry(child).filter(ChildEntry::isLegacyPassivation).isPresent()) {
+              host.problems().startFailed(child, bean, rejected.why());
             }
+            underWay.remove(child);
           });
     } catch (RuntimeException refused) {
       underWay.remove(child);
@@ -162,7 +209,7 @@ final class OnDemandChildren {
       // what comes from now on waits, and meets the next one
       var unusedStage = child
           .holdForEnd()
-          .thenComposeAsync(kept -> end(child, unused, operation(child, kept)), waiting)
+          .thenComposeAsync(kept -> end(child, unused, kept), waiting)
           .whenCompleteAsync(
               (ended, failure) -> {
                 if (failure != null) {
@@ -175,18 +222,12 @@ final class OnDemandChildren {
     }
   }
 
-  /** By which it ends; empty if it can't sleep, since its state may not be there when it wakes. */
-  private Optional<UUID> operation(LiveChild child, boolean kept) {
-    if (child.bean().policy().onDemand().filter(OnDemand::sleeps).isEmpty()) {
-      return Optional.of(UUID.randomUUID());
-    }
-    return kept ? sleeping.end(child.plan().name()) : Optional.empty();
-  }
-
-  private CompletionStage<?> end(
-      LiveChild child, Predicate<LiveChild> unused, Optional<UUID> operation) {
-    return operation.isPresent() && unused.test(child) // a call may have begun before the hold
-        ? operations.end(child.plan().name(), operation.get())
+  private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
+    String name = child.plan().name();
+    boolean passivate =
+        child.bean().policy().onDemand().filter(OnDemand::sleeps).isPresent();
+    return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
+        ? segments.passivation(name, segment -> segment.stopUnused(name, child.token(), passivate))
         : CompletableFuture.completedStage(null);
   }
 }

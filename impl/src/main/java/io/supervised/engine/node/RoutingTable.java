@@ -3,6 +3,8 @@ package io.supervised.engine.node;
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
 import io.supervised.engine.call.ChildLocations;
+import io.supervised.engine.child.StartFailure;
+import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
@@ -13,7 +15,6 @@ import io.supervised.engine.segment.SegmentHint;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Tells from the state of the protocol where calls go.
  *
  * @param lacks whether there surely is no child of a name
- * @param demand whether a child begins to start since a bean is called
+ * @param demand starts children that are called
  * @param why a child was given up, if it was
  * @param certificates by which names nodes have proved themselves
  */
@@ -32,8 +33,9 @@ record RoutingTable(
     ChildNames names,
     KnownNodes known,
     Predicate<String> lacks,
-    BiPredicate<String, Predicate<Class<?>>> demand,
+    Supplier<OnDemandChildren> demand,
     Function<String, Optional<String>> why,
+    Function<String, Optional<StartFailure>> failures,
     Function<NodeId, Optional<String>> certificates)
     implements ChildLocations {
 
@@ -65,7 +67,19 @@ record RoutingTable(
 
   @Override
   public boolean startsOnDemand(String child, Predicate<Class<?>> called) {
-    return !RegistrarNames.isOne(child) && demand.test(child, called);
+    return !RegistrarNames.isOne(child) && demand.get().begin(child, called);
+  }
+
+  @Override
+  public Optional<Class<?>> passivatedType(String child) {
+    return lacks(child)
+        ? demand.get().passivatedBean(child).map(SupervisedBean::type)
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<StartFailure> startFailure(String child) {
+    return failures.apply(child);
   }
 
   @Override

@@ -63,10 +63,17 @@ public record ChildOperations(
    */
   public CompletableFuture<StartResult> startWhereItBelongs(ChildSpec<?> spec, UUID life) {
     int segment = context.directory().segmentOf(spec.name());
-    StoredSpec there = context.specifications().stored(spec, placedStart().inherited(segment));
-    StartOrder order = new StartOrder(spec.name(), life, there.encoded());
+    StartOrder order =
+        new StartOrder(spec.name(), life, storedWhereItBelongs(spec).encoded());
     return start(RegistrarNames.of(segment), what(spec), List.of(order))
         .thenApply(replies -> result(spec, replies.get(0)));
+  }
+
+  /** A specification with the constraint of the segment that its name belongs to. */
+  public StoredSpec storedWhereItBelongs(ChildSpec<?> spec) {
+    return context
+        .specifications()
+        .stored(spec, placedStart().inherited(context.directory().segmentOf(spec.name())));
   }
 
   PlacedStart placedStart() {
@@ -178,15 +185,6 @@ public record ChildOperations(
 
   private static String whatEnds(String child) {
     return "The end of child '" + child + "'";
-  }
-
-  /** Has a child stopped for good by an operation that says why, and waits for nothing; completed when it has stopped. */
-  public CompletableFuture<Reply> end(String child, UUID operation) {
-    return follow(
-        patient(child),
-        whatEnds(child),
-        child,
-        registrar -> registrar.terminate(child, operation, true));
   }
 
   /** Stops a child and starts it again; one that was given up together with all others of its group. */

@@ -64,8 +64,11 @@ public record ChildEntry(
    * and has been for a while.
    */
   public boolean isPassing() {
+    if (isPassivated()) {
+      return true;
+    }
     return desired instanceof DesiredState.Ended ended
-        ? ended.passing() || ended.sleeps()
+        ? ended.passing()
         : desired instanceof DesiredState.Started
             && !desired.life().equals(DesiredState.NO_OPERATION);
   }
@@ -75,6 +78,27 @@ public record ChildEntry(
     return desired instanceof DesiredState.Ended ended
         && ended.passing()
         && history.equals(History.NONE);
+  }
+
+  public boolean isPassivated() {
+    return desired instanceof DesiredState.Passivated || isLegacyPassivation();
+  }
+
+  /** As {@link DesiredState.Ended#isLegacyPassivation}. */
+  public boolean isLegacyPassivation() {
+    return desired instanceof DesiredState.Ended ended && ended.isLegacyPassivation();
+  }
+
+  /** The specification in this entry; a child that its bean declares has none. */
+  public Optional<StoredSpec> storedSpec() {
+    if (desired instanceof DesiredState.Started started) {
+      return Optional.of(started.spec());
+    } else if (desired instanceof DesiredState.Moved moved) {
+      return Optional.of(moved.spec());
+    }
+    return desired instanceof DesiredState.Passivated passivated
+        ? Optional.of(passivated.spec())
+        : Optional.empty();
   }
 
   /** The same, written anew. */
@@ -101,7 +125,7 @@ public record ChildEntry(
 
   /** Whether it is of a child, rather than of where children belong. */
   public boolean isOfChild() {
-    return runs() || desired instanceof DesiredState.Ended;
+    return runs() || isPassivated() || desired instanceof DesiredState.Ended;
   }
 
   /** The child as its holder told of it; empty if it is over or never started. */

@@ -46,18 +46,24 @@ public sealed interface DesiredState {
       this(operation, false);
     }
 
-    /** Of a child that only sleeps: whoever starts it in the same life finds the state that it left. */
-    public static Ended asleep(UUID life) {
-      return new Ended(UUID.nameUUIDFromBytes((life + " sleeps").getBytes(UTF_8)));
+    /** Whether this is a passivated child whose life and specification were not recorded; see {@link Passivated#marker}. */
+    public boolean isLegacyPassivation() {
+      return Passivated.isMarker(operation);
+    }
+  }
+
+  /**
+   * The child exists but has no instance until it is needed.
+   *
+   * @param life the operation that started it, to which its state belongs
+   */
+  record Passivated(UUID life, StoredSpec spec) implements DesiredState {
+    /** Release d8b219a stores and requests a passivation as an {@link Ended} with this operation. */
+    public static UUID marker(UUID life) {
+      return UUID.nameUUIDFromBytes((life + " sleeps").getBytes(UTF_8));
     }
 
-    /** Whether the child only sleeps, in that life. */
-    public boolean isAsleepIn(UUID life) {
-      return sleeps() && equals(asleep(life));
-    }
-
-    /** Whether the operation is named after a life, and not drawn by a user. */
-    public boolean sleeps() {
+    public static boolean isMarker(UUID operation) {
       return operation.version() == 3;
     }
   }

@@ -53,11 +53,18 @@ public final class EntryCodec {
       }
       DesiredState.Kept kept = entry.desired() instanceof DesiredState.Kept state ? state : null;
       boolean passing = entry.desired() instanceof DesiredState.Ended ended && ended.passing();
-      write(entry.history(), kept != null || passing, out);
+      write(
+          entry.history(),
+          kept != null || passing || entry.desired() instanceof DesiredState.Passivated,
+          out);
       if (kept != null) {
         out.writeLong(kept.state().begun());
       } else if (passing) {
         out.writeBoolean(true);
+      } else if (entry.desired() instanceof DesiredState.Passivated passivated) {
+        out.writeBoolean(false);
+        write(passivated.life(), out);
+        passivated.spec().write(out);
       }
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -185,6 +192,10 @@ public final class EntryCodec {
     } else if (desired instanceof DesiredState.Ended ended) {
       out.writeByte(ENDED);
       write(ended.operation(), out);
+    } else if (desired instanceof DesiredState.Passivated passivated) {
+      // Release d8b219a reads this much, and ignores the life and specification at the end.
+      out.writeByte(ENDED);
+      write(DesiredState.Passivated.marker(passivated.life()), out);
     } else if (desired instanceof DesiredState.Placed placed) {
       out.writeByte(PLACED);
       out.writeInt(placed.segment());
@@ -241,7 +252,10 @@ public final class EntryCodec {
   private static DesiredState withTheRest(DesiredState desired, DataInputStream in)
       throws IOException {
     if (desired instanceof DesiredState.Ended ended) {
-      return new DesiredState.Ended(ended.operation(), in.available() > 0 && in.readBoolean());
+      boolean passing = in.available() > 0 && in.readBoolean();
+      return ended.isLegacyPassivation() && in.available() > 0
+          ? new DesiredState.Passivated(uuid(in), StoredSpec.read(in))
+          : new DesiredState.Ended(ended.operation(), passing);
     } else if (desired instanceof DesiredState.Kept kept) {
       Snapshot state = kept.state();
       return new DesiredState.Kept(

@@ -32,8 +32,8 @@ public record History(
     return new History(List.of(), Map.of(), standing, course);
   }
 
-  /** What outlasts the end of a child that only sleeps: which ticks it has missed is known when it wakes. */
-  public History asleep() {
+  /** What outlasts passivation: the ticks show which runs the child has missed. */
+  public History passivated() {
     return new History(List.of(), ticks, standing, course);
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
+import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.Exit;
@@ -60,6 +61,7 @@ final class Activation {
 
   private Instant begun = Instant.EPOCH;
   private boolean outdated;
+  private StartCause cause = StartCause.OTHER;
   private long starts;
 
   Activation(
@@ -142,6 +144,10 @@ final class Activation {
 
   // ---- begin and stop
 
+  void requested(StartCause why) {
+    cause = why;
+  }
+
   void begin() {
     outdated = false;
     record.group().begins();
@@ -156,6 +162,9 @@ final class Activation {
   }
 
   void started(Token which) {
+    if (which.equals(token) && !isOfAnotherLife()) {
+      cause = StartCause.OTHER; // it may have a state from now on
+    }
     if (phase == Phase.STARTING && which.equals(token)) {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
@@ -206,7 +215,8 @@ final class Activation {
   }
 
   private boolean ownsState() {
-    return (decision.entry().runs() || decision.isMoving()) && !isOfAnotherLife();
+    return (decision.entry().runs() || decision.isMoving() || decision.entry().isPassivated())
+        && !isOfAnotherLife();
   }
 
   private ChildEntry stateEntry(Snapshot state, @Nullable Version unchangedSince) {
@@ -231,7 +241,9 @@ final class Activation {
     }
     boolean crashed = ending.exit().isCrash() && !context.isEnding();
     boolean byItself = crashed || ending.exit() == Exit.NORMAL;
-    if (byItself && decision.entry().runs() && !isOfAnotherLife()) {
+    if (phase == Phase.STARTING && ending.cause() != null && waitsForNextCall()) {
+      startFailed(which, ending.cause(), crashed);
+    } else if (byItself && decision.entry().runs() && !isOfAnotherLife()) {
       endedByItself(which, ending);
     } else if (phase == Phase.STOPPING) {
       rest();
@@ -241,6 +253,33 @@ final class Activation {
         record.reason(ending.cause());
       }
       pause();
+    }
+  }
+
+  /** Whether a failed start is repeated only for a caller. A restart limit, a group or work of its own asks for the usual restarts. */
+  private boolean waitsForNextCall() {
+    return decision.entry().runs()
+        && !isOfAnotherLife()
+        && (record.spec().limit().isUnlimited() || record.spec().restart() == Restart.TEMPORARY)
+        && !record.group().isTied()
+        && context
+            .bean(record.spec())
+            .filter(bean -> bean.policy().onDemand().isPresent())
+            .filter(bean -> cause != StartCause.OTHER || !bean.hasOwnWork())
+            .isPresent();
+  }
+
+  private void startFailed(Token which, Throwable failure, boolean crashed) {
+    record.reason(failure);
+    if (cause == StartCause.FIRST_CALL) {
+      decision.end(DesiredState.NO_OPERATION);
+    } else {
+      decision.passivate(life);
+      context.expireLater(name, decision.entry());
+    }
+    rest();
+    if (crashed) {
+      record.events().crashed(which, failure, Optional.empty());
     }
   }
 

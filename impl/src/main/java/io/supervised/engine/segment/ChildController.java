@@ -107,6 +107,7 @@ final class ChildController {
   void adopt(ChildEntry newer, StoredSpec spec) {
     boolean isOther = !newer.decided().equals(entry().decided()) && !spec.equals(record.spec());
     decision.adopt(newer);
+    activation.requested(StartCause.OTHER);
     if (isOther || activation.isOfAnotherLife()) {
       activation.outdate();
     }
@@ -140,17 +141,33 @@ final class ChildController {
 
   /** A user starts it. */
   CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
-    if (entry().desired() instanceof DesiredState.Ended ended && ended.isAsleepIn(operation)) {
-      record.wake(spec);
-    } else {
-      record.beginAnew(spec);
-    }
+    record.beginAnew(spec);
+    activation.requested(StartCause.of(operation));
+    return run(operation, spec, Reply.of(Kind.DONE));
+  }
+
+  /** Activates a passivated child; replies once all members know. */
+  CompletionStage<Reply> wake(Reply reply) {
+    record.wake(spec());
+    activation.requested(StartCause.WAKE);
+    return run(decision.life(), spec(), reply);
+  }
+
+  /** Passivates the child; replies once all members know and it has stopped. */
+  CompletionStage<Reply> passivate(DesiredState.Passivated identity) {
+    fresh = false;
+    record.wake(identity.spec());
+    decision.passivate(identity.life());
+    return promise(Reply.of(Kind.DONE), true);
+  }
+
+  private CompletionStage<Reply> run(UUID operation, StoredSpec spec, Reply reply) {
     fresh = true;
     activation.outdate();
     ChildState first = context.suits(spec) ? ChildState.STARTING : ChildState.MOVING;
     decision.make(
         new DesiredState.Started(operation, spec), record.report(first, activation.nextToken()));
-    return promise(Reply.of(Kind.DONE), false);
+    return promise(reply, false);
   }
 
   boolean wasStartedBy(UUID operation) {

@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.child.CronMethod;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.TickTime;
 import io.supervised.engine.registry.ChildEntry;
@@ -86,13 +87,16 @@ final class ChildRecord {
   }
 
   /** False if that tick has run. */
-  boolean addTick(String method, Instant time) {
+  boolean addTick(String key, Instant time) {
+    String method = CronMethod.nameIn(key);
     Instant last = ticks.get(method);
     if (last != null && !time.isAfter(last) && TickTime.isCredible(last, time)) {
       return false;
     }
     Map<String, Instant> next = new HashMap<>(ticks);
+    next.keySet().removeIf(other -> CronMethod.nameIn(other).equals(method));
     next.put(method, time);
+    next.put(key, time);
     ticks = Map.copyOf(next);
     return true;
   }

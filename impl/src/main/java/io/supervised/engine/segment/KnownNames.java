@@ -8,7 +8,6 @@ import io.supervised.RestartLimit;
 import io.supervised.engine.child.BeanPolicy;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.History;
 import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
@@ -75,13 +74,10 @@ final class KnownNames {
     return child == null ? resting.get(name) : child.entry();
   }
 
-  /** Tells of the names that sleep, with what is remembered of them. */
-  void sleeping(BiConsumer<String, History> action) {
+  void forEachPassivated(BiConsumer<String, ChildEntry> action) {
     resting.forEach((name, entry) -> {
-      if (!children.containsKey(name)
-          && entry.desired() instanceof DesiredState.Ended end
-          && end.sleeps()) {
-        action.accept(name, entry.history());
+      if (entry.isPassivated() && !children.containsKey(name)) {
+        action.accept(name, entry);
       }
     });
   }
@@ -164,8 +160,8 @@ final class KnownNames {
   private @Nullable StoredSpec specOf(String name, ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Started started) {
       return context.ruling(name, started);
-    } else if (entry.desired() instanceof DesiredState.Moved moved) {
-      return moved.spec();
+    } else if (entry.storedSpec().isPresent()) {
+      return entry.storedSpec().get();
     }
     DeclaredChild known = declared.get(name);
     if (known != null) {
@@ -207,8 +203,8 @@ final class KnownNames {
     if (present != null) {
       return present;
     }
-    ChildEntry known = resting.get(name);
-    return add(name, known == null ? NOTHING : known, NO_SPEC);
+    ChildEntry known = resting.getOrDefault(name, NOTHING);
+    return add(name, known, known.storedSpec().orElse(NO_SPEC));
   }
 
   /** Keeps only what is known of a child for which nothing is left to do. */

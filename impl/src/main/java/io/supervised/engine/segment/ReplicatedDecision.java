@@ -95,16 +95,17 @@ final class ReplicatedDecision {
     make(desired, null, entry.history().beyondTheEnd().on(record.course()));
   }
 
-  /** The child is over, and so is its state unless it only sleeps. */
+  /** The child is over, and so is its state. */
   void end(UUID operation) {
     boolean passing = entry.isPassing() && around.declared(name).isEmpty();
-    DesiredState.Ended end = new DesiredState.Ended(operation);
-    if (end.sleeps()) {
-      make(end, null, record.history().asleep());
-    } else {
-      make(new DesiredState.Ended(operation, passing));
-      forgetState();
-    }
+    make(new DesiredState.Ended(operation, passing));
+    forgetState();
+  }
+
+  /** The child keeps its identity and state, without an instance. */
+  void passivate(UUID life) {
+    make(
+        new DesiredState.Passivated(life, record.spec()), null, record.history().passivated());
   }
 
   /** No life of the child here will need what it has left. */

@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.group.GroupTies;
 import io.supervised.engine.registry.ChildEntry;
@@ -98,6 +99,25 @@ public interface SegmentContext {
    * the thread of the segments.
    */
   CompletionStage<Optional<String>> difference(StoredSpec there, StoredSpec wanted);
+
+  /** The bean of a child, if this node has it. */
+  default Optional<SupervisedBean> bean(StoredSpec spec) {
+    return Optional.empty();
+  }
+
+  /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */
+  default void expireLater(String child, ChildEntry passivated) {}
+
+  /**
+   * Reconstructs the identity of a {@link ChildEntry#isLegacyPassivation legacy passivation}; empty if that is impossible. Completed on the thread
+   * of the segments.
+   *
+   * @param wanted what a caller takes the child for, if anything
+   */
+  default CompletionStage<Optional<DesiredState.Passivated>> identify(
+      String child, Optional<StoredSpec> wanted) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
 
   /** Whether a child like that may run on this node at all. */
   boolean suits(StoredSpec spec);

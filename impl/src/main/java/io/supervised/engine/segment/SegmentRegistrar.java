@@ -38,6 +38,8 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       return elsewhere(order.child());
     } else if (order.isOfNoUser() && known(order.child()) != null) {
       return Reply.of(Kind.ABSENT).now(); // a user has ended it
+    } else if (isPassivated(order.child())) {
+      return passivation().start(order.child(), order.operation(), spec);
     }
     return segment.decide(order.child(), name -> name.start(order.operation(), spec));
   }
@@ -70,6 +72,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     }
+    if (DesiredState.Passivated.isMarker(operation)) {
+      return passivation().passivate(child, operation);
+    }
     ChildController present = segment.controller(child);
     if (present != null && present.isWanted()) {
       return segment.decide(child, name -> name.terminate(operation, stopped));
@@ -79,7 +84,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       return Reply.of(Kind.ABSENT).now();
     } else if (isElsewhere(child)) {
       return elsewhere(child);
-    } else if (known instanceof DesiredState.Ended asleep && asleep.sleeps()) {
+    } else if (isPassivated(child)) {
       return segment.decide(child, name -> name.terminate(operation, stopped));
     }
     boolean mine =
@@ -93,14 +98,15 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return unlessUnsaved(child, () -> restartNow(child, operation, stopped));
   }
 
-  /** Refuses a stop that would lose the child's state. */
+  /** Runs an operation that stops an instance, unless that would lose the child's state. */
   private CompletionStage<Reply> unlessUnsaved(
       String child, Supplier<CompletionStage<Reply>> stop) {
     return segment
         .context()
         .whyUnsaved(child)
-        .thenCompose(reason ->
-            reason.map(text -> new Reply(Kind.CONFLICT, text).now()).orElseGet(stop));
+        .thenCompose(reason -> reason
+            .map(text -> new Reply(Kind.CONFLICT, text).now())
+            .orElseGet(() -> passivation().awake(child, stop)));
   }
 
   private CompletionStage<Reply> restartNow(String child, UUID operation, boolean stopped) {
@@ -192,6 +198,15 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   @Override
   public CompletionStage<CallReport> calls(List<String> named, int busiest) {
     return segment.context().calls(named, busiest);
+  }
+
+  private SegmentPassivation passivation() {
+    return new SegmentPassivation(segment);
+  }
+
+  private boolean isPassivated(String child) {
+    ChildEntry entry = segment.known(child);
+    return entry != null && entry.isPassivated();
   }
 
   private SegmentMoves moves() {

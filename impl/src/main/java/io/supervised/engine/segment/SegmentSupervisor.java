@@ -6,7 +6,6 @@ import io.supervised.engine.child.Ending;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.History;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Reply;
@@ -69,13 +68,13 @@ public final class SegmentSupervisor {
     return phase == Phase.OPEN;
   }
 
-  /** Whether there surely is no child of that name; for any thread. */
+  /** Whether there surely is no child of that name, or only a passivated one; for any thread. */
   public boolean lacks(String child) {
     if (phase != Phase.OPEN) {
       return false;
     }
     ChildEntry known = known(child); // read once: what is wanted may change meanwhile
-    return known == null || known.desired() instanceof DesiredState.Ended;
+    return known == null || known.isPassivated() || known.desired() instanceof DesiredState.Ended;
   }
 
   /** Why a child was given up; empty if it was not. For any thread. */
@@ -86,10 +85,9 @@ public final class SegmentSupervisor {
         : controller.entry().child().flatMap(ChildInfo::reason);
   }
 
-  /** Tells of the children that sleep, with what is remembered of them. */
-  public void sleeping(BiConsumer<String, History> consumer) {
+  public void forEachPassivated(BiConsumer<String, ChildEntry> consumer) {
     if (phase == Phase.OPEN) {
-      names.sleeping(consumer);
+      names.forEachPassivated(consumer);
     }
   }
 
@@ -313,8 +311,7 @@ public final class SegmentSupervisor {
   }
 
   /** What is known of a name; null if nothing is. For any thread. */
-  @Nullable
-  ChildEntry known(String name) {
+  public @Nullable ChildEntry known(String name) {
     return names.entry(name);
   }
 

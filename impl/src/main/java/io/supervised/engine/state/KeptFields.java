@@ -80,4 +80,15 @@ final class KeptFields implements StateForm {
     }
     return fields;
   }
+
+  /** The share of field names that both sides have. */
+  @Override
+  public double fit(@Nullable Object[] values) {
+    int shared = 0;
+    for (int at = 0; at + 1 < values.length; at += 2) {
+      shared += byName.containsKey(String.valueOf(values[at])) ? 1 : 0;
+    }
+    int stored = values.length / 2;
+    return (double) shared / (stored + byName.size() - shared);
+  }
 }

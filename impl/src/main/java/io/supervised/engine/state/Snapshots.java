@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.Stateful;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a {@link Stateful}: what it says. */
@@ -12,6 +13,23 @@ final class Snapshots implements StateForm {
 
   private static final Method SNAPSHOT = method("snapshot");
   private static final Method RESTORE = method("restore", Object.class, int.class);
+
+  private final Class<?> type;
+
+  Snapshots(Class<?> type) {
+    this.type = type;
+  }
+
+  @Override
+  public double fit(@Nullable Object[] values) {
+    return values.length == 1
+            && Stream.of(type.getMethods())
+                .filter(method ->
+                    method.getName().equals(SNAPSHOT.getName()) && method.getParameterCount() == 0)
+                .allMatch(method -> method.getReturnType().isInstance(values[0]))
+        ? 1
+        : 0;
+  }
 
   private static Method method(String name, Class<?>... parameters) {
     try {

@@ -19,6 +19,9 @@ interface StateForm {
   void restore(Subject subject, @Nullable Object[] values, int version)
       throws IllegalAccessException, InvocationTargetException;
 
+  /** How much values look like those of this form, from 0 to 1. */
+  double fit(@Nullable Object[] values);
+
   /** What was read, as its users know it. */
   Object asOne(@Nullable Object[] values);
 }

@@ -3,6 +3,7 @@ package io.supervised.engine.state;
 import static io.supervised.engine.state.StateMessages.MESSAGES;
 
 import io.supervised.Durability;
+import io.supervised.SerializationException;
 import io.supervised.Stateful;
 import io.supervised.engine.codec.Codec;
 import java.lang.reflect.InvocationTargetException;
@@ -52,7 +53,8 @@ public final class StateRules {
     if (!hasState(type)) {
       return Optional.empty();
     }
-    StateForm form = Stateful.class.isAssignableFrom(type) ? new Snapshots() : new KeptFields(type);
+    StateForm form =
+        Stateful.class.isAssignableFrom(type) ? new Snapshots(type) : new KeptFields(type);
     return Optional.of(
         new StateRules(form, StateCallbacks.of(type), durability, interval, version, true));
   }
@@ -170,6 +172,18 @@ public final class StateRules {
   public Object value(Snapshot state, Codec codec) throws Exception {
     byte[] bytes = state.bytes();
     return form.asOne(codec.decode(bytes, 0, bytes.length, STATE));
+  }
+
+  /** How much a state looks like one of this bean, from 0 to 1. One that cannot be read fits no bean. */
+  public double fit(Snapshot state, Codec codec) {
+    if (state.isNone()) {
+      return form instanceof Snapshots ? 1 : 0;
+    }
+    try {
+      return form.fit(codec.decode(state.bytes(), 0, state.bytes().length, STATE));
+    } catch (SerializationException unreadable) {
+      return 0;
+    }
   }
 
   private static Exception target(InvocationTargetException thrown) {

@@ -194,7 +194,7 @@ public final class Room implements SegmentContext {
   }
 
   void putToSleep(String child, long life) {
-    UUID sleep = DesiredState.Ended.asleep(new UUID(0, life)).operation();
+    UUID sleep = DesiredState.Passivated.marker(new UUID(0, life));
     var unused = registrar().terminate(child, sleep, true);
   }
 

@@ -1,0 +1,22 @@
+package io.supervised;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One page of the cluster's passivated children.
+ *
+ * @param children in no particular order
+ * @param next the cursor of the next page, for {@link Supervisor#passivatedChildren}; empty on the last page
+ */
+public record PassivatedPage(List<PassivatedChild> children, Optional<String> next) {
+  /**
+   * Creates a page.
+   *
+   * @param children is copied
+   * @param next as above
+   */
+  public PassivatedPage {
+    children = List.copyOf(children);
+  }
+}

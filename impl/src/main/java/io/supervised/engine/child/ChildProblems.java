@@ -1,0 +1,150 @@
+package io.supervised.engine.child;
+
+import io.supervised.engine.problem.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Remembers the failed starts and scheduled runs of this node's children, for callers and for the problem list. Thread-safe. */
+public final class ChildProblems {
+  private static final int CAPACITY = 10_000;
+
+  /** Lets the callers that wait see a failure before their retries cause the next attempt. */
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+  /** How long the failure of a first call is listed, which leaves no child behind. */
+  private static final Duration RETENTION = Duration.ofMinutes(1);
+
+  private final Map<String, Failure> starts = new LinkedHashMap<>();
+  private final Map<String, Failure> runs = new LinkedHashMap<>();
+
+  /** The last failure of a child; {@code source} is the bean or method by which the problem list groups it. */
+  private record Failure(
+      String child, String source, String cause, boolean onDemand, Instant since, long nanos) {
+    boolean isWithin(Duration time) {
+      return System.nanoTime() - nanos < time.toNanos();
+    }
+  }
+
+  public void startFailed(String child, SupervisedBean bean, Throwable cause) {
+    add(
+        starts,
+        child,
+        child,
+        bean.name(),
+        bean.policy().onDemand().isPresent(),
+        Thrown.text(cause));
+  }
+
+  synchronized void started(String child) {
+    starts.remove(child);
+  }
+
+  void runFailed(ChildPlan child, String method, Throwable cause) {
+    add(
+        runs,
+        method + " " + child.name(),
+        child.name(),
+        child.bean().name() + "." + method,
+        false,
+        Thrown.text(cause));
+  }
+
+  synchronized void ran(ChildPlan child, String method) {
+    if (!runs.isEmpty()) {
+      runs.remove(method + " " + child.name());
+    }
+  }
+
+  private synchronized void add(
+      Map<String, Failure> failures,
+      String key,
+      String child,
+      String source,
+      boolean onDemand,
+      String cause) {
+    Failure before = failures.remove(key);
+    Instant since = before == null ? Instant.now() : before.since();
+    failures.put(key, new Failure(child, source, cause, onDemand, since, System.nanoTime()));
+    if (failures.size() > CAPACITY) {
+      failures.remove(failures.keySet().iterator().next());
+    }
+  }
+
+  /** The failure of the child's last start on this node, if that has failed. */
+  public synchronized Optional<StartFailure> startFailure(String child) {
+    return Optional.ofNullable(starts.get(child))
+        .map(last ->
+            new StartFailure(last.onDemand(), Long.toHexString(last.nanos()), last.cause()));
+  }
+
+  /** Whether it is too early for another start on demand. */
+  public synchronized boolean hasJustFailed(String child) {
+    Failure last = starts.get(child);
+    return last != null && last.isWithin(RETRY_DELAY);
+  }
+
+  /**
+   * One problem for each affected bean or method.
+   *
+   * @param isHere whether a child exists and belongs to this node
+   */
+  public List<Problem> list(Predicate<String> isHere, Stream<StateOperations> running) {
+    Predicate<Failure> current = failure ->
+        isHere.test(failure.child()) || (failure.onDemand() && failure.isWithin(RETENTION));
+    List<Problem> problems = new ArrayList<>();
+    summarize("start-failing", copy(starts).filter(current), ChildLog.LOG::startsFailing, problems);
+    summarize(
+        "state-unsaved",
+        running.flatMap(ChildProblems::unsaved),
+        ChildLog.LOG::statesUnsaved,
+        problems);
+    summarize(
+        "scheduled-run-failed", copy(runs).filter(current), ChildLog.LOG::runsFailed, problems);
+    return problems;
+  }
+
+  private synchronized Stream<Failure> copy(Map<String, Failure> failures) {
+    return List.copyOf(failures.values()).stream();
+  }
+
+  private static Stream<Failure> unsaved(StateOperations state) {
+    ChildPlan child = state.child().plan();
+    return state.keeper().failure().stream()
+        .map(failure -> new Failure(
+            child.name(),
+            child.bean().name(),
+            Thrown.text(failure.cause()),
+            false,
+            failure.since(),
+            0));
+  }
+
+  private interface Description {
+    String of(String source, int count, String child, String cause);
+  }
+
+  private static void summarize(
+      String kind, Stream<Failure> failures, Description description, List<Problem> problems) {
+    failures
+        .collect(Collectors.groupingBy(Failure::source, TreeMap::new, Collectors.toList()))
+        .forEach((source, group) -> {
+          Failure oldest = Collections.min(group, Comparator.comparing(Failure::since));
+          problems.add(new Problem(
+              kind,
+              description.of(source, group.size(), oldest.child(), oldest.cause()),
+              group.size(),
+              oldest.since()));
+        });
+  }
+}

@@ -1,0 +1,47 @@
+package io.supervised.engine.directory;
+
+import io.supervised.PassivatedChild;
+import io.supervised.PassivatedPage;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StoredSpec;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Answers questions about passivated children from the registry. Thread-safe. */
+public final class PassivatedChildren {
+  private final ChildRegistry registry;
+  private final Pages pages;
+
+  PassivatedChildren(ChildRegistry registry, Pages pages) {
+    this.registry = registry;
+    this.pages = pages;
+  }
+
+  public boolean contains(String name) {
+    return registry.of(name).filter(ChildEntry::isPassivated).isPresent();
+  }
+
+  public PassivatedPage page(@Nullable String from, int limit, SupervisorScope scope) {
+    return pages.read(
+        from, limit, (key, entry) -> describe(key, entry, scope), PassivatedPage::new);
+  }
+
+  public long count(SupervisorScope scope) {
+    AtomicLong count = new AtomicLong();
+    registry.forEach(
+        (key, entry) -> describe(key, entry, scope).ifPresent(child -> count.incrementAndGet()));
+    return count.get();
+  }
+
+  private static Optional<PassivatedChild> describe(
+      String key, ChildEntry entry, SupervisorScope scope) {
+    String name = RegistryKey.name(key);
+    return entry.isPassivated() && scope.has(name)
+        ? Optional.of(
+            new PassivatedChild(scope.local(name), entry.storedSpec().map(StoredSpec::bean)))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,131 @@
+package io.supervised.engine.segment;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.Token;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Passivates, activates and expires the children of a segment. Not thread-safe. */
+public record SegmentPassivation(SegmentSupervisor segment) {
+  private static final String UNIDENTIFIED =
+      "a passivated child whose bean or state cannot be determined; call it by its bean, or terminate it";
+
+  /**
+   * Stops an unused activation, unless the child has been restarted or moved since. Completes when it has stopped.
+   *
+   * @param passivate false to terminate the child
+   */
+  public CompletionStage<Reply> stopUnused(String child, Token activation, boolean passivate) {
+    ChildController present = segment.controller(child);
+    if (!segment.mayDecide()
+        || present == null
+        || !present.isWanted()
+        || !present.activation().isRunning()
+        || !present.activation().lastToken().equals(activation)) {
+      return Reply.of(Kind.UNSETTLED).now();
+    }
+    return passivate ? passivate(present) : terminate(child);
+  }
+
+  private CompletionStage<Reply> passivate(ChildController child) {
+    DesiredState.Passivated identity =
+        new DesiredState.Passivated(child.entry().desired().life(), child.spec());
+    return segment.decide(child.name(), name -> name.passivate(identity));
+  }
+
+  private CompletionStage<Reply> terminate(String child) {
+    return segment.decide(child, name -> name.terminate(DesiredState.NO_OPERATION, true));
+  }
+
+  /** A request of release d8b219a, which follows the segment to its next holder. */
+  CompletionStage<Reply> passivate(String child, UUID marker) {
+    ChildController present = segment.controller(child);
+    return present != null
+            && present.isWanted()
+            && DesiredState.Passivated.marker(present.entry().desired().life()).equals(marker)
+        ? passivate(present)
+        : Reply.of(Kind.ABSENT).now();
+  }
+
+  /** Terminates a passivated child unless it has been activated since. */
+  public void expire(String child, ChildEntry passivated) {
+    if (isStill(child, passivated)) {
+      var unused = terminate(child);
+    }
+  }
+
+  /** Activates a child if it is passivated; replies once all members know. */
+  public CompletionStage<Reply> wake(String child) {
+    return wake(child, Reply.of(Kind.DONE));
+  }
+
+  private CompletionStage<Reply> wake(String child, Reply reply) {
+    ChildEntry known = segment.known(child);
+    return segment.mayDecide()
+            && known != null
+            && known.desired() instanceof DesiredState.Passivated
+        ? segment.decide(child, name -> name.wake(reply))
+        : Reply.of(Kind.UNSETTLED).now();
+  }
+
+  /** Runs an operation that needs a running child, after activating the child if it is passivated. */
+  CompletionStage<Reply> awake(String child, Supplier<CompletionStage<Reply>> operation) {
+    ChildEntry known = segment.known(child);
+    if (known == null || !known.isPassivated()) {
+      return operation.get();
+    } else if (known.isLegacyPassivation()) {
+      return identified(child, known, Optional.empty(), () -> awake(child, operation));
+    }
+    var unused = wake(child); // the operation's own reply waits for all members
+    return operation.get();
+  }
+
+  /** Answers the start of a passivated child as that of a running one. */
+  CompletionStage<Reply> start(String child, UUID operation, StoredSpec wanted) {
+    ChildEntry known = requireNonNull(segment.known(child));
+    if (!(known.desired() instanceof DesiredState.Passivated passivated)) {
+      return identified(child, known, Optional.of(wanted), () -> start(child, operation, wanted));
+    } else if (passivated.life().equals(operation)
+        && passivated.spec().bean().equals(wanted.bean())) {
+      return wake(child);
+    }
+    return segment.context().difference(passivated.spec(), wanted).thenCompose(difference -> {
+      if (!isStill(child, known)) {
+        return Reply.of(Kind.UNSETTLED).now();
+      }
+      return difference.isPresent()
+          ? new Reply(Kind.CONFLICT, difference.get()).now()
+          : wake(child, Reply.present(segment.context().self()));
+    });
+  }
+
+  /** Records the identity of a legacy passivation, then continues. */
+  private CompletionStage<Reply> identified(
+      String child,
+      ChildEntry known,
+      Optional<StoredSpec> wanted,
+      Supplier<CompletionStage<Reply>> next) {
+    return segment.context().identify(child, wanted).thenCompose(identity -> {
+      if (!isStill(child, known)) {
+        return Reply.of(Kind.UNSETTLED).now();
+      } else if (identity.isEmpty()) {
+        return new Reply(Kind.CONFLICT, UNIDENTIFIED).now();
+      }
+      var unused = segment.decide(child, name -> name.passivate(identity.get()));
+      return next.get();
+    });
+  }
+
+  private boolean isStill(String child, ChildEntry before) {
+    ChildEntry now = segment.known(child);
+    return segment.mayDecide() && now != null && now.decided().equals(before.decided());
+  }
+}
