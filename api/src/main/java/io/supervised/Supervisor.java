@@ -1,5 +1,6 @@
 package io.supervised;
 
+import io.supervised.spi.ChildActivation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -199,6 +200,15 @@ public interface Supervisor {
    * @return empty if it is none of these, or its child has ended
    */
   Optional<ChildInfo> whois(Object instance);
+
+  /**
+   * Returns the activation whose method, timer, work loop or life-cycle callback runs on the calling thread. Meant for libraries.
+   *
+   * @return the activation; empty on other threads, including those that a child hands work to
+   */
+  default Optional<ChildActivation> currentActivation() {
+    return Optional.empty();
+  }
 
   /**
    * The children of the whole cluster, in the order of their names; true also on a node that has just joined. One that a user has

@@ -11,8 +11,10 @@ import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.node.CurrentActivation;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.operation.ChildOperations;
+import io.supervised.spi.ChildActivation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,6 +161,11 @@ public class ScopedSupervisor extends ScopedQueries {
         .orElseGet(() ->
             CompletableFuture.failedFuture(EngineLog.LOG.orderWithoutNode("The drain of the node")))
         .minimalCompletionStage();
+  }
+
+  @Override
+  public Optional<ChildActivation> currentActivation() {
+    return slot.present().flatMap(CurrentActivation::on);
   }
 
   @Override

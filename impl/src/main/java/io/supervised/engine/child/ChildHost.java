@@ -97,6 +97,7 @@ public final class ChildHost {
   public void forget(LiveChild ended) {
     children.remove(ended.plan().name(), ended);
     calls.ended(ended);
+    ended.resources().releaseAll(ended.plan().name());
   }
 
   /** Has calls counted, since somebody may ask for that; to be called before the first child starts. */

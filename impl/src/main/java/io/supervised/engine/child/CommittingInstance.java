@@ -87,7 +87,9 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   @Override
   public boolean isInstanceShared() {
-    return hasBackgroundWork() || !modes.methods(CallMode::concurrent).isEmpty();
+    return hasBackgroundWork()
+        || !child.resources().isEmpty()
+        || !modes.methods(CallMode::concurrent).isEmpty();
   }
 
   /** An exception that only passes through from another child must not take this one down. */

@@ -35,6 +35,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   private final CommittingInstance committing;
   private final ActivationEnd end;
 
+  private final ActivationResources resources = new ActivationResources();
   private final long begun = System.nanoTime();
   private volatile List<Object> arguments = List.of();
   private volatile @Nullable Instance instance;
@@ -124,6 +125,10 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   /** Whether it can be called. */
   boolean isRunning() {
     return end.isRunning();
+  }
+
+  public ActivationResources resources() {
+    return resources;
   }
 
   ChildCalls calls() {
@@ -232,9 +237,9 @@ public final class LiveChild implements ChildContext, Callee, Movable {
             .isPresent();
   }
 
-  /** When it was last used, by {@link System#nanoTime}; empty if it is at work or does not run. */
+  /** When it was last used, by {@link System#nanoTime}; empty if it is at work, holds a resource or does not run. */
   public OptionalLong unusedSince() {
-    return isRunning() ? calls.unusedSince() : OptionalLong.empty();
+    return isRunning() && resources.isEmpty() ? calls.unusedSince() : OptionalLong.empty();
   }
 
   // ---- moves for the sake of balance
@@ -243,7 +248,10 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   public boolean stays(Duration atWork, Duration asked) {
     RebalanceRule rule = plan.bean().policy().rebalance();
     boolean unsaved = keeper != null && keeper.failure().isPresent();
-    return unsaved || !rule.allowed() || (rule.spares(asked) && isAtWork(atWork.toNanos()));
+    return unsaved
+        || !rule.allowed()
+        || !resources.isEmpty()
+        || (rule.spares(asked) && isAtWork(atWork.toNanos()));
   }
 
   /** A work loop has no end to wait for, and what ends already has its time limit. */

@@ -13,7 +13,7 @@ public interface CommitContext {
   /** Whether a work loop or a pending stage may change the state between calls. */
   boolean hasBackgroundWork();
 
-  /** Whether any code but the running call may use the instance. */
+  /** Whether any code but the running call may use the instance, or it holds a resource. */
   boolean isInstanceShared();
 
   /** Whether the bean's policy makes this exception of a method a crash. */
