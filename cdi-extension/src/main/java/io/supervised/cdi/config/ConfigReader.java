@@ -130,6 +130,11 @@ public final class ConfigReader {
     return new StateReader(keys).durability(bean, annotated);
   }
 
+  /** Whether the children of a bean take a local checkpoint after each call. */
+  public boolean checkpoints(String bean) {
+    return new StateReader(keys).checkpoints(bean);
+  }
+
   /** How often, if it is kept by the clock. */
   public Duration saveEvery(String bean, Duration annotated) {
     return new StateReader(keys).interval(bean, annotated);
