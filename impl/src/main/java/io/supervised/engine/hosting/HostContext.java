@@ -9,6 +9,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.group.GroupTies;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
@@ -138,6 +139,11 @@ abstract class HostContext implements SegmentContext {
   public CompletionStage<CallReport> calls(List<String> named, int busiest) {
     return CompletableFuture.supplyAsync(
         () -> host.children().calls(named, busiest), host.threads().replying());
+  }
+
+  @Override
+  public CompletionStage<List<Problem>> nodeProblems() {
+    return CompletableFuture.supplyAsync(host.nodeProblems(), host.threads().replying());
   }
 
   @Override

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentHost implements AutoCloseable {
 
+  private volatile Supplier<List<Problem>> nodeProblems = List::of;
   private final SegmentPlan plan;
   private final Supplier<State> state;
   private final ChildHost children;
@@ -106,6 +107,15 @@ public final class SegmentHost implements AutoCloseable {
 
   SegmentThreads threads() {
     return threads;
+  }
+
+  /** Sets the source of the problems that registrars report to other nodes. */
+  public void answerProblemsWith(Supplier<List<Problem>> source) {
+    nodeProblems = source;
+  }
+
+  Supplier<List<Problem>> nodeProblems() {
+    return nodeProblems;
   }
 
   GroupWatch groups() {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,10 +147,13 @@ public final class EntryCodec {
   private static String newness(Version version) {
     Token grant = version.grant();
     String proposer = grant.proposer().replace("-", "");
-    return String.format(
-            "%016x%32s%016x%016x%016x",
-            grant.round(), proposer, grant.grant(), grant.restart(), version.sequence())
-        .replace(' ', '0');
+    HexFormat hex = HexFormat.of();
+    return hex.toHexDigits(grant.round())
+        + "0".repeat(Math.max(0, 32 - proposer.length()))
+        + proposer
+        + hex.toHexDigits(grant.grant())
+        + hex.toHexDigits(grant.restart())
+        + hex.toHexDigits(version.sequence());
   }
 
   /** Whether two entries of a key were written by one activation; false if one of them can't be read. */

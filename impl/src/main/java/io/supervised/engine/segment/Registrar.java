@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import java.util.List;
 import java.util.UUID;
@@ -77,6 +78,9 @@ public interface Registrar {
    * @param busiest how many others are to be told of
    */
   CompletionStage<CallReport> calls(List<String> named, int busiest);
+
+  /** Returns the problems of the node that answers. Versions without a problem list refuse the call. */
+  CompletionStage<List<Problem>> problems();
 
   /**
    * A child to be started.

@@ -6,6 +6,7 @@ import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.group.GroupTies;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Horizon;
@@ -132,6 +133,11 @@ public interface SegmentContext {
 
   /** As {@link Registrar#calls}. */
   CompletionStage<CallReport> calls(List<String> named, int busiest);
+
+  /** The problems of all components of this node. */
+  default CompletionStage<List<Problem>> nodeProblems() {
+    return CompletableFuture.completedFuture(List.of());
+  }
 
   /** Whether this node is about to end, so that what children need may be gone. */
   boolean isEnding();

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.child.CallReport;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -207,6 +208,11 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   private boolean isPassivated(String child) {
     ChildEntry entry = segment.known(child);
     return entry != null && entry.isPassivated();
+  }
+
+  @Override
+  public CompletionStage<List<Problem>> problems() {
+    return segment.context().nodeProblems();
   }
 
   private SegmentMoves moves() {
