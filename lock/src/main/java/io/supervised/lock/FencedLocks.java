@@ -1,27 +1,21 @@
 package io.supervised.lock;
 
-import io.supervised.Child;
-import io.supervised.OutcomeUnknownException;
 import io.supervised.SupervisedException;
 import io.supervised.Supervisor;
-import io.supervised.event.QuorumEvent;
-import io.supervised.event.QuorumRegained;
+import io.supervised.spi.ChildActivation;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Locks by name. Each has one holder in the whole cluster, until that closes its {@link Hold} or its node has ended. Names need not be
- * declared. Thread-safe.
+ * Cluster-wide locks by name, each with at most one {@link Hold} at a time. Names need not be declared. Thread-safe.
  *
- * <p>A node that hangs, or is cut off, can't know that the others have left it out and given its locks to somebody else. So let whatever the
- * lock guards refuse a {@link Hold#fence() fence} that is smaller than one it has seen.
+ * <p>A paused or partitioned node cannot know that the cluster has evicted it and given its locks to others. The guarded resource should
+ * therefore reject a {@link Hold#fence() fence} below the greatest it has seen.
  */
 @ApplicationScoped
 public class FencedLocks {
@@ -32,67 +26,68 @@ public class FencedLocks {
   @Inject
   Supervisor supervisor;
 
-  /** What may hold a lock although nobody was given it, until that is freed. */
-  private final Set<Hold> doubtful = ConcurrentHashMap.newKeySet();
+  private final PendingReleases pending = new PendingReleases();
 
   /**
-   * Takes a lock, and waits while somebody else holds it: another node, or another caller on this one. Those who wait ask again and again,
-   * ten times a second in the end, so who came first need not get it first.
+   * Acquires a lock, waiting while it is held. Locks are neither reentrant nor fair: waiters poll, at least ten times per second.
+   *
+   * <p>If the code of a child calls this method, the hold ends with that instance at the latest, and the child is not passivated, expired
+   * or moved for rebalancing meanwhile.
    *
    * @param name of the lock: 1 to 489 of the characters that the name of a child can have
-   * @param patience how long to wait for the holder; {@link Duration#ZERO} asks once
-   * @return the hold, to be closed; empty if somebody else held the lock all the time
-   * @throws InterruptedException if the thread was interrupted while it waited; it holds nothing then
-   * @throws io.supervised.NotExecutedException if the lock can't be asked, as on a node without quorum
-   * @throws OutcomeUnknownException if nobody can tell. The caller holds nothing; but others may find the lock held until this node has
-   *     reached it again, at the latest when it has regained the quorum or asks for another lock
-   * @throws IllegalArgumentException if no child can have such a name
+   * @param patience how long to wait, without an upper bound; zero or less tries once. It does not limit how long the lock is held.
+   * @return the hold, to be closed; empty if the lock was held all the time
+   * @throws InterruptedException if the thread is interrupted on entry or while it waits; it holds nothing then
+   * @throws io.supervised.NotExecutedException if the lock is unreachable, for example without quorum, or the calling instance has ended
+   * @throws io.supervised.OutcomeUnknownException if the lock did not reply. The caller holds nothing, but others may find the lock held
+   *     until this node reaches it again.
+   * @throws IllegalArgumentException if the name is invalid or an argument is null
    */
   public Optional<Hold> tryLock(String name, Duration patience) throws InterruptedException {
-    freeDoubtful();
-    Child<LockChild> lock = supervisor.child(LockChild.class, LockChild.BEAN + "-" + name);
-    UUID holder = UUID.randomUUID();
+    if (name == null || name.isEmpty() || patience == null) {
+      throw new IllegalArgumentException(
+          "SUPV01431: tryLock needs a name and a time to wait, but got '" + name + "' and "
+              + patience);
+    }
+    Claim claim = new Claim(
+        supervisor.child(LockChild.class, LockChild.BEAN + "-" + name), UUID.randomUUID(), pending);
+    pending.retryNow(claim.lock());
+    Optional<ChildActivation> activation = supervisor.currentActivation();
+    String owner = activation
+        .map(current -> "child " + current.child())
+        .orElseGet(() -> "thread " + Thread.currentThread().getName());
+    long limit = Math.max(0, TimeUnit.NANOSECONDS.convert(patience)); // saturates
     long begun = System.nanoTime();
-    long pause = FIRST_PAUSE;
-    while (true) {
-      long fence = acquire(lock, holder);
+    for (long pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+      long fence = acquire(claim, owner);
       if (fence > 0) {
-        return Optional.of(new Hold(lock, holder, fence));
+        Hold hold = new Hold(claim, fence, activation);
+        hold.tieToActivation();
+        return Optional.of(hold);
       }
-      long left = patience.toNanos() - (System.nanoTime() - begun);
+      long left = limit - (System.nanoTime() - begun);
       if (left <= 0) {
         return Optional.empty();
       }
       TimeUnit.NANOSECONDS.sleep(Math.min(pause, left));
-      pause = Math.min(2 * pause, LONGEST_PAUSE);
     }
   }
 
-  private long acquire(Child<LockChild> lock, UUID holder) {
+  private static long acquire(Claim claim, String owner) throws InterruptedException {
     try {
-      return lock.call(child -> child.acquire(holder));
-    } catch (OutcomeUnknownException lost) {
-      return acquireAgain(lock, holder); // the same holder gets the same fence
+      return claim.acquire(owner);
+    } catch (SupervisedException failed) {
+      if (Thread.interrupted()) {
+        InterruptedException interrupted = new InterruptedException(failed.getMessage());
+        interrupted.initCause(failed);
+        throw interrupted;
+      }
+      throw failed;
     }
   }
 
-  private long acquireAgain(Child<LockChild> lock, UUID holder) {
-    try {
-      return lock.call(child -> child.acquire(holder));
-    } catch (SupervisedException unanswered) {
-      doubtful.add(new Hold(lock, holder, 0));
-      throw unanswered;
-    }
-  }
-
-  void regained(@Observes @QuorumRegained QuorumEvent event) {
-    freeDoubtful();
-  }
-
-  /** Waits for nothing: what this node asks of a lock afterwards comes after it. */
-  private void freeDoubtful() {
-    for (Hold hold : doubtful) {
-      hold.free().thenRun(() -> doubtful.remove(hold));
-    }
+  @PreDestroy
+  void stopRetries() {
+    pending.close();
   }
 }

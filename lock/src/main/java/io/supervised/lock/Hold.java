@@ -1,55 +1,73 @@
 package io.supervised.lock;
 
-import io.supervised.Child;
-import io.supervised.OutcomeUnknownException;
-import java.util.UUID;
-import java.util.concurrent.CompletionStage;
+import io.supervised.NotExecutedException;
+import io.supervised.spi.ChildActivation;
+import java.util.Optional;
 
-/** A lock that is held until it is closed, or until this node ends. Thread-safe. */
+/**
+ * An acquired lock. The hold ends when it is closed, when the child instance that took it ends, when its node leaves the cluster, or when
+ * an operator releases it. Thread-safe: any thread may close it.
+ */
 public final class Hold implements AutoCloseable {
 
-  private final Child<LockChild> lock;
-  private final UUID holder;
+  private final Claim claim;
   private final long fence;
+  private final Optional<ChildActivation> activation;
+  private final Runnable releaseAtEnd = new ReleaseAtEnd();
 
-  Hold(Child<LockChild> lock, UUID holder, long fence) {
-    this.lock = lock;
-    this.holder = holder;
+  Hold(Claim claim, long fence, Optional<ChildActivation> activation) {
+    this.claim = claim;
     this.fence = fence;
+    this.activation = activation;
+  }
+
+  /** Makes this hold end with the child instance that took it, if any did. */
+  void tieToActivation() {
+    if (activation.isPresent() && !activation.get().addResource(releaseAtEnd)) {
+      releaseAtEnd.run();
+      throw new NotExecutedException("SUPV01430: This instance of child '"
+          + activation.get().child() + "' has ended and cannot hold '"
+          + claim.lock().name() + "'. Stop its work when ChildContext.isActive() is false");
+    }
   }
 
   /**
-   * A number that grows from hold to hold of a lock, for whatever it guards to compare. It begins anew when all nodes have ended, unless
-   * they have a store.
+   * Returns a number that is greater than that of every earlier hold of this lock. The guarded resource should reject a fence below the
+   * greatest it has seen. Fences can jump, so store all 64 bits. They start again from 1 only if all nodes stop and have no store.
    *
-   * @return from 1 on
+   * @return at least 1
    */
   public long fence() {
     return fence;
   }
 
   /**
-   * Frees the lock. Does nothing if it is free already, or held by somebody else by now.
+   * Releases the lock. Does nothing if the hold has already ended. Works in an interrupted thread and preserves its interrupt status.
    *
-   * @throws io.supervised.SupervisedException if the lock could not be asked, as on a node without quorum; it is held until this is called
-   *     once more, or this node ends
+   * @throws io.supervised.SupervisedException if the lock is unreachable, for example without quorum. The node then retries the release
+   *     in the background until it succeeds.
    */
   @Override
   public void close() {
-    try {
-      lock.run(child -> child.release(holder));
-    } catch (OutcomeUnknownException lost) {
-      lock.run(child -> child.release(holder)); // it does no harm to free it twice
-    }
-  }
-
-  /** The same without waiting; the stage fails if the lock could not be asked. */
-  CompletionStage<Boolean> free() {
-    return lock.callAsync(child -> child.release(holder));
+    activation.ifPresent(owner -> owner.removeResource(releaseAtEnd));
+    claim.release();
   }
 
   @Override
   public String toString() {
-    return "fence " + fence + " of " + lock;
+    return "fence " + fence + " of " + claim.lock();
+  }
+
+  private final class ReleaseAtEnd implements Runnable {
+
+    @Override
+    public void run() {
+      claim.pending().add(claim);
+    }
+
+    @Override
+    public String toString() {
+      return "'" + claim.lock().name() + "' with fence " + fence;
+    }
   }
 }

@@ -6,11 +6,18 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.spi.ChildActivation;
+import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What is behind a lock, for {@link FencedLocks} alone. It sleeps while nobody uses the lock, so that the fence goes on from where it was. */
+/**
+ * The child that keeps the holder and the fence of one lock; applications use {@link FencedLocks}. The names of its kept fields and the
+ * signatures of its methods are wire format: other versions and the admin endpoint rely on them.
+ */
 @Supervised(
     name = LockChild.BEAN,
     onDemand = true,
@@ -37,26 +44,66 @@ public class LockChild {
   @Keep
   private long fence;
 
-  /** The fence of who asks, or 0 if the lock is held. Who asks twice, since the first answer was lost, gets the same. */
+  /** The child or thread that holds the lock, for operators. */
+  @Keep
+  @Nullable
+  String owner;
+
+  @Keep
+  @Nullable
+  Long sinceMillis;
+
+  /** If the counter was deleted with a terminated child, it continues from the clock. A saved state overwrites this value. */
+  @PostConstruct
+  void skipDeletedFences() {
+    if (supervisor.currentActivation().filter(ChildActivation::mayHaveHadState).isPresent()) {
+      fence = fenceAt(Instant.now());
+    }
+  }
+
+  /** No lock is acquired once per microsecond, so this exceeds every fence issued before that time. */
+  private static long fenceAt(Instant time) {
+    return ChronoUnit.MICROS.between(Instant.EPOCH, time);
+  }
+
+  /** Called by the previous version, which names no owner. */
   long acquire(UUID asking) {
+    return acquireFor(asking, null);
+  }
+
+  /** Returns the fence of the hold, or 0 if another hold has the lock. A repeated call returns the same fence. */
+  long acquireFor(UUID asking, @Nullable String askingOwner) {
     if (!asking.equals(holder)) {
       if (node != null && supervisor.nodes().contains(node)) {
         return 0;
       }
+      fence = Math.max(fence, fenceAtLastRestore()) + 1;
       node = self.caller().orElseThrow().node();
       holder = asking;
-      fence++;
+      owner = askingOwner;
+      sinceMillis = System.currentTimeMillis();
     }
     return fence;
   }
 
-  /** Whether the lock was held so; does nothing if somebody else holds it by now. */
+  /** A backup lacks the fences that were issued after it. */
+  private long fenceAtLastRestore() {
+    return supervisor
+        .currentActivation()
+        .flatMap(ChildActivation::lastRestore)
+        .map(LockChild::fenceAt)
+        .orElse(0L);
+  }
+
+  /** Frees the lock if this hold has it, and returns whether it did. */
   boolean release(UUID held) {
     if (!held.equals(holder)) {
       return false;
     }
     node = null;
     holder = null;
+    owner = null;
+    sinceMillis = null;
     return true;
   }
 }

@@ -5,42 +5,65 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Child;
 import io.supervised.Child.Call;
-import io.supervised.ClusterNode;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.QuorumLostException;
 import io.supervised.Supervisor;
-import io.supervised.event.QuorumEvent;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LostAnswerTest {
 
-  /** Who holds the only lock there is. */
-  private @Nullable UUID holder;
+  private final FencedLocks locks = new FencedLocks();
+  private final CompletableFuture<UUID> acquired = new CompletableFuture<>();
+  private final CompletableFuture<UUID> released = new CompletableFuture<>();
+  private volatile boolean reachable = true;
+  private volatile boolean losesAnswer;
 
-  private boolean reachable = true;
-
-  @Test
+  @BeforeEach
   @SuppressWarnings("UnnecessaryAssignment") // there is no container to inject it
-  void a_lock_that_was_taken_without_an_answer_is_free_once_its_node_has_the_quorum_again() {
-    FencedLocks locks = new FencedLocks();
-    locks.supervisor = fake(Supervisor.class, (proxy, method, arguments) -> child());
-    assertThatThrownBy(() -> locks.tryLock("stock", Duration.ZERO))
-        .isInstanceOf(QuorumLostException.class);
-    assertThat(holder).isNotNull();
-
-    reachable = true;
-    locks.regained(new QuorumEvent(new ClusterNode("a", new UUID(0, 1)), List.of()));
-    assertThat(holder).isNull();
+  void inject() {
+    locks.supervisor = fake(
+        Supervisor.class,
+        (proxy, method, arguments) ->
+            method.getName().equals("child") ? child() : Optional.empty());
   }
 
-  /** Its first answer is lost, and with it the way to the child. */
+  @AfterEach
+  void stop() {
+    locks.stopRetries();
+  }
+
+  @Test
+  void a_lock_that_was_taken_without_an_answer_is_released_once_it_is_reachable() {
+    losesAnswer = true;
+    assertThatThrownBy(() -> locks.tryLock("stock", Duration.ZERO))
+        .isInstanceOf(QuorumLostException.class);
+    assertReleasedOnceReachable();
+  }
+
+  @Test
+  void a_failed_release_is_repeated() throws InterruptedException {
+    Hold hold = locks.tryLock("stock", Duration.ZERO).orElseThrow();
+    reachable = false;
+    assertThatThrownBy(hold::close).isInstanceOf(QuorumLostException.class);
+    assertReleasedOnceReachable();
+  }
+
+  private void assertReleasedOnceReachable() {
+    assertThat(acquired).isDone();
+    assertThat(released).isNotDone();
+    reachable = true;
+    assertThat(released).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(acquired.join());
+  }
+
   @SuppressWarnings("unchecked") // all calls are to locks
   private Child<?> child() {
     return fake(Child.class, (proxy, method, arguments) -> {
@@ -51,23 +74,25 @@ class LostAnswerTest {
       if (method.getName().equals("callAsync")) {
         return CompletableFuture.completedFuture(result);
       }
-      reachable = false;
-      throw new OutcomeUnknownException("the answer is lost");
+      if (losesAnswer) {
+        reachable = false;
+        throw new OutcomeUnknownException("the answer is lost");
+      }
+      return result;
     });
   }
 
   private final class Lock extends LockChild {
 
     @Override
-    long acquire(UUID asking) {
-      holder = asking;
+    long acquireFor(UUID asking, @Nullable String askingOwner) {
+      acquired.complete(asking);
       return 1;
     }
 
     @Override
     boolean release(UUID held) {
-      holder = held.equals(holder) ? null : holder;
-      return holder == null;
+      return released.complete(held);
     }
   }
 
