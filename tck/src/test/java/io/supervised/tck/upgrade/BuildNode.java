@@ -4,6 +4,9 @@ import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
+import io.supervised.lock.FencedLocks;
+import io.supervised.lock.Hold;
+import io.supervised.lock.LockChild;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.Extension;
@@ -11,6 +14,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,21 +29,26 @@ import java.util.stream.IntStream;
 public final class BuildNode {
 
   private final Supervisor supervisor;
+  private final FencedLocks locks;
+  private final Map<String, Hold> holds = new HashMap<>();
 
-  private BuildNode(Supervisor supervisor) {
+  private BuildNode(Supervisor supervisor, FencedLocks locks) {
+    this.locks = locks;
     this.supervisor = supervisor;
   }
 
   /** Runs a node; the settings are system properties. */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     try (SeContainer container = SeContainerInitializer.newInstance()
             .disableDiscovery()
             .addExtensions(extensions())
-            .addBeanClasses(Tally.class)
+            .addBeanClasses(Tally.class, Basket.class, FencedLocks.class, LockChild.class)
             .initialize();
         BufferedReader orders =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      BuildNode node = new BuildNode(container.select(Supervisor.class).get());
+      BuildNode node = new BuildNode(
+          container.select(Supervisor.class).get(),
+          container.select(FencedLocks.class).get());
       System.out.println("ready");
       for (String order = orders.readLine(); order != null; order = orders.readLine()) {
         System.out.println(node.answer(order.split(" ", -1)));
@@ -50,7 +62,7 @@ public final class BuildNode {
         .toArray(Extension[]::new);
   }
 
-  private String answer(String[] order) {
+  private String answer(String[] order) throws InterruptedException {
     try {
       return switch (order[0]) {
         case "nodes" ->
@@ -67,11 +79,25 @@ public final class BuildNode {
           Integer.toString(supervisor.child(Tally.class, order[1]).call(tally -> tally.add(1)));
         case "where" -> supervisor.whereIs(order[1]).map(ClusterNode::name).orElse("nowhere");
         case "children" -> Long.toString(supervisor.countChildren());
+        case "put" -> Integer.toString(supervisor.child(Basket.class, order[1]).call(Basket::put));
+        case "owner" -> supervisor.nodeFor(order[1]).map(ClusterNode::name).orElse("nobody");
+        case "lock" -> lock(order[1]);
+        case "unlock" -> {
+          holds.remove(order[1]).close();
+          yield "free";
+        }
         default -> "unknown order " + order[0];
       };
     } catch (RuntimeException failed) {
       return failed.toString().replace('\n', ' ');
     }
+  }
+
+  /** Answers with the fence, or with "held". */
+  private String lock(String name) throws InterruptedException {
+    Optional<Hold> hold = locks.tryLock(name, Duration.ZERO);
+    hold.ifPresent(acquired -> holds.put(name, acquired));
+    return hold.map(acquired -> Long.toString(acquired.fence())).orElse("held");
   }
 
   /** Starts so many children together; answers how many have started. */

@@ -36,6 +36,7 @@ final class BuildProcess implements AutoCloseable {
             // the machine may be busy with other things
             "-Dsupervised.call.deadline=PT1M",
             "-Dsupervised.node.start-timeout=PT2M",
+            "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
             "-cp",
             classPath,
             BuildNode.class.getName())
@@ -81,8 +82,10 @@ final class BuildProcess implements AutoCloseable {
   /** As a jar of one of its modules, or as a folder with its classes. */
   private static boolean isOfTheLibrary(String entry) {
     Path path = Path.of(entry);
-    return path.getFileName().toString().matches("supervised-(api|impl|cdi-extension)-.*\\.jar")
-        || Stream.of("Supervisor.class", "engine", "cdi")
+    return path.getFileName()
+            .toString()
+            .matches("supervised-(api|impl|cdi-extension|lock)-.*\\.jar")
+        || Stream.of("Supervisor.class", "engine", "cdi", "lock")
             .anyMatch(name -> Files.exists(path.resolve("io/supervised").resolve(name)));
   }
 

@@ -98,6 +98,52 @@ class RollingUpgradeTest {
     }
   }
 
+  @Test
+  void each_version_wakes_the_children_and_locks_that_the_other_has_passivated()
+      throws IOException {
+    BuildProcess old = previous("old");
+    allAnswer(old, "put basket-", "1");
+    allAnswer(old, "lock stock-", "1");
+    awaitPassivation(old);
+
+    BuildProcess present = present("new");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(answers(present, "owner fencedLock-stock-")).containsOnly("old", "new"));
+    allAnswer(present, "lock stock-", "held");
+    allAnswer(old, "unlock stock-", "free");
+    allAnswer(present, "lock stock-", "2");
+    allAnswer(old, "lock stock-", "held");
+    old.close();
+    allAnswer(present, "put basket-", "2");
+    allAnswer(present, "unlock stock-", "free");
+    allAnswer(present, "lock stock-", "3");
+    awaitPassivation(present);
+
+    BuildProcess rolledBack = previous("rolled-back");
+    allAnswer(rolledBack, "lock stock-", "held");
+    present.close();
+    await().atMost(SOON).until(() -> rolledBack.ask("nodes").equals("rolled-back"));
+    allAnswer(rolledBack, "put basket-", "3");
+    allAnswer(rolledBack, "lock stock-", "4");
+  }
+
+  /** Gives an order 20 times, each with another number at its end. */
+  private static List<String> answers(BuildProcess process, String order) {
+    return IntStream.range(0, 20)
+        .mapToObj(number -> process.ask(order + number))
+        .toList();
+  }
+
+  private static void allAnswer(BuildProcess process, String order, String expected) {
+    assertThat(answers(process, order)).as(order).containsOnly(expected);
+  }
+
+  private static void awaitPassivation(BuildProcess process) {
+    await().atMost(SOON).untilAsserted(() -> assertThat(process.ask("children")).isEqualTo("0"));
+  }
+
   private BuildProcess previous(String name) throws IOException {
     return kept(BuildProcess.ofThePreviousBuild(name, logs));
   }

@@ -11,7 +11,7 @@ public class Tally {
   @Keep
   private int count;
 
-  /** So large that the present build sends what has changed alone, which the previous one does not understand. */
+  /** Large enough that nodes replicate only what has changed. */
   @Keep
   private byte[] ballast = new byte[10_000];
 
