@@ -1,5 +1,6 @@
 package io.supervised.engine.registry;
 
+import io.supervised.engine.core.Holdings;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
@@ -23,6 +24,6 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   }
 
   public Horizon horizon(int segment) {
-    return registry.horizon(key(segment, Horizon.NAME));
+    return segment == Holdings.LOCAL ? Horizon.NONE : registry.horizon(key(segment, Horizon.NAME));
   }
 }

@@ -11,21 +11,25 @@ import java.util.UUID;
  * have, so previous versions carry it along.
  *
  * @param id of the restore; the same when an interrupted restore is resumed
+ * @param complete false while the restore runs, and after it was interrupted
  */
-public record RestoreMarker(UUID id, Instant time) {
+public record RestoreMarker(UUID id, Instant time, boolean complete) {
 
   public static final String NAME = "\u0005restore";
 
   public static Optional<RestoreMarker> in(ChildRegistry registry) {
-    return registry
-        .state(NAME)
-        .map(kept -> new RestoreMarker(
-            kept.life(),
-            Instant.ofEpochMilli(ByteBuffer.wrap(kept.state().bytes()).getLong())));
+    return registry.state(NAME).map(kept -> {
+      ByteBuffer bytes = ByteBuffer.wrap(kept.state().bytes());
+      return new RestoreMarker(
+          kept.life(), Instant.ofEpochMilli(bytes.getLong()), bytes.get() == 1);
+    });
   }
 
   public DesiredState.Kept asState() {
-    byte[] millis = ByteBuffer.allocate(Long.BYTES).putLong(time.toEpochMilli()).array();
-    return new DesiredState.Kept(id, new Snapshot(0, millis).begunLongAgo());
+    byte[] bytes = ByteBuffer.allocate(Long.BYTES + 1)
+        .putLong(time.toEpochMilli())
+        .put((byte) (complete ? 1 : 0))
+        .array();
+    return new DesiredState.Kept(id, new Snapshot(0, bytes).begunLongAgo());
   }
 }

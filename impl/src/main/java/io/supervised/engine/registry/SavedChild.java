@@ -1,0 +1,48 @@
+package io.supervised.engine.registry;
+
+import java.util.Optional;
+
+/**
+ * One child of a backup.
+ *
+ * @param segment the segment that it belongs to
+ * @param entry its registry entry, in the format of {@link EntryCodec}
+ * @param state the entry of its state in the same format; empty if it has none
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
+
+  /** Whether this version understands both entries; the other methods require that. */
+  public boolean isReadable() {
+    return EntryCodec.read(name, entry).isPresent()
+        && (state.length == 0 || EntryCodec.read(name, state).isPresent());
+  }
+
+  public ChildEntry readEntry() {
+    return EntryCodec.read(name, entry).orElseThrow();
+  }
+
+  /** A child that was moving counts as arrived. */
+  public DesiredState desired() {
+    DesiredState desired = readEntry().desired();
+    return desired instanceof DesiredState.Moved moved
+        ? new DesiredState.Started(moved.life(), moved.spec())
+        : desired;
+  }
+
+  /** Whether it was neither passivated nor terminated. */
+  public boolean wasActive() {
+    DesiredState desired = desired();
+    return desired instanceof DesiredState.Started || desired instanceof DesiredState.AsDeclared;
+  }
+
+  public Optional<DesiredState.Kept> readState() {
+    return state.length == 0
+        ? Optional.empty()
+        : EntryCodec.read(name, state).map(read -> (DesiredState.Kept) read.desired());
+  }
+
+  public SavedChild withoutState() {
+    return new SavedChild(name, segment, entry, new byte[0]);
+  }
+}
