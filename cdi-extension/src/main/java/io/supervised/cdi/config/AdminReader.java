@@ -3,6 +3,7 @@ package io.supervised.cdi.config;
 import io.supervised.engine.options.AdminOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +36,14 @@ final class AdminReader {
         address,
         token,
         keys.flag("supervised.health.quorum", false),
-        port.isPresent() ? keys.given() : List.of());
+        List.of(),
+        new CredentialsReader(keys).adminCertificate(),
+        keys.duration(
+            "supervised.health.certificate-warning",
+            Duration.ZERO,
+            Duration.ofDays(365),
+            "an ISO-8601 duration of up to 365 days",
+            defaults.certificateWarning()));
   }
 
   private static boolean isAddress(String text) {

@@ -145,6 +145,11 @@ public final class ConfigReader {
     new StateReader(keys).hasNone(bean);
   }
 
+  /** Adds the settings that the admin endpoint shows. Called after all keys were read, since the values of unknown keys stay hidden. */
+  public Configuration withSettings(Configuration node) {
+    return node.admin().isOpen() ? node.with(node.admin().showing(keys.given())) : node;
+  }
+
   /** Warns of each key under our prefix that nothing has asked for; called last. */
   public void warnOfUnknownKeys() {
     keys.warnOfUnknown();

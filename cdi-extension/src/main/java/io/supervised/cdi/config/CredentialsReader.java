@@ -6,6 +6,7 @@ import io.supervised.engine.tls.CertificateFiles;
 import io.supervised.engine.tls.Credentials;
 import io.supervised.engine.tls.KeyStores;
 import io.supervised.engine.tls.PemFiles;
+import io.supervised.engine.tls.ServerCertificate;
 import io.supervised.engine.tls.SharedSecret;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads {@code supervised.transport.secret} and {@code supervised.transport.tls.*}: four ways to the same, of which one can be taken. */
+/** Reads the credentials of the transport, in one of four forms, and those of the admin endpoint. */
 final class CredentialsReader {
 
   static final String SECRET = "supervised.transport.secret";
@@ -28,6 +29,7 @@ final class CredentialsReader {
   private static final String KEY_STORE = TLS + "key-store";
   private static final String TRUST_STORE = TLS + "trust-store";
   private static final String PEERS = TLS + "peers";
+  private static final String ADMIN_TLS = "supervised.admin.tls.";
   private static final String PATH = "the path of a file";
 
   private final Keys keys;
@@ -61,12 +63,25 @@ final class CredentialsReader {
     return ways.stream().findFirst();
   }
 
-  /** Never told, not even if it is wrong. */
+  /** The certificate of the admin endpoint; empty if none is configured, or the configuration is wrong. */
+  Optional<ServerCertificate> adminCertificate() {
+    String storeKey = ADMIN_TLS + "key-store";
+    List<Path> pem = together(ADMIN_TLS + "certificate", ADMIN_TLS + "key");
+    Optional<Path> store = path(storeKey);
+    String password = password(storeKey);
+    if (pem.isEmpty()) {
+      return store.map(file -> ServerCertificate.keyStore(file, password));
+    }
+    store.ifPresent(file -> keys.problem(
+        storeKey, file.toString(), "no value, since " + ADMIN_TLS + "certificate has one"));
+    return Optional.of(ServerCertificate.pem(pem.get(0), pem.get(1)));
+  }
+
   private Optional<String> secret() {
     Optional<String> secret = keys.raw(SECRET);
     boolean quoted = secret.filter(CredentialsReader::isQuoted).isPresent();
     if (quoted || !secret.map(SharedSecret::isLongEnough).orElse(true)) {
-      keys.problem(SECRET, quoted ? "\"...\"" : "...", SharedSecret.FORM);
+      keys.problem(SECRET, secret.orElseThrow(), SharedSecret.FORM);
       return Optional.empty();
     }
     return secret;
@@ -110,6 +125,11 @@ final class CredentialsReader {
   }
 
   private Optional<Path> path(String key) {
+    Optional<String> content = keys.raw(key).filter(value -> Secrets.isFileContent(key, value));
+    if (content.isPresent()) {
+      keys.problem(key, content.get(), "the path of an existing file, not its content");
+      return Optional.empty();
+    }
     return keys.text(key, PATH, CredentialsReader::isPath).map(Path::of);
   }
 

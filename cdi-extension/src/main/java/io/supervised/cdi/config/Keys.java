@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 final class Keys {
 
   private static final String PREFIX = "supervised.";
+  private static final Pattern OURS = Pattern.compile("(%[^.]+\\.)?supervised\\.");
   private static final Pattern INVISIBLE = Pattern.compile("[^!-~]");
-  private static final Pattern SECRET =
-      Pattern.compile("(secret|token|password)$", Pattern.CASE_INSENSITIVE);
+
   private static final Pattern QUOTE = Pattern.compile("[\"\u201c\u201d\u201e]|^'|'$");
 
   private final Settings settings;
@@ -118,7 +118,7 @@ final class Keys {
   void problem(String key, String value, String expected) {
     add(ConfigLog.LOG.invalid(
         key,
-        value,
+        Secrets.redact(key, value),
         QUOTE.matcher(value).find()
             ? expected + ". Leave out the quotes, which are part of the value"
             : expected));
@@ -134,10 +134,15 @@ final class Keys {
   void checkEncoding() {
     for (String key : settings.keys()) {
       String seen = INVISIBLE.matcher(key).replaceAll("");
-      if (seen.startsWith(PREFIX) && !key.startsWith(PREFIX)) {
+      boolean hidden = OURS.matcher(seen).lookingAt() && !OURS.matcher(key).lookingAt();
+      // after a byte-order mark, an indented line is read as the value of an invisible key
+      boolean indented =
+          seen.isEmpty() && !key.isEmpty() && settings.value(key).orElse("").startsWith(PREFIX);
+      if (hidden || indented) {
         boolean wide = key.indexOf('\0') >= 0;
         add(ConfigLog.LOG.notReadable(
-            settings.source(key), wide ? "UTF-16" : "UTF-8 with a byte-order mark"));
+            settings.source(key),
+            wide ? "UTF-16" : "a form with invisible characters before a key"));
       }
     }
   }
@@ -151,28 +156,33 @@ final class Keys {
         if (!variables.contains(key) && !Variables.isOfService(key, given)) {
           ConfigLog.LOG.unknown(key, Spelling.nearest(key, variables));
         }
-      } else if (key.startsWith(PREFIX)
+      } else if (low(key).startsWith(PREFIX)
           && !known.contains(key)
           && !given.contains(Variables.of(key))) { // else it is told by the name of the variable
-        ConfigLog.LOG.unknown(key, Spelling.nearest(key, known));
+        ConfigLog.LOG.unknown(key, Spelling.nearest(low(key), known));
       }
     }
   }
 
-  /** All that is given under our prefix, whether or not it is a key, and nothing of what is secret. */
+  /** All settings under our prefix. Hides secrets, and the values of keys that no reader has asked for: those may be mistyped secrets. */
   List<Setting> given() {
+    Set<String> variables = known.stream().map(Variables::of).collect(Collectors.toSet());
     return settings.keys().stream()
         .filter(key -> key.startsWith(PREFIX) || key.startsWith(Variables.PREFIX))
         .map(key -> new Setting(
             key,
-            SECRET.matcher(key).find() ? "(secret)" : settings.value(key).orElse(""),
+            variables.contains(Variables.of(key))
+                ? Secrets.redact(key, settings.value(key).orElse(""))
+                : "(unknown key)",
             settings.source(key)))
         .toList();
   }
 
   Optional<String> raw(String key) {
     boolean first = known.add(key);
-    Optional<String> value = settings.value(key).map(String::trim);
+    // a variable that was filled from a file may start with its byte-order mark
+    Optional<String> value =
+        settings.value(key).map(text -> text.replace("\uFEFF", "").trim());
     if (first && value.isEmpty()) {
       settings.withoutValue(key).ifPresent(written -> withoutValue(key, written));
     }

@@ -1,5 +1,6 @@
 package io.supervised.cdi.config;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -8,9 +9,13 @@ import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.ConfigValue;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /** The application's MicroProfile Config, looked up by its class loader and never by the thread's. */
 record MicroProfileSettings(Config config) implements Settings {
+
+  /** A byte-order mark becomes part of a file's first key, decoded as UTF-8 or as ISO-8859-1. */
+  private static final List<String> MARKS = List.of("\uFEFF", "\u00EF\u00BB\u00BF");
 
   /** Empty where the API or an implementation of it is missing. */
   static Optional<Settings> find(ClassLoader application) {
@@ -24,10 +29,39 @@ record MicroProfileSettings(Config config) implements Settings {
 
   @Override
   public Optional<String> value(String key) {
-    Optional<String> value = config.getOptionalValue(key, String.class);
+    Optional<String> value = config.getOptionalValue(asWritten(key), String.class);
     boolean isOfService = value.filter(Variables::isAddress).isPresent()
         && Variables.isOfService(Variables.of(key), keys());
     return (isOfService ? below(key) : value).filter(given -> !given.isBlank());
+  }
+
+  /** Returns the key as the source with the highest ordinal spells it. A key of the active profile overrides a marked one. */
+  private String asWritten(String key) {
+    for (ConfigSource source : config.getConfigSources()) {
+      for (String mark : MARKS) {
+        if (source.getValue(mark + key) != null && !isSet(key, source.getOrdinal())) {
+          return mark + key;
+        }
+      }
+    }
+    return key;
+  }
+
+  private boolean isSet(String key, int leastOrdinal) {
+    try {
+      ConfigValue plain = config.getConfigValue(key);
+      return plain.getRawValue() != null && plain.getSourceOrdinal() >= leastOrdinal;
+    } catch (LinkageError beforeVersion2) {
+      return config.getOptionalValue(key, String.class).isPresent();
+    }
+  }
+
+  private static String withoutMark(String key) {
+    return MARKS.stream()
+        .filter(mark -> key.startsWith(mark + "supervised."))
+        .map(mark -> key.substring(mark.length()))
+        .findFirst()
+        .orElse(key);
   }
 
   /** What the sources say that come after the environment. */
@@ -50,7 +84,7 @@ record MicroProfileSettings(Config config) implements Settings {
   /** Nothing where there is a MicroProfile Config before 2.0, which can't tell. */
   private Optional<ConfigValue> found(String key) {
     try {
-      return Optional.of(config.getConfigValue(key));
+      return Optional.of(config.getConfigValue(asWritten(key)));
     } catch (LinkageError older) {
       return Optional.empty();
     }
@@ -59,7 +93,7 @@ record MicroProfileSettings(Config config) implements Settings {
   @Override
   public Set<String> keys() {
     Set<String> keys = new TreeSet<>();
-    config.getPropertyNames().forEach(keys::add);
+    config.getPropertyNames().forEach(key -> keys.add(withoutMark(key)));
     return keys;
   }
 

@@ -69,6 +69,14 @@ final class TransportReader {
     if (!insecure) {
       needsSecret();
     }
+    if (bind.isPresent()) {
+      ListedHosts own =
+          new ListedHosts(List.of(new NodePorts(bind.get(), port)), InetAddress::getByName);
+      if (own.here(patience()).isEmpty() && !own.unknown().isEmpty()) {
+        keys.problem(
+            BIND, bind.get(), "an address of this machine; the DNS does not know this name");
+      }
+    }
     InetAddress self = OwnAddress.among(service, bind, InetAddress::getAllByName);
     return new DnsDiscovery(
         service, new NodePorts(self.getHostAddress(), port), InetAddress::getAllByName);

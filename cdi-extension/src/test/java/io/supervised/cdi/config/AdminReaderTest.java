@@ -3,6 +3,7 @@ package io.supervised.cdi.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.Setting;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +28,7 @@ class AdminReaderTest {
   void there_is_no_endpoint_unless_a_port_is_given() {
     assertThat(read(Map.of()).isOpen()).isFalse();
     assertThat(read(Map.of("supervised.admin.port", "17700")))
-        .isEqualTo(new AdminOptions(
-            17700,
-            "127.0.0.1",
-            Optional.empty(),
-            false,
-            List.of(new Setting("supervised.admin.port", "17700", "The configuration"))));
+        .isEqualTo(new AdminOptions(17700, "127.0.0.1", Optional.empty(), false));
     assertThat(problems).isEmpty();
   }
 
@@ -54,16 +50,29 @@ class AdminReaderTest {
   @Test
   void secrets_are_not_shown() {
     Map<String, String> given = Map.of(
-        "supervised.admin.port", "17700",
-        "supervised.admin.token", TOKEN,
-        "supervised.transport.secret", "another secret",
-        "SUPERVISED_TRANSPORT_SECRET", "another secret",
-        "supervised.transport.tls.key-store-password", "a password",
-        "other.key", "of somebody else");
-    assertThat(read(given).given())
-        .hasSize(5)
+        "supervised.admin.port",
+        "17700",
+        "supervised.admin.token",
+        TOKEN,
+        "supervised.transport.secret",
+        "another secret",
+        "SUPERVISED_TRANSPORT_SECRET",
+        "another secret",
+        "supervised.transport.tls.key-store-password",
+        "a password",
+        "supervised.transport.sekret",
+        "a mistyped key",
+        "supervised.bean.cart.instances",
+        "3",
+        "other.key",
+        "of somebody else");
+    ConfigReader reader = TestSettings.reader(new TestSettings(given));
+    Configuration node = reader.node();
+    reader.instances("cart", 1);
+    assertThat(reader.withSettings(node).admin().given())
+        .hasSize(7)
         .extracting(Setting::value)
-        .containsOnly("17700", "(secret)");
+        .containsOnly("17700", "3", "(secret)", "(unknown key)");
   }
 
   @Test

@@ -52,6 +52,7 @@ class WrittenFormsTest {
       supervised.call.stuck-after=OFF             | supervised.call.stuck-after=off
       supervised.threads=Platform                 | supervised.threads=platform
       supervised.call.deadline=pt2s               | supervised.call.deadline=PT2S
+      supervised.call.deadline=1500ms             | supervised.call.deadline=PT1.5S
       supervised.segments=${UNSET:64}             | supervised.segments=64
       """)
   void is_understood(String written, String meant) throws IOException {
@@ -157,13 +158,50 @@ class WrittenFormsTest {
   }
 
   @Test
-  void a_byte_order_mark_that_hides_a_key_is_refused() throws IOException {
-    ConfigReader reader = reader(MARK + "supervised.cluster.name=shop");
+  void a_byte_order_mark_changes_neither_the_first_key_nor_its_precedence() throws IOException {
+    String file = MARK + "supervised.cluster.name=${UNSET:shop}";
+    ConfigReader reader = reader(file);
+    assertThat(reader.node().cluster().name()).isEqualTo("shop");
+    assertThat(reader.problems()).isEmpty();
+    variables.put("SUPERVISED_CLUSTER_NAME", "bank");
+    assertThat(reader(file).node().cluster().name()).isEqualTo("bank");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {MARK + "%prod.", MARK + "  ", "\u00a0"})
+  void a_key_that_invisible_characters_hide_is_refused(String before) throws IOException {
+    ConfigReader reader = reader(before + "supervised.cluster.name=shop");
     reader.node();
-    assertThat(reader.problems())
+    assertThat(reader.problems()).singleElement().asString().contains("SUPV00303");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "admin.token=hunter2",
+        "admin.token=hunter2${UNSET}",
+        "admin.tls.key-store-password=hunter2${UNSET}",
+        "transport.tls.key=-----BEGIN PRIVATE KEY-----hunter2",
+        "transport.secret-file=hunter2/0123456789abcdefghij=",
+        "transport.hosts=jdbc:h2:mem:shop;password=hunter2",
+        "admin.port=17700 supervised.admin.token=hunter2"
+      })
+  void a_refused_secret_is_not_printed(String line) throws IOException {
+    ConfigReader reader = reader("supervised." + line);
+    reader.node();
+    assertThat(reader.problems().toString())
+        .contains("SUPV00300", Secrets.HIDDEN)
+        .doesNotContain("hunter2");
+  }
+
+  @Test
+  void a_key_in_capitals_is_reported() throws IOException {
+    ConfigReader reader = reader("Supervised.Cluster.Name=shop");
+    reader.node();
+    assertThat(ConfigReaderTest.warnings(reader::warnOfUnknownKeys))
         .singleElement()
         .asString()
-        .contains("microprofile-config.properties", "a byte-order mark");
+        .contains("SUPV00301", "supervised.cluster.name");
   }
 
   @Test

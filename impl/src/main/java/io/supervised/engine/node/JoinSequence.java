@@ -39,7 +39,13 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
           name,
           configuration.cluster().name(),
           timeout(),
-          new AwaitedNodes(loop.state()).whatIsMissing(JoinSequence::configured));
+          new AwaitedNodes(loop.state()).whatIsMissing(JoinSequence::configured)
+              + configuration
+                  .cluster()
+                  .discovery()
+                  .diagnosis()
+                  .map(". "::concat)
+                  .orElse(""));
     } catch (ExecutionException refused) {
       if (refused.getCause() instanceof StartupException reason) {
         throw reason;

@@ -3,6 +3,7 @@ package io.supervised.engine.peer;
 import io.supervised.engine.core.Address;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Where the nodes of a cluster can be. */
 public sealed interface Discovery permits LocalDiscovery, HostsDiscovery, DnsDiscovery {
@@ -41,5 +42,10 @@ public sealed interface Discovery permits LocalDiscovery, HostsDiscovery, DnsDis
   /** Where the life sockets are. */
   default List<Address> addresses() {
     return places().stream().map(NodePorts::life).toList();
+  }
+
+  /** Explains why no other node can be found, if the cause is known; may wait for the DNS. */
+  default Optional<String> diagnosis() {
+    return Optional.empty();
   }
 }

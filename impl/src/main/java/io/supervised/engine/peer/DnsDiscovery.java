@@ -1,9 +1,11 @@
 package io.supervised.engine.peer;
 
+import java.net.Inet6Address;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +22,10 @@ public record DnsDiscovery(String service, NodePorts self, Dns dns) implements D
   public List<NodePorts> places() {
     List<NodePorts> places = new ArrayList<>(List.of(self));
     try {
+      // nodes listen in one address family; the other one has the same nodes again
+      boolean ipv6 = self.host().contains(":");
       Stream.of(dns.find(service))
+          .filter(address -> (address instanceof Inet6Address) == ipv6)
           .map(address -> new NodePorts(address.getHostAddress(), self.port()))
           .filter(place -> !place.equals(self))
           .forEach(places::add);
@@ -30,12 +35,23 @@ public record DnsDiscovery(String service, NodePorts self, Dns dns) implements D
     return places;
   }
 
+  @Override
+  public Optional<String> diagnosis() {
+    try {
+      dns.find(service);
+      return Optional.empty();
+    } catch (UnknownHostException unknown) {
+      return Optional.of(PeerLog.LOG.unknownService(service));
+    }
+  }
+
   private HostsDiscovery now() {
     return new HostsDiscovery(self, places());
   }
 
   @Override
   public <V> V settle(Duration patience, Settling<V> settling) throws Exception {
+    diagnosis().ifPresent(PeerLog.LOG::warn);
     return settling.at(self);
   }
 

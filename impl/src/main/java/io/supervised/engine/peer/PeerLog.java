@@ -12,7 +12,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 270 to 289. */
+/** Ids 270 to 289, and 1150 to 1159. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface PeerLog extends BasicLogger {
 
@@ -108,4 +108,10 @@ interface PeerLog extends BasicLogger {
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 282, value = "The node at %s has proved itself by a certificate for '%s'")
   void proved(Address address, String name);
+
+  @Message(
+      id = 1150,
+      value =
+          "The DNS does not know the name '%s', so this node finds no other yet. If that lasts, check supervised.transport.dns")
+  String unknownService(String name);
 }

@@ -3,6 +3,7 @@ package io.supervised.engine.peer;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.tls.Sockets;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -270,5 +271,9 @@ public final class PeerNetwork implements AutoCloseable {
         peer.dial();
       }
     }
+  }
+
+  public Sockets sockets() {
+    return options.sockets();
   }
 }

@@ -2,11 +2,9 @@ package io.supervised.engine.tls;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -38,21 +36,7 @@ public record CertificateFiles(Form form, List<String> peers, List<String> hosts
 
   @Override
   public Content read() throws IOException {
-    List<ByteBuffer> contents = new ArrayList<>();
-    for (Path file : form.files()) {
-      contents.add(ByteBuffer.wrap(bytes(file)));
-    }
-    return new Contents(this, contents);
-  }
-
-  private static byte[] bytes(Path file) throws IOException {
-    try {
-      return Files.readAllBytes(file);
-    } catch (NoSuchFileException missing) {
-      throw new IOException("there is no file " + file, missing);
-    } catch (IOException unreadable) {
-      throw new IOException("file " + file + " can't be read by this process", unreadable);
-    }
+    return new Contents(this, CredentialFiles.readAll(form.files()));
   }
 
   /** Equal as long as the files have the same bytes. */
@@ -60,11 +44,19 @@ public record CertificateFiles(Form form, List<String> peers, List<String> hosts
 
     @Override
     public SSLContext context(String node) throws GeneralSecurityException, IOException {
-      Identity identity =
-          files.form.identity(bytes.stream().map(ByteBuffer::array).toList());
+      Identity identity = identity();
       Optional<PeerNames> named =
           files.peers.isEmpty() ? Optional.empty() : Optional.of(new PeerNames(files.peers));
       return identity.context(named.orElseGet(() -> identity.alike(files.hosts)));
+    }
+
+    @Override
+    public Optional<Instant> expiry() throws GeneralSecurityException, IOException {
+      return Optional.of(identity().expiry());
+    }
+
+    private Identity identity() throws GeneralSecurityException, IOException {
+      return files.form.identity(bytes.stream().map(ByteBuffer::array).toList());
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.supervised.engine.tls;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** By what a node proves who it is, and knows whom to trust. */
@@ -19,5 +21,10 @@ public interface Credentials {
      * @throws GeneralSecurityException if these credentials are no good; the message says why
      */
     SSLContext context(String node) throws GeneralSecurityException, IOException;
+
+    /** When the certificate stops being valid; empty if the node renews it by itself. */
+    default Optional<Instant> expiry() throws GeneralSecurityException, IOException {
+      return Optional.empty();
+    }
   }
 }

@@ -10,8 +10,10 @@ import java.security.SignatureException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -42,7 +44,7 @@ record Identity(
 
   /** A context for these peers, once this node would trust itself. */
   SSLContext context(PeerNames peers) throws GeneralSecurityException, IOException {
-    X509TrustManager authority = authority();
+    X509TrustManager authority = trustManager(authorities);
     Contexts.Rule trusted = (shown, type, calls) -> {
       if (calls) {
         authority.checkClientTrusted(shown, type);
@@ -51,14 +53,33 @@ record Identity(
       }
       peers.check(shown[0]);
     };
-    if (!isKeyOfCertificate()) {
-      throw new GeneralSecurityException("the key does not belong to the certificate");
-    }
+    checkKey();
     checkOwn(trusted);
     return Contexts.of(key, chain, trusted);
   }
 
-  private X509TrustManager authority() throws GeneralSecurityException, IOException {
+  /** A context for a server whose clients show no certificate. */
+  SSLContext serverContext() throws GeneralSecurityException, IOException {
+    checkKey();
+    return Contexts.of(key, chain, (shown, type, calls) -> {
+      throw new CertificateException("client certificates are not used");
+    });
+  }
+
+  /** The earliest end of validity in the chain. */
+  Instant expiry() {
+    return Collections.min(
+        chain.stream().map(each -> each.getNotAfter().toInstant()).toList());
+  }
+
+  private void checkKey() throws GeneralSecurityException {
+    if (!isKeyOfCertificate()) {
+      throw new GeneralSecurityException("the key does not belong to the certificate");
+    }
+  }
+
+  static X509TrustManager trustManager(Collection<X509Certificate> authorities)
+      throws GeneralSecurityException, IOException {
     KeyStore trust = KeyStore.getInstance("PKCS12"); // in memory alone
     trust.load(null, null);
     for (X509Certificate each : authorities) {

@@ -2,6 +2,7 @@ package io.supervised.engine.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  */
 public record KeyStores(Path keys, String keyPassword, Path trust, String trustPassword)
     implements CertificateFiles.Form {
+
+  private static final int JKS_MAGIC = 0xFEEDFEED;
 
   @Override
   public List<Path> files() {
@@ -53,7 +56,8 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
       return (PrivateKey) own.getKey(alias, keyPassword.toCharArray());
     } catch (UnrecoverableKeyException other) {
       throw new GeneralSecurityException(
-          "key '" + alias + "' in " + keys + " has another password than its store", other);
+          "key '" + alias + "' in " + keys + " needs a password, which must be that of its store",
+          other);
     }
   }
 
@@ -68,7 +72,9 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
       }
     }
     if (authorities.isEmpty()) {
-      throw new GeneralSecurityException("trust store " + trust + " has no certificate");
+      throw new GeneralSecurityException(
+          "trust store " + trust
+              + " has no certificate that is marked as trusted; create it with 'keytool -importcert', or use PEM files");
     }
     return authorities;
   }
@@ -78,12 +84,16 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
       throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     try {
-      store.load(new ByteArrayInputStream(content), password.toCharArray());
+      // JKS does not encrypt certificates: without a password, only its integrity check is skipped
+      boolean unchecked = password.isEmpty()
+          && content.length >= Integer.BYTES
+          && ByteBuffer.wrap(content).getInt() == JKS_MAGIC;
+      store.load(new ByteArrayInputStream(content), unchecked ? null : password.toCharArray());
       return store;
     } catch (IOException refused) {
       throw new IOException(
           refused.getCause() instanceof UnrecoverableKeyException
-              ? "the password of " + file + " is wrong"
+              ? "the password of " + file + (password.isEmpty() ? " is missing" : " is wrong")
               : file + " is no key store of type PKCS12 or JKS",
           refused);
     }

@@ -1,5 +1,7 @@
 package io.supervised.engine.tls;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -7,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +23,8 @@ import org.wildfly.security.x500.util.X500PrincipalUtil;
 final class PeerNames {
 
   private static final Set<Integer> NAMES = Set.of(2, 6, 7); // DNS names, URIs, IP addresses
+  private static final Pattern IPV6 =
+      Pattern.compile("\\[?(\\p{XDigit}*:[\\p{XDigit}:.]+)(%[\\w.-]+)?]?");
 
   private final List<String> patterns;
   private final Pattern accepted;
@@ -32,15 +37,29 @@ final class PeerNames {
   }
 
   private static String expression(String pattern) {
-    return Stream.of(pattern.split("\\*", -1))
+    return Stream.of(canonical(pattern).split("\\*", -1))
         .map(Pattern::quote)
         .collect(Collectors.joining(".*"));
+  }
+
+  /** An IPv6 address has many spellings. The brackets keep the JDK from asking the DNS. */
+  private static String canonical(String name) {
+    Matcher literal = IPV6.matcher(name);
+    try {
+      return literal.matches()
+          ? InetAddress.getByName("[" + literal.group(1) + "]").getHostAddress()
+          : name;
+    } catch (UnknownHostException notAnAddress) {
+      return name;
+    }
   }
 
   /** Throws if the certificate has none of the names. */
   void check(X509Certificate certificate) throws CertificateException {
     List<String> names = of(certificate);
-    if (names.stream().noneMatch(name -> accepted.matcher(name).matches())) {
+    if (names.stream()
+        .noneMatch(name -> accepted.matcher(name).matches()
+            || accepted.matcher(canonical(name)).matches())) {
       throw new CertificateException(
           "its certificate is for " + names + ", and peers are " + patterns);
     }

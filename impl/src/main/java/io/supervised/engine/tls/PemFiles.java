@@ -1,11 +1,11 @@
 package io.supervised.engine.tls;
 
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
@@ -55,21 +55,25 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
   }
 
   private static List<Block> blocks(byte[] content) {
-    Matcher blocks = BLOCK.matcher(new String(content, StandardCharsets.ISO_8859_1));
+    Matcher blocks = BLOCK.matcher(new String(content, CredentialFiles.charsetOf(content)));
     return blocks
         .results()
         .map(block -> new Block(block.group(1), block.group(2)))
         .toList();
   }
 
-  private static List<X509Certificate> certificates(Path file, byte[] content)
+  static List<X509Certificate> certificates(Path file, byte[] content)
       throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> certificates = new ArrayList<>();
     for (Block block : blocks(content)) {
       if (block.label().equals("CERTIFICATE")) {
-        certificates.add(
-            (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.bytes())));
+        try {
+          certificates.add((X509Certificate)
+              factory.generateCertificate(new ByteArrayInputStream(block.bytes())));
+        } catch (CertificateException | IllegalArgumentException damaged) {
+          throw new GeneralSecurityException("a certificate in " + file + " is damaged", damaged);
+        }
       }
     }
     if (certificates.isEmpty()) {

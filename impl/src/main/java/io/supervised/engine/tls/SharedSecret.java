@@ -1,8 +1,6 @@
 package io.supervised.engine.tls;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -46,7 +44,7 @@ public final class SharedSecret implements Credentials {
 
   /** The secret in a file, which may change. */
   public static SharedSecret in(Path file, String cluster, Clock clock) {
-    return new SharedSecret(() -> Files.readString(file, StandardCharsets.UTF_8), cluster, clock);
+    return new SharedSecret(() -> CredentialFiles.readText(file), cluster, clock);
   }
 
   /** Whether each secret in a text is. */

@@ -2,6 +2,7 @@ package io.supervised.engine.tls;
 
 import io.supervised.StartupException;
 import java.lang.invoke.MethodHandles;
+import java.time.Instant;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -9,7 +10,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 380 to 389. */
+/** Ids 380 to 389, and 1140 to 1149. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface TlsLog extends BasicLogger {
 
@@ -27,9 +28,12 @@ interface TlsLog extends BasicLogger {
               + " connections are made")
   void notRenewed(String node, String why);
 
+  @Message(id = 382, value = "Node '%s' can't prove to others who it is: %s. See %s")
+  StartupException unusable(String node, String why, String keys, @Cause Throwable cause);
+
   @Message(
-      id = 382,
+      id = 1140,
       value =
-          "Node '%s' can't prove to others who it is: %s. See supervised.transport.secret and supervised.transport.tls")
-  StartupException unusable(String node, String why, @Cause Throwable cause);
+          "The %s certificate of node '%s' is valid until %s; after that, new connections fail. Replace its files; no restart is needed")
+  String expires(String use, String node, Instant expiry);
 }

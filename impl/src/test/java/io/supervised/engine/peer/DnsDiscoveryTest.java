@@ -47,4 +47,16 @@ class DnsDiscoveryTest {
         .isEqualTo(discovery.describe())
         .isEqualTo("dns:shop:17800");
   }
+
+  @Test
+  void a_second_address_family_adds_no_nodes() {
+    answer = List.of("10.1.0.7", "fd00::7");
+    assertThat(discovery.places()).containsExactly(SELF);
+    assertThat(discovery.diagnosis()).isEmpty();
+  }
+
+  @Test
+  void an_unknown_name_is_reported() {
+    assertThat(discovery.diagnosis().orElseThrow()).contains("SUPV01150", "shop");
+  }
 }

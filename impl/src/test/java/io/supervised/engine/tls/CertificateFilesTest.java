@@ -1,9 +1,12 @@
 package io.supervised.engine.tls;
 
+import static io.supervised.engine.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.tls.Authority.Issued;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,6 +16,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +128,12 @@ class CertificateFilesTest {
     KeyStores stores =
         new KeyStores(stored(own, "keys", "one"), "one", stored(trust, "trust", "two"), "two");
     assertThat(Talk.between(node(stores, List.of()), node(stores, List.of()))).isEqualTo(GOOD);
+    KeyStore jks = KeyStore.getInstance("JKS");
+    jks.load(null, null);
+    jks.setCertificateEntry("company", company.certificate);
+    KeyStores noPassword = new KeyStores(stores.keys(), "one", stored(jks, "jks", "two"), "");
+    assertThat(Talk.between(node(noPassword, List.of()), node(stores, List.of())))
+        .isEqualTo(GOOD);
     KeyStores wrong = new KeyStores(stores.keys(), "three", stores.trust(), "two");
     assertThatThrownBy(() -> node(wrong, List.of()))
         .isInstanceOf(StartupException.class)
@@ -171,5 +182,31 @@ class CertificateFilesTest {
     Files.delete(files.key());
     assertThatThrownBy(() -> node(files, List.of()))
         .hasMessageContaining("there is no file " + files.key());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"::1", "[::1]", "0:0:0:0:0:0:0:0001"})
+  void ipv6_addresses_match_in_any_spelling(String peer) throws Exception {
+    PemFiles files = company.files(folder, company.issue("0:0:0:0:0:0:0:1", keys, Authority.A_DAY));
+    assertThat(node(files, List.of(peer)).areSecure()).isTrue();
+    assertThatThrownBy(() -> node(files, List.of("::2"))).hasMessageContaining("SUPV00382");
+  }
+
+  @Test
+  void an_expiry_is_a_problem_from_the_notice_until_the_renewal() throws Exception {
+    CertificateMonitor monitor =
+        new CertificateMonitor("transport", "node", on("shop").context(), Duration.ofHours(1));
+    Instant expiry = monitor.expiry().orElseThrow();
+    monitor.check(expiry.minus(Duration.ofHours(2)));
+    assertThat(monitor.problem()).isEmpty();
+    monitor.check(expiry.minusSeconds(1));
+    assertThat(monitor.problem()).map(Problem::kind).contains("certificate-expiring");
+    monitor.check(expiry.plusSeconds(1));
+    assertThat(monitor.problem()).map(Problem::kind).contains("certificate-expired");
+    company.files(folder.resolve("shop"), company.issue("shop", keys, Duration.ofDays(9)));
+    await().atMost(SOON).until(() -> {
+      monitor.check(expiry);
+      return monitor.problem().isEmpty();
+    });
   }
 }
