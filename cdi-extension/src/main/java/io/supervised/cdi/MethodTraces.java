@@ -19,10 +19,12 @@ import io.supervised.engine.call.ContextPropagation;
 import io.supervised.engine.child.InstanceFactory;
 import io.supervised.engine.child.ObservedInstance;
 import io.supervised.engine.child.SupervisedBean;
+import jakarta.inject.Scope;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +132,7 @@ final class MethodTraces implements ContextPropagation {
     public void ended(@Nullable Throwable failure) {
       if (failure != null) {
         span.recordException(failure);
-        span.setStatus(StatusCode.ERROR);
+        span.setStatus(StatusCode.ERROR, Objects.toString(failure.getMessage(), ""));
         span.setAttribute(Telemetry.ERROR, failure.getClass().getName());
       }
       span.end();

@@ -12,6 +12,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.problem.ProblemList;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.QuorumEvent;
@@ -39,6 +40,8 @@ final class Telemetry {
   static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
   private static final AttributeKey<String> STATE =
       AttributeKey.stringKey("supervised.child.state");
+  private static final AttributeKey<String> KIND =
+      AttributeKey.stringKey("supervised.problem.kind");
 
   private final MethodDurations durations = new MethodDurations();
   private final MethodTraces traces = new MethodTraces();
@@ -113,6 +116,7 @@ final class Telemetry {
         .setDescription("How often this node has lost the quorum")
         .build();
     observed = List.of(
+        observeProblems(meter, supervisor),
         meter
             .upDownCounterBuilder("supervised.child.count")
             .setUnit("{child}")
@@ -126,6 +130,33 @@ final class Telemetry {
             .buildWithCallback(onceJoined(
                 supervisor,
                 (measurement, node) -> measurement.record(node.nodes().size()))));
+  }
+
+  private static AutoCloseable observeProblems(Meter meter, ClusterSupervisor supervisor) {
+    ObservableLongMeasurement count = meter
+        .gaugeBuilder("supervised.problem.count")
+        .ofLongs()
+        .setUnit("{problem}")
+        .setDescription("Entries in the cluster's problem list")
+        .buildObserver();
+    ObservableLongMeasurement affected = meter
+        .gaugeBuilder("supervised.problem.affected")
+        .ofLongs()
+        .setUnit("{item}")
+        .setDescription("Children, store entries, nodes or certificates that have a problem")
+        .buildObserver();
+    return meter.batchCallback(
+        () -> {
+          if (supervisor.hasJoined()) {
+            ProblemList problems = supervisor.problems();
+            count.record(problems.all().size());
+            problems
+                .affectedByKind()
+                .forEach((kind, items) -> affected.record(items, Attributes.of(KIND, kind)));
+          }
+        },
+        count,
+        affected);
   }
 
   /** Who reads the metrics while the application prepares what its children need must not start these. */

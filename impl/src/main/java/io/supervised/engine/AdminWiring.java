@@ -8,6 +8,7 @@ import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.node.Node;
+import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.options.Configuration;
 import java.util.Optional;
@@ -24,13 +25,17 @@ final class AdminWiring {
     Configuration configuration = plan.configuration();
     Supervisor all =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
+    NodeMonitor monitor = node.monitor();
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
         all,
-        node::calls,
+        monitor::calls,
         events,
         health,
-        configuration.admin().given());
+        configuration.admin().given(),
+        monitor::problems,
+        monitor::drainedNodes,
+        monitor.certificates());
     return AdminRoutes.of(context);
   }
 }

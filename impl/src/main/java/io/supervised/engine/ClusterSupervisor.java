@@ -23,6 +23,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.problem.ProblemList;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,6 +39,8 @@ import java.util.concurrent.TimeUnit;
  * again, as another life of the node. Thread-safe.
  */
 public final class ClusterSupervisor extends ScopedSupervisor implements AutoCloseable {
+
+  private static final Duration PROBE_WAIT = Duration.ofMillis(200);
 
   private final NodePlan plan;
   private final RecentEvents events = new RecentEvents(Clock.systemUTC());
@@ -154,7 +157,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     if (options.isOpen()) {
       admin = AdminEndpoint.open(
           options,
-          Optional.empty(),
+          node.monitor().adminTls(),
           AdminWiring.routes(plan, node, slot, events, this::health),
           plan.loader());
     }
@@ -207,8 +210,19 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   public NodeHealth health() {
     return slot.present()
         .filter(running -> joined)
-        .map(running -> running.health(plan.configuration().admin().readyWithQuorum()))
+        .map(running -> running.monitor().health(plan.configuration().admin().readyWithQuorum()))
         .orElse(NodeHealth.ABSENT);
+  }
+
+  /**
+   * Returns the problems of the cluster for probes and metrics; empty if this node is not a member. If another node is slow, the result has the
+   * previous answers of the others, so that a probe does not time out.
+   */
+  public ProblemList problems() {
+    return slot.present()
+        .filter(running -> joined)
+        .map(running -> running.monitor().problems(PROBE_WAIT))
+        .orElse(ProblemList.EMPTY);
   }
 
   /** Where the admin page of this node is; empty if it has none. */

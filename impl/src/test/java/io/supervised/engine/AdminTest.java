@@ -246,10 +246,15 @@ class AdminTest {
   @Test
   void probes_see_a_drain_as_not_ready() throws Exception {
     ClusterSupervisor a = start("a", Optional.of(TOKEN));
-    start("b", Optional.empty());
+    ClusterSupervisor b = start("b", Optional.empty());
     await().atMost(SOON).until(() -> ask(a, "GET", "health/ready", "").statusCode() == 200);
     assertThat(ask(a, "POST", "api/drain", TOKEN).statusCode()).isEqualTo(200);
     await().atMost(SOON).until(() -> ask(a, "GET", "health/ready", "").statusCode() == 503);
+    assertThat(ask(a, "POST", "api/drain?wait=1m", TOKEN).body()).contains("\"done\":true");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(read(b, "api/status"))
+            .containsPattern("\"node\":\"a\"[^}]*\"drained\":true"));
     assertThat(ask(a, "GET", "health/live", "").statusCode()).isEqualTo(200);
     assertThat(ask(a, "GET", "health/started", "").statusCode()).isEqualTo(200);
     assertThat(ask(a, "POST", "api/resume", TOKEN).statusCode()).isEqualTo(200);

@@ -3,7 +3,12 @@ package io.supervised.engine.admin;
 import io.supervised.Supervisor;
 import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.options.Setting;
+import io.supervised.engine.problem.ProblemList;
+import io.supervised.engine.tls.CertificateMonitor;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -11,6 +16,7 @@ import java.util.function.Supplier;
  *
  * @param cluster the cluster's name
  * @param supervisor sees the children of all named supervisors, by their full names
+ * @param problems gathers the problem list within the given time
  */
 public record AdminContext(
     String cluster,
@@ -18,4 +24,7 @@ public record AdminContext(
     CallReports calls,
     RecentEvents events,
     Supplier<NodeHealth> health,
-    List<Setting> settings) {}
+    List<Setting> settings,
+    Function<Duration, ProblemList> problems,
+    Supplier<Set<String>> drainedNodes,
+    List<CertificateMonitor> certificates) {}

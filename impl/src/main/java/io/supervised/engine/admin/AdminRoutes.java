@@ -24,8 +24,11 @@ public final class AdminRoutes {
     routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
-    Reports reports = new Reports(node);
-    routes.get("/api/status", READ, request -> Response.of(reports.status()));
+    Census census = new Census(node.supervisor(), System::nanoTime);
+    StatusReport status = new StatusReport(node, census);
+    Reports reports = new Reports(node, census);
+    routes.get("/api/status", READ, request -> Response.of(status.status()));
+    routes.get("/api/problems", READ, request -> Response.of(status.problems()));
     routes.get("/api/beans", READ, request -> Response.of(reports.beans()));
     routes.get("/api/top", READ, request -> Response.of(reports.top(request.parameters())));
     routes.get("/api/settings", READ, request -> Response.of(reports.settings()));

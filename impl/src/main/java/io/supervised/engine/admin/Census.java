@@ -40,7 +40,7 @@ final class Census {
    * @param nodes by the name of the node that has them
    * @param beans by the name of the bean
    */
-  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all) {}
+  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all, long passivated) {}
 
   /** Some children. */
   static final class Tally {
@@ -74,7 +74,8 @@ final class Census {
     if (present != null && begun - next < 0) {
       return present;
     }
-    Count count = new Count(new TreeMap<>(), new TreeMap<>(), new Tally());
+    Count count = new Count(
+        new TreeMap<>(), new TreeMap<>(), new Tally(), supervisor.countPassivatedChildren());
     supervisor.streamChildren().forEach(child -> {
       for (Tally tally : List.of(
           count.nodes().computeIfAbsent(child.node().name(), none -> new Tally()),

@@ -62,6 +62,12 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   }
 
   @Override
+  public void runFailed(ClusterNode self, String child, String method, String cause) {
+    events.runFailed(self, child, method, cause);
+    next.runFailed(self, child, method, cause);
+  }
+
+  @Override
   public void quorumLost(QuorumEvent event) {
     events.add(QUORUM_LOST, event.node(), "too few of " + names(event) + " answer");
     next.quorumLost(event);
@@ -125,7 +131,10 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
 
   @Override
   public void childMovedAnywhere(MoveEvent event) {
-    events.add("moved", event.child(), "from " + event.from().name());
+    // a node that has restarted under its name is the same place to an operator
+    if (!event.from().name().equals(event.child().node().name())) {
+      events.add("moved", event.child(), "from " + event.from().name());
+    }
     ForwardingListener.super.childMovedAnywhere(event);
   }
 }

@@ -62,6 +62,10 @@ public final class RecentEvents implements EventMemory {
       String detail,
       Object life) {
 
+    Occurrence withTime(Instant time) {
+      return new Occurrence(number, time, what, child, node, detail, life);
+    }
+
     /** Whether only the node that it is about can tell of it. */
     private boolean isOwn() {
       return EventRecorder.OWN.contains(what);
@@ -113,11 +117,25 @@ public final class RecentEvents implements EventMemory {
 
   /** What happens to a child of this node. The others may never hear of it: what is written while nodes are apart can be lost. */
   synchronized void addLocal(String what, ChildEvent child) {
+    addLocal(new Occurrence(
+        0, now(), what, Optional.of(child.name()), child.node().name(), "", child.token()));
+  }
+
+  /** Records the first failure of a method in each hour, so that a frequent timer does not displace the rest of the history. */
+  synchronized void runFailed(ClusterNode node, String child, String method, String cause) {
+    String run = method + " " + now().truncatedTo(ChronoUnit.HOURS);
+    Optional<String> name = Optional.of(child);
+    if (local.stream().noneMatch(known -> known.child().equals(name) && run.equals(known.life()))) {
+      addLocal(
+          new Occurrence(0, now(), "run failed", name, node.name(), method + ": " + cause, run));
+    }
+  }
+
+  private void addLocal(Occurrence event) {
     if (local.size() == MOST_LOCAL) {
       local.removeFirst();
     }
-    local.addLast(new Occurrence(
-        0, now(), what, Optional.of(child.name()), child.node().name(), "", child.token()));
+    local.addLast(event);
   }
 
   private synchronized void add(
@@ -142,7 +160,9 @@ public final class RecentEvents implements EventMemory {
   /** What happened to a child, and to the nodes and the quorum meanwhile; oldest first, of many the newest. */
   synchronized List<Occurrence> about(String child, int limit) {
     return newest(
-        united(known().filter(event -> event.child().map(child::equals).orElse(true))), limit);
+        CausalOrder.of(
+            united(known().filter(event -> event.child().map(child::equals).orElse(true)))),
+        limit);
   }
 
   private Stream<Occurrence> known() {

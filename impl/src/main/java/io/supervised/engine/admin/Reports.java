@@ -2,21 +2,20 @@ package io.supervised.engine.admin;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildPage;
+import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Explanation;
 import io.supervised.PlannedMove;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.RecentEvents.Occurrence;
-import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.options.Setting;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Answers read requests with maps and lists. Thread-safe. */
 final class Reports {
@@ -26,43 +25,16 @@ final class Reports {
   private static final int LAST_EVENTS = 50;
   private static final int BUSIEST = 8;
 
-  private final String cluster;
   private final Supervisor supervisor;
-  private final Census census;
   private final Traffic traffic;
   private final RecentEvents events;
-  private final Supplier<NodeHealth> health;
   private final List<Setting> settings;
 
-  Reports(AdminContext node) {
-    this.cluster = node.cluster();
+  Reports(AdminContext node, Census census) {
     this.supervisor = node.supervisor();
-    this.census = new Census(supervisor, System::nanoTime);
     this.traffic = new Traffic(supervisor, census, node.calls());
     this.events = node.events();
-    this.health = node.health();
     this.settings = node.settings();
-  }
-
-  /** The nodes, and how the one that answers is. */
-  Map<String, Object> status() {
-    Census.Count count = census.take();
-    ClusterNode self = supervisor.localNode();
-    List<Map<String, Object>> nodes = new ArrayList<>();
-    for (ClusterNode node : supervisor.nodes()) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("node", node.name());
-      row.putAll(count.nodes().getOrDefault(node.name(), new Census.Tally()).told());
-      nodes.add(row);
-    }
-    Map<String, Object> status = new LinkedHashMap<>();
-    status.put("cluster", cluster);
-    status.put("answeredBy", self.name());
-    status.put("quorum", supervisor.hasQuorum());
-    status.put("ready", health.get().ready());
-    status.putAll(count.all().told());
-    status.put("nodes", nodes);
-    return status;
   }
 
   List<Map<String, Object>> beans() {
@@ -77,6 +49,16 @@ final class Reports {
   /** Children, some at a time; of those that are looked for the first. */
   Map<String, Object> children(Map<String, String> asked) {
     int limit = number(asked, "limit", USUAL, MOST);
+    String state = asked.get("state");
+    if (PassivatedReport.STATE.equalsIgnoreCase(state)) {
+      return new PassivatedReport(supervisor).children(asked, limit);
+    }
+    if (state != null
+        && Stream.of(ChildState.values())
+            .noneMatch(known -> known.name().equalsIgnoreCase(state))) {
+      throw AdminLog.LOG.invalid(
+          "state", state, PassivatedReport.STATE + " or one of " + List.of(ChildState.values()));
+    }
     Predicate<ChildInfo> wanted = has(asked, "node", child -> child.node().name())
         .and(has(asked, "bean", ChildInfo::bean))
         .and(has(asked, "state", child -> child.state().name()))
@@ -102,7 +84,7 @@ final class Reports {
     return child -> value == null || low(member.apply(child)).equals(low(value));
   }
 
-  private static String low(String text) {
+  static String low(String text) {
     return text.toLowerCase(Locale.ROOT);
   }
 
@@ -130,7 +112,10 @@ final class Reports {
     Explanation explained = supervisor.explain(name);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("child", name);
-    answer.put("exists", explained.child().isPresent());
+    answer.put("exists", explained.child().isPresent() || supervisor.exists(name));
+    if (supervisor.isPassivated(name)) {
+      answer.put("state", PassivatedReport.STATE);
+    }
     explained.child().ifPresent(child -> rows(List.of(child)).forEach(answer::putAll));
     answer.put("why", explained.why());
     answer.put("holder", explained.holder().map(ClusterNode::name).orElse(""));
@@ -202,8 +187,7 @@ final class Reports {
       return usual;
     }
     if (!given.matches("\\d{1,9}") || Integer.parseInt(given) > most) {
-      throw new IllegalArgumentException(
-          key + " = '" + given + "': give a whole number from 0 to " + most);
+      throw AdminLog.LOG.invalid(key, given, "a whole number from 0 to " + most);
     }
     return Integer.parseInt(given);
   }

@@ -37,6 +37,11 @@ public interface ForwardingListener extends SupervisorListener {
   }
 
   @Override
+  default void runFailed(ClusterNode self, String child, String method, String cause) {
+    next().runFailed(self, child, method, cause);
+  }
+
+  @Override
   default void quorumLost(QuorumEvent event) {
     next().quorumLost(event);
   }

@@ -37,6 +37,9 @@ public interface SupervisorListener {
   /** The process of this node did not run for so long, and does again. */
   default void stoodStill(ClusterNode self, Duration time) {}
 
+  /** A scheduled run of a local child has thrown. Only a node with an admin endpoint reports this. */
+  default void runFailed(ClusterNode self, String child, String method, String cause) {}
+
   /** This node has no lease any more: its children are being stopped. */
   default void quorumLost(QuorumEvent event) {}
 

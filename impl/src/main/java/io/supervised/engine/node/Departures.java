@@ -34,7 +34,7 @@ final class Departures {
         .toList();
   }
 
-  private static boolean givesUpAll(State state, NodeId node) {
+  static boolean givesUpAll(State state, NodeId node) {
     return state.isLeaving(node) || state.isDraining(node);
   }
 

@@ -22,6 +22,8 @@ import io.supervised.engine.event.EventDispatcher;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.hosting.SegmentHost;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.log.ProblemLog;
+import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.peer.PeerNetwork;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
@@ -56,6 +58,7 @@ final class EffectPerformer implements Consumer<Effect> {
       EventDispatcher events,
       Absence absence,
       Departures departures,
+      MembershipProblems problems,
       Consumer<MembersChanged> members) {}
 
   /**
@@ -116,11 +119,20 @@ final class EffectPerformer implements Consumer<Effect> {
     with.members().accept(change);
     for (Member member : change.gone()) {
       Departure how = with.departures().of(member);
+      with.problems().gone(member, how);
+      if (how != Departure.LEFT && !member.name().equals(nodeName)) {
+        ProblemLog.LOG.nodeFailed(
+            member.name(),
+            NodePorts.of(member.address()),
+            how == Departure.DIED ? "has died" : "stopped responding and was evicted",
+            nodes(change.members()));
+      }
       with.events().ofNode(listener -> listener.nodeDown(member.asNode(), how));
     }
     change
         .come()
         .forEach(member -> with.events().ofNode(listener -> listener.nodeUp(member.asNode())));
+    change.come().forEach(with.problems()::joined);
     if (loop.state().leads()) {
       with.events().ofNode(SupervisorListener::leads);
     }
@@ -136,12 +148,14 @@ final class EffectPerformer implements Consumer<Effect> {
         new QuorumEvent(loop.state().self().asNode(), nodes(loop.state().members()));
     if (!quorum) {
       quorumLost = true;
+      with.problems().quorumLost(event);
       with.segments().lapsed();
       with.absence().quorumLost(lives());
       EngineLog.LOG.quorumLost(nodeName, event.members());
       with.events().ofNode(listener -> listener.quorumLost(event));
     } else if (quorumLost) {
       quorumLost = false;
+      with.problems().quorumRegained();
       with.segments().regained();
       with.absence().quorumRegained(lives());
       EngineLog.LOG.quorumRegained(nodeName, event.members());

@@ -7,7 +7,6 @@ import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.child.CallPatience;
-import io.supervised.engine.child.CallReport;
 import io.supervised.engine.core.Effect.MembersChanged;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
@@ -19,20 +18,19 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.directory.Directory;
 import io.supervised.engine.directory.PlacementExplainer;
 import io.supervised.engine.directory.RebalancePlanner;
-import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.operation.ChildOperations;
 import io.supervised.engine.operation.RegistrarClient;
+import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.store.Store;
+import io.supervised.engine.tls.ReloadingContext;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,12 +51,15 @@ public final class Node {
   private static final Duration LOOK_AT_ENDED = Duration.ofSeconds(1);
   private static final Duration LOOK_AT_OBSERVERS = Duration.ofSeconds(1);
   private static final Duration LOOK_AT_UNUSED = Duration.ofMillis(500);
-  private static final Duration TURN = Duration.ofSeconds(5);
+
   private static final int TICKS_IN_A_LEASE = 48;
 
   final NodeWiring parts;
 
-  private Node(NodeWiring parts) {
+  private final NodeMonitor monitor;
+
+  private Node(NodeWiring parts, Optional<ReloadingContext> adminTls) {
+    this.monitor = new NodeMonitor(parts, adminTls);
     this.parts = parts;
   }
 
@@ -68,7 +69,12 @@ public final class Node {
     EventLoop loop = new EventLoop(clock);
     Connections open = Connections.open(plan, loop, clock);
     try {
-      return new Node(new NodeWiring(plan, open, loop, clock));
+      AdminOptions admin = plan.configuration().admin();
+      Optional<ReloadingContext> adminTls = admin
+          .tls()
+          .filter(files -> admin.isOpen())
+          .map(files -> new ReloadingContext(files, open.self().name(), "supervised.admin.tls"));
+      return new Node(new NodeWiring(plan, open, loop, clock), adminTls);
     } catch (RuntimeException failed) {
       open.close();
       throw failed;
@@ -100,20 +106,8 @@ public final class Node {
     parts.host.tell(bean, method, event);
   }
 
-  /** How a member is: its loop is asked to take one more turn. */
-  public NodeHealth health(boolean readyWithQuorum) {
-    State before = parts.loop.state();
-    parts.loop.post(new Tick());
-    boolean live = parts.loop.awaitInSpite(now -> !now.equals(before), TURN);
-    NodeId self = before.self().id();
-    boolean takesPart = !before.isDraining(self) && !before.isLeaving(self);
-    return new NodeHealth(true, takesPart && (!readyWithQuorum || before.hasQuorum()), live);
-  }
-
-  /** As {@link ClusterCalls#ask}. */
-  public Map<String, CallReport> calls(Collection<String> named, int busiest) {
-    return new ClusterCalls(parts.name, parts.loop::state, parts.host, parts.registrars)
-        .ask(List.copyOf(named), busiest);
+  public NodeMonitor monitor() {
+    return monitor;
   }
 
   /** What moves now, also to those who have just joined. */
@@ -161,6 +155,7 @@ public final class Node {
     try {
       data.open();
       knowPlaces();
+      monitor.start();
       parts.segments.watchGroups();
       parts.timer.every(LOOK_AT_CHILD_GROUPS, parts.segments::lookAtGroups);
       parts.timer.every(LOOK_AT_GROUPS, this::lookAtGroups);
@@ -191,7 +186,9 @@ public final class Node {
   private void see(State state) {
     parts.known.see(state);
     parts.history.see(state);
-    parts.past.ifPresent(past -> past.see(state));
+    // without a history too, departures must be tracked to distinguish a shutdown from a failure
+    parts.past.ifPresentOrElse(
+        past -> past.see(state), () -> parts.open.departures().begun(state));
   }
 
   private void gridChanged(Placement hash, GridView grid) {
@@ -238,6 +235,7 @@ public final class Node {
         parts.events,
         parts.absence,
         parts.open.departures(),
+        monitor.membership,
         this::membersChanged);
   }
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ final class SharedPast {
 
   private static final long LAST_PAUSE_MILLIS = 32_000;
 
+  private static final long SHARE_DELAY_MILLIS = 2_000;
+
+  private final AtomicBoolean shareScheduled = new AtomicBoolean();
   private final EventDispatcher events;
   private final Departures departures;
   private final CallExchange calls;
@@ -73,6 +77,21 @@ final class SharedPast {
       events.ofNode(listener -> listener.stoodStill(state.get().self().asNode(), time));
       exchange();
     }
+  }
+
+  /** Records a failed scheduled run, and soon sends it to the others, since the registry does not show it. */
+  void runFailed(String child, String method, String cause) {
+    events.ofChild(listener -> {
+      listener.runFailed(state.get().self().asNode(), child, method, cause);
+      if (shareScheduled.compareAndSet(false, true)) {
+        timer.after(SHARE_DELAY_MILLIS, this::share);
+      }
+    });
+  }
+
+  private void share() {
+    shareScheduled.set(false);
+    events.ofNode(listener -> tell(listener.memory(), 0));
   }
 
   /** Sees each state of the protocol, on its thread. */

@@ -11,6 +11,7 @@ const byId = id => document.getElementById(id);
 let shown = null;   // the child in the dialog
 let seen = 0;       // the number of the last event
 let colours = new Map();
+let prompted = false;   // whether a refused read has opened the token dialog
 
 function make(tag, members = {}, ...content) {
   const element = Object.assign(document.createElement(tag), members);
@@ -34,7 +35,7 @@ async function ask(path, method = 'GET') {
   const response = await fetch(path, {method, headers: headers()});
   const answer = await response.json();
   if (!response.ok) {
-    throw new Error(answer.error);
+    throw Object.assign(new Error(answer.error), {status: response.status});
   }
   return answer;
 }
@@ -50,6 +51,7 @@ function child(name) {
 }
 
 const time = at => new Date(at).toLocaleTimeString();
+const dated = at => new Date(at).toLocaleString();
 
 /** Columns: a title, what a row has there, and the class of the cell. Whoever is at a button by the keyboard stays there. */
 function fill(table, columns, rows, none) {
@@ -138,15 +140,31 @@ function ring(nodes, all) {
   byId('ring').replaceChildren(...parts, draw('text', {x: 50, y: 50}, String(all)));
 }
 
+function showProblems({problems, silentNodes, quorum, ready, answeredBy}) {
+  const summary = (problems.length || 'No') + (problems.length === 1 ? ' problem' : ' problems');
+  byId('state').replaceChildren(
+    make('strong', {className: problems.length ? 'bad' : silentNodes.length ? '' : 'good'}, summary),
+    silentNodes.length ? ' (no report from ' + silentNodes.join(', ') + ')' : '',
+    '. Node ' + answeredBy + (quorum ? ' has quorum' : ' has no quorum') + (ready ? '.' : ' and is not ready.'));
+  byId('trouble').hidden = !problems.length;
+  fill(byId('problems'), [
+    ['kind', row => row.kind, 'node'], ['affected', row => row.count, 'number'], ['reported by', row => row.reportedBy, 'node'],
+    ['since', row => dated(row.since), 'time'], ['message', row => row.message, 'long'],
+  ], problems, '');
+}
+
 function tell(status) {
   status.nodes.forEach(({node}) => colours.has(node) || colours.set(node, COLOURS[colours.size % COLOURS.length]));
   byId('cluster').textContent = status.cluster;
-  document.title = status.cluster + ' · Supervised';
-  byId('state').replaceChildren(
-    make('span', {className: status.quorum ? 'good' : 'bad'}, status.quorum ? 'With the quorum' : 'Without the quorum'),
-    ', ' + (status.ready ? 'ready' : 'drained or leaving') + '. Answered by ' + status.answeredBy + '.');
+  document.title = (status.healthy ? '' : '(' + status.problems.length + ') ') + status.cluster + ' · Supervised';
+  showProblems(status);
+  byId('passivated').hidden = !status.passivated;
+  byId('passivated').textContent = status.passivated.toLocaleString() + ' passivated';
+  byId('certificates').hidden = !status.certificates.length;
+  byId('certificates').textContent =
+    status.certificates.map(each => 'The ' + each.certificate + ' certificate is valid until ' + dated(each.expires) + '.').join(' ');
   ring(status.nodes, status.nodes.reduce((sum, node) => sum + node.children, 0));
-  fill(byId('nodes'), [['node', row => [dot(row.node), row.node], 'node'], ...COUNTS], status.nodes, 'No nodes');
+  fill(byId('nodes'), [['node', row => [dot(row.node), row.node, row.drained ? ' (drained)' : ''], 'node'], ...COUNTS], status.nodes, 'No nodes');
   const names = status.nodes.map(node => node.node);
   options(byId('filter').elements.node, names);
   options(byId('target'), names);
@@ -181,13 +199,16 @@ async function look() {
 }
 
 async function list() {
+  const {state, node} = byId('filter').elements;
+  const passivated = state.value === 'PASSIVATED';
+  node.disabled = passivated;
   const wanted = new URLSearchParams([...new FormData(byId('filter'))].filter(([, value]) => value));
   const answer = await ask('api/children?' + wanted);
   fill(byId('children'), [
     ['child', row => child(row.child), 'long'], ['bean', row => row.bean], ['state', row => row.state],
     ['node', row => [dot(row.node), row.node], 'node'], ['since', row => time(row.since), 'time'],
     ['restarts', row => row.restarts, 'number'], ...CALLS, ['last failure', row => row.reason, 'long'],
-  ], answer.children.sort((one, other) => one.child.localeCompare(other.child, undefined, {numeric: true})), 'None');
+  ].slice(0, passivated ? 3 : undefined), answer.children.sort((one, other) => one.child.localeCompare(other.child, undefined, {numeric: true})), 'None');
   byId('more').hidden = !answer.more;
 }
 
@@ -195,9 +216,9 @@ async function list() {
 async function show(name) {
   shown = name;
   history.replaceState(null, '', '#' + encodeURIComponent(name));
-  const found = await ask('api/children/' + encodeURIComponent(name));
+  const found = await ask('api/child?name=' + encodeURIComponent(name));
   byId('child-name').textContent = name;
-  byId('child-why').textContent = found.why;
+  byId('child-why').textContent = (found.exists ? '' : 'There is no such child. ') + found.why;
   const facts = ['bean', 'state', 'node', 'since', 'restarts', 'reason', 'holder']
     .filter(fact => found[fact] !== undefined && found[fact] !== '')
     .map(fact => [fact, String(found[fact])]);
@@ -230,8 +251,8 @@ byId('orders').addEventListener('click', ({target}) => target.dataset.order && o
 byId('child-orders').addEventListener('click', async ({target}) => {
   const what = target.dataset.order;
   if (what && (what !== 'terminate' || confirm('Terminate ' + shown + ' for good?'))) {
-    const where = what === 'move' ? '?node=' + encodeURIComponent(byId('target').value) : '';
-    await order('api/children/' + encodeURIComponent(shown) + '/' + what + where);
+    const where = what === 'move' ? '&node=' + encodeURIComponent(byId('target').value) : '';
+    await order('api/child/' + what + '?name=' + encodeURIComponent(shown) + where);
     await show(shown);
   }
 });
@@ -240,6 +261,12 @@ byId('child').addEventListener('close', () => {
   if (!document.activeElement.closest('main')) { // the button that led here was drawn anew
     [...document.querySelectorAll('main button.name')].find(button => button.textContent === shown)?.focus();
   }
+});
+byId('passivated').addEventListener('click', () => {
+  const {state} = byId('filter').elements;
+  state.value = 'PASSIVATED';
+  state.focus();
+  attempt(list);
 });
 byId('filter').addEventListener('input', () => attempt(list));
 byId('filter').addEventListener('submit', event => event.preventDefault());
@@ -263,7 +290,8 @@ byId('unlock').addEventListener('click', () => {
 byId('token').addEventListener('close', () => {
   const field = byId('token').querySelector('input');
   if (byId('token').returnValue && field.value) {
-    sessionStorage.setItem('token', field.value);
+    sessionStorage.setItem('token', field.value.trim());
+    prompted = false;
   }
   field.value = '';
   unlocked();
@@ -273,7 +301,11 @@ async function attempt(what) {
   try {
     await what();
   } catch (failed) {
-    byId('state').replaceChildren(make('span', {className: 'bad'}, 'No answer: ' + failed.message));
+    byId('state').replaceChildren(make('span', {className: 'bad'}, (failed.status ? '' : 'No answer: ') + failed.message));
+    if (failed.status === 403 && !prompted) {
+      prompted = true;
+      byId('token').showModal();
+    }
   }
 }
 

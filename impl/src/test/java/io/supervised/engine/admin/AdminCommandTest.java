@@ -91,6 +91,8 @@ class AdminCommandTest {
     assertThat(said).contains("node a, since", "because started on a");
     assertThat(run("explain", "a lamp", "--at=noon")).isEqualTo(ExitCodes.FAILED);
     assertThat(said).contains("give a time in UTC");
+    assertThat(run("explain", "no lamp")).isEqualTo(ExitCodes.FAILED);
+    assertThat(run("problems")).isEqualTo(ExitCodes.OK);
     assertThat(run("health", "ready")).isEqualTo(ExitCodes.OK);
     assertThat(run("restart", "a lamp")).isEqualTo(ExitCodes.FAILED);
     assertThat(said).contains("supervised.admin.token");

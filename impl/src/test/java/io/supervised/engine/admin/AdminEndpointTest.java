@@ -6,10 +6,12 @@ import io.supervised.engine.TestPorts;
 import io.supervised.engine.WithoutLibrary;
 import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.problem.ProblemList;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,9 @@ public class AdminEndpointTest {
               (children, busiest) -> Map.of(),
               new RecentEvents(Clock.systemUTC()),
               () -> NodeHealth.ABSENT,
+              List.of(),
+              wait -> ProblemList.EMPTY,
+              Set::of,
               List.of())),
           Opening.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.admin.RecentEvents.Occurrence;
+import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
+import io.supervised.event.MoveEvent;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -89,5 +92,32 @@ class RecentEventsTest {
         .first()
         .extracting(Occurrence::number)
         .isEqualTo(2L);
+  }
+
+  @Test
+  void a_crash_that_is_heard_of_late_precedes_the_restart() {
+    events.started(child("x"), CLOCK.instant().minusSeconds(60));
+    events.add("stopped", child("x"), "");
+    events.add("crashed", child("x"), "boom");
+    events.started(
+        new ChildEvent("x", "bean", NODE, new Token(1, "", 1, 1)),
+        CLOCK.instant().minusMillis(5));
+    RecentEvents other = new RecentEvents(CLOCK);
+    other.learn(events.all());
+    for (RecentEvents node : List.of(events, other)) {
+      assertThat(node.about("x", 10))
+          .isSortedAccordingTo(Comparator.comparing(Occurrence::at))
+          .extracting(Occurrence::what)
+          .containsExactly("started", "stopped", "crashed", "started");
+      assertThat(Retrospect.at(CLOCK.instant(), node.about("x", 10))).containsEntry("node", "a");
+    }
+  }
+
+  @Test
+  void a_restart_of_its_node_is_no_move_of_a_child() {
+    EventRecorder recorder = new EventRecorder(events, SupervisorListener.NONE);
+    recorder.childMovedAnywhere(new MoveEvent(child("x"), new ClusterNode("a", new UUID(0, 2))));
+    recorder.childMovedAnywhere(new MoveEvent(child("x"), new ClusterNode("b", new UUID(0, 3))));
+    assertThat(events.about("x", 10)).extracting(Occurrence::detail).containsExactly("from b");
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.engine.admin.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.supervised.engine.tls.ServerCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,7 +10,13 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Sends requests to the admin endpoint. Methods throw {@link CommandFailure}: with the node's message if it refuses the request, or with
@@ -24,12 +31,14 @@ final class AdminClient {
   private final String url;
   private final String token;
   private final boolean json;
+  private final String cacert;
   private Duration readTimeout = TIMEOUT;
 
   AdminClient(RootCommand options) {
     this.url = baseUrl(options.url.strip());
     this.token = options.token.replace("\uFEFF", "").strip();
     this.json = options.json;
+    this.cacert = options.cacert;
     if (token.chars().anyMatch(Character::isISOControl)) {
       throw new CommandFailure(
           ExitCodes.USAGE, "The token contains a line break or a control character");
@@ -117,6 +126,9 @@ final class AdminClient {
     try {
       HttpURLConnection connection =
           (HttpURLConnection) URI.create(url + target.encoded()).toURL().openConnection();
+      if (connection instanceof HttpsURLConnection secure && !cacert.isEmpty()) {
+        secure.setSSLSocketFactory(trustedSockets());
+      }
       connection.setConnectTimeout(Math.toIntExact(TIMEOUT.toMillis()));
       connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
       connection.setRequestProperty("Accept", json ? "application/json" : "text/plain");
@@ -124,11 +136,24 @@ final class AdminClient {
         connection.setRequestProperty("Authorization", "Bearer " + token);
       }
       return exchange.over(connection);
+    } catch (SSLException untrusted) {
+      throw new CommandFailure(
+          ExitCodes.UNREACHABLE,
+          "No TLS connection to " + url + ": " + untrusted.getMessage()
+              + ". Check the scheme and host name in --url, and give the CA certificate with --cacert");
     } catch (IOException silence) {
       throw new CommandFailure(
           ExitCodes.UNREACHABLE,
           "Nobody answers at " + url + ": " + silence.getMessage()
-              + ". Set supervised.admin.port on a node, and give its address with --url or SUPERVISED_ADMIN_URL");
+              + ". Set supervised.admin.port on a node, and give its address with --url or SUPERVISED_ADMIN_URL (https:// if it uses TLS)");
+    }
+  }
+
+  private SSLSocketFactory trustedSockets() {
+    try {
+      return ServerCertificate.trusting(Path.of(cacert));
+    } catch (GeneralSecurityException | IOException | InvalidPathException unusable) {
+      throw new CommandFailure(ExitCodes.USAGE, "--cacert is not valid: " + unusable.getMessage());
     }
   }
 

@@ -16,6 +16,7 @@ import picocli.CommandLine.ScopeType;
     footer = "%nPut -- before a name that starts with a dash.",
     subcommands = {
       StatusCommand.class,
+      ProblemsCommand.class,
       TopCommand.class,
       BeansCommand.class,
       ChildrenCommand.class,
@@ -48,6 +49,14 @@ final class RootCommand {
       scope = ScopeType.INHERIT,
       description = "The admin token. Default: SUPERVISED_ADMIN_TOKEN.")
   String token = System.getenv().getOrDefault("SUPERVISED_ADMIN_TOKEN", "");
+
+  @Option(
+      names = "--cacert",
+      paramLabel = "FILE",
+      scope = ScopeType.INHERIT,
+      description =
+          "PEM certificates to trust for https. Default: SUPERVISED_ADMIN_CACERT, or the JDK's trust store.")
+  String cacert = System.getenv().getOrDefault("SUPERVISED_ADMIN_CACERT", "");
 
   @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
   boolean json;

@@ -22,6 +22,9 @@ final class TextTable {
     StringBuilder out = new StringBuilder();
     if (value instanceof Map<?, ?> map) {
       map.forEach((name, member) -> write(out, String.valueOf(name), member));
+      if (out.toString().endsWith("\n\n")) {
+        out.setLength(out.length() - 1);
+      }
     } else if (value instanceof Collection<?> rows) {
       out.append(table(rows));
     } else {
@@ -32,7 +35,8 @@ final class TextTable {
 
   private static void write(StringBuilder out, String name, @Nullable Object member) {
     if (member instanceof Collection<?> rows && rows.stream().anyMatch(Map.class::isInstance)) {
-      out.append('\n').append(name).append(":\n").append(table(rows));
+      out.append(out.toString().endsWith("\n\n") ? "" : "\n");
+      out.append(name).append(":\n").append(table(rows)).append('\n');
     } else if (!isNothing(member)) {
       out.append(String.format("%-12s %s%n", name, cell(member)));
     }

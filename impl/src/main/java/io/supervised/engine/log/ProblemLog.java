@@ -1,0 +1,36 @@
+package io.supervised.engine.log;
+
+import io.supervised.ClusterNode;
+import io.supervised.engine.peer.NodePorts;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Ids 1160 to 1179. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+public interface ProblemLog extends BasicLogger {
+
+  ProblemLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), ProblemLog.class, "io.supervised");
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1160,
+      value =
+          "Node '%s' at %s %s. Its children fail over to %s. Check its host, and start it again")
+  void nodeFailed(String node, NodePorts place, String how, List<ClusterNode> remaining);
+
+  @Message(
+      id = 1161,
+      value = "Missing nodes: %s. The cluster tolerates fewer failures; start or replace them")
+  String nodesMissing(String nodes);
+
+  @Message(
+      id = 1162,
+      value = "Node '%s' has no quorum and runs no children. Check the network and the members %s")
+  String noQuorum(String node, List<String> members);
+}

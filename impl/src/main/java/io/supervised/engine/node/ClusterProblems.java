@@ -1,0 +1,75 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.problem.ProblemList;
+import io.supervised.engine.segment.Registrar;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Gathers the problems of all members. Concurrent readers share one round of requests. Thread-safe. */
+final class ClusterProblems {
+
+  private final NodeSurvey survey;
+  private final Supplier<List<Problem>> local;
+  private CompletableFuture<Map<String, List<Problem>>> round =
+      CompletableFuture.completedFuture(Map.of());
+
+  private Map<String, List<Problem>> previous = Map.of();
+
+  ClusterProblems(NodeSurvey survey, Supplier<List<Problem>> local) {
+    this.survey = survey;
+    this.local = local;
+  }
+
+  /** Uses the answers of the previous round if the others take longer than {@code wait}. */
+  ProblemList gather(Duration wait) {
+    Map<String, List<Problem>> answers = answers(wait).join();
+    Map<String, List<Problem>> byNode = new LinkedHashMap<>();
+    byNode.put(survey.self(), local.get());
+    List<String> silent = new ArrayList<>();
+    for (String node : survey.others()) {
+      List<Problem> answer = answers.get(node);
+      if (answer == null) {
+        silent.add(node);
+      } else {
+        byNode.put(node, answer);
+      }
+    }
+    reportMissingNodesOnce(byNode);
+    return new ProblemList(byNode, silent);
+  }
+
+  private synchronized CompletableFuture<Map<String, List<Problem>>> answers(Duration wait) {
+    if (round.isDone()) {
+      previous = round.join();
+      round = survey.ask(Registrar::problems);
+    }
+    return round.copy().completeOnTimeout(previous, wait.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** All members miss the same nodes, except that a new member may know of fewer. */
+  private static void reportMissingNodesOnce(Map<String, List<Problem>> byNode) {
+    String bestInformed = Collections.max(
+            byNode.entrySet(),
+            Comparator.comparingLong(node -> node.getValue().stream()
+                .filter(ClusterProblems::isMissingNode)
+                .mapToLong(Problem::count)
+                .sum()))
+        .getKey();
+    byNode.replaceAll((node, problems) -> problems.stream()
+        .filter(problem -> node.equals(bestInformed) || !isMissingNode(problem))
+        .toList());
+  }
+
+  private static boolean isMissingNode(Problem problem) {
+    return problem.kind().equals(MembershipProblems.NODE_MISSING);
+  }
+}

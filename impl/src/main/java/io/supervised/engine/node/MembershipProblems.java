@@ -1,0 +1,92 @@
+package io.supervised.engine.node;
+
+import io.supervised.ClusterNode;
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.event.Departure;
+import io.supervised.engine.log.ProblemLog;
+import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.problem.Problem;
+import io.supervised.event.QuorumEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Reports a lost quorum and missing nodes. With a host list, each host without a member is missing. Without one, the intended size is unknown:
+ * a failed node is missing until another node joins, for a day at most. Thread-safe.
+ */
+final class MembershipProblems {
+
+  static final String NODE_MISSING = "node-missing";
+
+  private static final Duration FORGET_AFTER = Duration.ofDays(1);
+
+  private final List<Address> listed;
+  private final Supplier<Instant> clock;
+  private final Map<Address, Vacancy> vacancies = new LinkedHashMap<>();
+  private Optional<Problem> noQuorum = Optional.empty();
+
+  private record Vacancy(String description, Instant since) {}
+
+  /**
+   * Starts with all listed hosts missing.
+   *
+   * @param listed empty if the cluster has no host list
+   */
+  MembershipProblems(List<Address> listed, Supplier<Instant> clock) {
+    this.listed = listed;
+    this.clock = clock;
+    listed.forEach(
+        host -> vacancies.put(host, new Vacancy(NodePorts.of(host).toString(), clock.get())));
+  }
+
+  synchronized void gone(Member member, Departure how) {
+    if (how != Departure.LEFT || listed.contains(member.address())) {
+      vacancies.put(
+          member.address(),
+          new Vacancy("'" + member.name() + "' at " + NodePorts.of(member.address()), clock.get()));
+    }
+  }
+
+  synchronized void joined(Member member) {
+    if (vacancies.remove(member.address()) == null && listed.isEmpty()) {
+      vacancies.keySet().stream().findFirst().ifPresent(vacancies::remove);
+    }
+  }
+
+  synchronized void quorumLost(QuorumEvent event) {
+    String message = ProblemLog.LOG.noQuorum(
+        event.node().name(), event.members().stream().map(ClusterNode::name).toList());
+    noQuorum = Optional.of(new Problem("no-quorum", message, 1, clock.get()));
+  }
+
+  synchronized void quorumRegained() {
+    noQuorum = Optional.empty();
+  }
+
+  synchronized List<Problem> problems() {
+    if (listed.isEmpty()) {
+      Instant oldest = clock.get().minus(FORGET_AFTER);
+      vacancies.values().removeIf(vacancy -> vacancy.since().isBefore(oldest));
+    }
+    List<Problem> problems = new ArrayList<>();
+    noQuorum.ifPresent(problems::add);
+    if (!vacancies.isEmpty()) {
+      String nodes =
+          vacancies.values().stream().map(Vacancy::description).collect(Collectors.joining(", "));
+      problems.add(new Problem(
+          NODE_MISSING,
+          ProblemLog.LOG.nodesMissing(nodes),
+          vacancies.size(),
+          vacancies.values().iterator().next().since()));
+    }
+    return problems;
+  }
+}

@@ -1,0 +1,122 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.child.CallReport;
+import io.supervised.engine.core.Input.Tick;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.State;
+import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.peer.Discovery;
+import io.supervised.engine.peer.HostsDiscovery;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.problem.ProblemList;
+import io.supervised.engine.tls.CertificateMonitor;
+import io.supervised.engine.tls.ReloadingContext;
+import io.supervised.engine.tls.TlsSockets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+
+/** Answers monitoring questions about a running node and its cluster: health, problems, calls and certificates. Thread-safe. */
+public final class NodeMonitor {
+
+  private static final Duration TURN = Duration.ofSeconds(5);
+  private static final Duration CHECK_CERTIFICATES = Duration.ofSeconds(10);
+
+  final MembershipProblems membership;
+
+  private final NodeWiring parts;
+  private final NodeSurvey survey;
+  private final ClusterProblems problems;
+  private final Optional<ReloadingContext> adminTls;
+  private final List<CertificateMonitor> certificates = new ArrayList<>();
+
+  NodeMonitor(NodeWiring parts, Optional<ReloadingContext> adminTls) {
+    this.parts = parts;
+    this.adminTls = adminTls;
+    Discovery discovery = parts.configuration.cluster().discovery();
+    this.membership = new MembershipProblems(
+        discovery instanceof HostsDiscovery ? discovery.addresses() : List.of(), Instant::now);
+    this.survey = new NodeSurvey(parts.name, parts.loop::state, parts.registrars);
+    this.problems = new ClusterProblems(survey, this::localProblems);
+    Duration notice = parts.configuration.admin().certificateWarning();
+    if (parts.open.network().sockets() instanceof TlsSockets tls
+        && tls.context().expiry().isPresent()) {
+      certificates.add(new CertificateMonitor("transport", parts.name, tls.context(), notice));
+    }
+    adminTls.ifPresent(
+        tls -> certificates.add(new CertificateMonitor("admin", parts.name, tls, notice)));
+  }
+
+  void start() {
+    parts.segments.answerProblemsWith(this::localProblems);
+    for (CertificateMonitor certificate : certificates) {
+      certificate.check(Instant.now());
+      parts.watchTimer.every(CHECK_CERTIFICATES, () -> certificate.check(Instant.now()));
+    }
+  }
+
+  /** Each component that can have problems is listed here. None of them blocks. */
+  private List<Problem> localProblems() {
+    List<Problem> all = new ArrayList<>(membership.problems());
+    parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
+    all.addAll(parts.segments.problems());
+    certificates.forEach(certificate -> certificate.problem().ifPresent(all::add));
+    return all;
+  }
+
+  /** Returns the problems of all members, waiting for the others for {@code wait} or a second, whichever is shorter. */
+  public ProblemList problems(Duration wait) {
+    return problems.gather(wait);
+  }
+
+  /** Checks liveness by letting the event loop take one more turn. */
+  public NodeHealth health(boolean readyWithQuorum) {
+    State before = parts.loop.state();
+    parts.loop.post(new Tick());
+    boolean live = parts.loop.awaitInSpite(now -> !now.equals(before), TURN);
+    NodeId self = before.self().id();
+    boolean takesPart = !before.isDraining(self) && !before.isLeaving(self);
+    return new NodeHealth(true, takesPart && (!readyWithQuorum || before.hasQuorum()), live);
+  }
+
+  /**
+   * Returns the call statistics of the last minute, by the name of each node that answers within a second.
+   *
+   * @param named children to report
+   * @param busiest how many other children each node reports
+   */
+  public Map<String, CallReport> calls(Collection<String> named, int busiest) {
+    List<String> children = List.copyOf(named);
+    Map<String, CallReport> reports = new TreeMap<>(
+        survey.ask(registrar -> registrar.calls(children, busiest)).join());
+    reports.put(parts.name, parts.host.calls(children, busiest));
+    return reports;
+  }
+
+  /** Returns the names of the members that accept no children, because they are drained or leaving. */
+  public Set<String> drainedNodes() {
+    State state = parts.loop.state();
+    return state.members().stream()
+        .filter(member -> Departures.givesUpAll(state, member.id()))
+        .map(Member::name)
+        .collect(Collectors.toSet());
+  }
+
+  public List<CertificateMonitor> certificates() {
+    return List.copyOf(certificates);
+  }
+
+  /** Returns the TLS context of the admin endpoint, whose certificate is monitored here. */
+  public Optional<SSLContext> adminTls() {
+    return adminTls.map(ReloadingContext::following);
+  }
+}

@@ -1,0 +1,183 @@
+package io.supervised.engine.admin.cli;
+
+import static io.supervised.engine.Patience.SOON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.TestPorts;
+import io.supervised.engine.admin.http.AdminServer;
+import io.supervised.engine.admin.http.Permission;
+import io.supervised.engine.admin.http.Response;
+import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.tls.Authority;
+import io.supervised.engine.tls.PemFiles;
+import io.supervised.engine.tls.ReloadingContext;
+import io.supervised.engine.tls.ServerCertificate;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The command line against a server that records what it is asked to do. */
+class CommandRunnerTest {
+
+  private static final String TOKEN = "only-for-operators";
+
+  private final List<Map<String, String>> received = new CopyOnWriteArrayList<>();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private final PrintStream out = new PrintStream(output, true, UTF_8);
+  private final Routes routes = new Routes();
+  private AdminServer server;
+
+  private void start(Optional<SSLContext> tls) throws IOException {
+    Route recording = request -> {
+      received.add(request.parameters());
+      return Response.of(Map.of("done", false));
+    };
+    routes.post("/api/children/{name}/terminate", recording);
+    routes.post("/api/drain", recording, "wait");
+    routes.get("/api/children", Permission.READ, recording);
+    routes.get("/api/token", Permission.TOKEN, request -> Response.of(true));
+    server = new AdminServer(
+        new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(TOKEN), false),
+        tls,
+        routes,
+        getClass().getClassLoader(),
+        () -> 0);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private int run(String... words) {
+    return CommandRunner.run(
+        false,
+        out,
+        out,
+        Stream.concat(
+                Stream.of(
+                    "--url=" + server.url().replace("127.0.0.1", "localhost"), "--token=" + TOKEN),
+                Stream.of(words))
+            .toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "terminate x --help, 0, Usage",
+    "--help terminate x, 0, Usage",
+    "terminate -h, 0, Usage",
+    "--version, 0, supervised",
+    "terminate x --dry-run, 2, --dry-run",
+    "terminate x --follow, 2, --follow",
+    "terminate x other, 2, other",
+    "terminat x, 2, terminat",
+    "drain --node=b, 2, --node",
+    "drain n2, 2, n2",
+    "drain --timeout=5s, 2, --wait",
+    "drain --wait --timeout=5, 2, 30s",
+    "health readiness, 2, readiness",
+    "drain --url=localhost:1, 2, http://",
+    "drain --tokn=" + TOKEN + ", 2, --tokn",
+    "drain --tokn " + TOKEN + ", 2, --tokn",
+    "drain --url --token=" + TOKEN + ", 2, --url"
+  })
+  void help_and_mistakes_send_nothing(String line, int exitCode, String named) throws IOException {
+    start(Optional.empty());
+    assertThat(run(line.split(" "))).isEqualTo(exitCode);
+    assertThat(output.toString(UTF_8)).doesNotContain(TOKEN);
+    assertThat(output.toString(UTF_8).lines()).first().asString().contains(named);
+    assertThat(received).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".", "..", "--x", "--help", "@pom.xml", "status", "a/b c+d%?#", "\"é\""})
+  void any_name_arrives_unchanged(String name) throws IOException {
+    start(Optional.empty());
+    assertThat(run("terminate", "--", name)).isZero();
+    assertThat(received).containsExactly(Map.of("name", name));
+  }
+
+  @Test
+  void options_may_precede_the_command_and_have_separate_values() throws IOException {
+    start(Optional.empty());
+    assertThat(run("--limit=5", "children", "--node", "drain")).isZero();
+    assertThat(received).containsExactly(Map.of("limit", "5", "node", "drain"));
+  }
+
+  @Test
+  void an_unfinished_drain_fails_only_a_command_that_waits() throws IOException {
+    start(Optional.empty());
+    assertThat(run("drain")).isZero();
+    assertThat(run("drain", "--wait", "--timeout=5s")).isEqualTo(ExitCodes.FAILED);
+    assertThat(received).containsExactly(Map.of(), Map.of("wait", "PT5S"));
+  }
+
+  @Test
+  void streams_arrive_whole_or_fail() throws IOException {
+    byte[] content = new byte[3_000_000];
+    routes.post("/copy", request -> {
+      byte[] body = request.body().readAllBytes();
+      return Response.stream("application/octet-stream", copy -> copy.write(body));
+    });
+    routes.post("/refuse", request -> Response.error(409, "not empty"));
+    routes.get(
+        "/broken",
+        Permission.TOKEN,
+        request -> Response.stream("application/octet-stream", part -> {
+          part.write(content);
+          part.close();
+          throw new IOException("disk");
+        }));
+    start(Optional.empty());
+    RootCommand options = new RootCommand(false, out, out);
+    options.url = server.url();
+    options.token = TOKEN;
+    AdminClient client = new AdminClient(options);
+    assertThat(
+            client.upload(Target.of("copy"), new ByteArrayInputStream(content)).readAllBytes())
+        .isEqualTo(content);
+    assertThatThrownBy(() -> client.upload(Target.of("refuse"), new ByteArrayInputStream(content)))
+        .hasMessageContaining("not empty");
+    assertThatThrownBy(() -> client.download(Target.of("broken")).readAllBytes())
+        .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void https_needs_a_trusted_certificate_and_follows_its_renewal(@TempDir Path folder)
+      throws Exception {
+    PemFiles files = filesOfNewAuthority(folder);
+    start(Optional.of(
+        new ReloadingContext(ServerCertificate.pem(files.certificate(), files.key()), "a", "keys")
+            .following()));
+    assertThat(run("drain")).isEqualTo(ExitCodes.UNREACHABLE);
+    assertThat(received).isEmpty();
+    assertThat(run("drain", "--cacert=" + files.trust())).isZero();
+    filesOfNewAuthority(folder);
+    await().atMost(SOON).until(() -> run("drain", "--cacert=" + files.trust()) == ExitCodes.OK);
+  }
+
+  private static PemFiles filesOfNewAuthority(Path folder) throws Exception {
+    Authority authority = new Authority("company");
+    return authority.files(
+        folder, authority.issue("localhost", Authority.pair("EC"), Authority.A_DAY));
+  }
+}
