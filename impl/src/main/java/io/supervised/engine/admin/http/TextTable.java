@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what {@link Json} writes for people: lists of things with the same members as tables. A terminal takes nothing in it for a command. */
-final class TextTable {
+public final class TextTable {
 
   private static final int WIDEST = 60;
 
   private TextTable() {}
 
-  static String of(Object value) {
+  public static String of(Object value) {
     StringBuilder out = new StringBuilder();
     if (value instanceof Map<?, ?> map) {
       map.forEach((name, member) -> write(out, String.valueOf(name), member));
