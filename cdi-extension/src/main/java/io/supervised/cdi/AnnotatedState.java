@@ -2,7 +2,10 @@ package io.supervised.cdi;
 
 import io.supervised.Durability;
 import io.supervised.Supervised;
+import io.supervised.TransactionalState;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.engine.commit.CallMode;
+import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.text.Durations;
 import java.time.Duration;
@@ -24,19 +27,43 @@ record AnnotatedState(Class<?> type, String name, Supervised annotation, ConfigR
       objections.accept(
           "has the stateVersion " + annotation.stateVersion() + "; make it 0 or more");
     }
+    Durability durability = config.durability(name, annotation.durability());
     Optional<StateRules> rules = StateRules.of(
         type,
-        config.durability(name, annotation.durability()),
+        isTransactional() ? Durability.EACH_CALL : durability,
         config.saveEvery(name, interval(objections)),
         annotation.stateVersion());
     if (rules.isEmpty()) {
       config.hasNoState(name);
+      if (isTransactional()) {
+        objections.accept(
+            "has @TransactionalState, but no state: put @Keep on fields, or remove it");
+      }
       if (annotation.durability() != Durability.HANDOFF) {
         objections.accept(
             "has a durability, but no state: implement Stateful, put @Keep on fields, or remove it");
       }
     }
-    return rules;
+    if (rules.isPresent()) {
+      checkConcurrency(objections);
+    }
+    return rules.map(present -> present.withCheckpoints(config.checkpoints(name)));
+  }
+
+  private boolean isTransactional() {
+    return type.isAnnotationPresent(TransactionalState.class);
+  }
+
+  private void checkConcurrency(Consumer<String> objections) {
+    CallModes modes = new CallModes(type);
+    if (isTransactional() || !modes.methods(CallMode::atomic).isEmpty()) {
+      modes
+          .methods(CallMode::writesConcurrently)
+          .forEach(
+              method -> objections.accept(
+                  "its method " + method
+                      + "() is @Concurrent, so the rollback of another call would discard its changes: add @ReadOnly, or remove @Concurrent"));
+    }
   }
 
   private Duration interval(Consumer<String> objections) {

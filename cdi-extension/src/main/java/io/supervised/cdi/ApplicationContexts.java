@@ -22,6 +22,10 @@ final class ApplicationContexts implements Executor {
     }
   }
 
+  boolean areCaptured() {
+    return contextual != null;
+  }
+
   /** Runs a task on this thread. */
   @Override
   public void execute(Runnable task) {

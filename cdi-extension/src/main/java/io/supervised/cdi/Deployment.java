@@ -4,9 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Supervised;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.child.BeanPolicy;
 import io.supervised.engine.child.InstanceFactory;
 import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.codec.AllowList;
+import io.supervised.engine.codec.StateTypes;
+import io.supervised.engine.commit.CallMode;
+import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.group.GroupRules;
 import io.supervised.engine.state.StateRules;
 import jakarta.enterprise.context.Dependent;
@@ -92,11 +97,13 @@ final class Deployment {
     Map<String, Class<?>> names = new HashMap<>();
     List<SupervisedBean> configured = new ArrayList<>();
     beans.forEach((type, bean) -> {
-      SupervisedBean supervised = configured(
-          type,
-          requireNonNull(types.get(type)).annotation(),
-          config,
-          new ContainerInstances<>(container, bean, type, frames, contexts));
+      Declaration declared = requireNonNull(types.get(type));
+      InstanceFactory factory = new ContainerInstances<>(container, bean, type, frames, contexts);
+      if (TransactionalBeans.isTracked(declared.type())) {
+        factory =
+            TransactionalBeans.tracking(factory, declared.type(), container, contexts::areCaptured);
+      }
+      SupervisedBean supervised = configured(type, declared.annotation(), config, factory);
       Optional<Bean<?>> alternative = alternatives.of(bean);
       if (alternative.isPresent()) {
         ExtensionLog.LOG.debugf("%s is replaced by %s", bean, alternative.get());
@@ -156,6 +163,22 @@ final class Deployment {
 
   private void objectTo(Class<?> type, String objection) {
     problems.add(ExtensionLog.LOG.notSupervisable(type.getName(), objection));
+  }
+
+  /** Logs what is legal in these beans but puts their state at risk. */
+  void warn(List<SupervisedBean> configured, List<String> allowedClasses) {
+    AllowList allowed = AllowList.of(types(), allowedClasses);
+    for (SupervisedBean bean : configured) {
+      String type = bean.type().getName();
+      StateTypes.doubts(bean.type(), allowed)
+          .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
+      bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
+      if (TransactionalBeans.isTracked(requireNonNull(types.get(bean.type())).type())) {
+        new CallModes(bean.type())
+            .methods(CallMode::writesConcurrently)
+            .forEach(method -> ExtensionLog.LOG.concurrentWithTransactions(type, method));
+      }
+    }
   }
 
   List<Bean<?>> beans() {

@@ -127,4 +127,29 @@ interface ExtensionLog extends BasicLogger {
           "This node gives OpenTelemetry no metrics: %s. Children run all the same. See the cause; the application and its server"
               + " must have one version of the OpenTelemetry API")
   void noMetrics(String reason, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(id = 1800, value = "The state of %s may be impossible to save: %s")
+  void stateInDoubt(String bean, String doubt);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1801,
+      value =
+          "Children of %s never passivate or expire, because each run of its @Every method %s() counts as use. Lengthen the period, or use @Cron")
+  void neverUnused(String bean, String method);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1802,
+      value =
+          "%s has state and transactions, and its method %s() is @Concurrent. A rollback also discards what that method changed meanwhile."
+              + " Add @ReadOnly if it changes nothing, or remove @Concurrent")
+  void concurrentWithTransactions(String bean, String method);
+
+  @Message(
+      id = 1803,
+      value =
+          "%s has @TransactionalState, but there is no database store. Set supervised.store.data-source to the application's JTA data source")
+  String noDatabaseStore(String bean);
 }

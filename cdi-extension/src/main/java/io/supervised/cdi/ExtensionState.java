@@ -8,6 +8,7 @@ import io.supervised.cdi.config.Settings;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.store.Store;
 import io.supervised.engine.stub.StubClass;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
@@ -121,11 +122,19 @@ final class ExtensionState {
     problems.addAll(childPoints.problems(configured));
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(config.problems());
+    if (configuration.cluster().store().filter(Store::isShared).isEmpty()) {
+      configured.stream()
+          .filter(SupervisedBean::hasTransactionalState)
+          .forEach(
+              bean -> problems.add(ExtensionLog.LOG.noDatabaseStore(bean.type().getName())));
+    }
     if (!problems.isEmpty()) {
       event.addDefinitionError(
           ExtensionLog.LOG.problems(problems.size(), "\n  " + String.join("\n  ", problems)));
     } else if (configured.isEmpty()) {
       ExtensionLog.LOG.noBeans();
+    } else {
+      deployment.warn(configured, configuration.calls().allowed());
     }
     childPoints.publish(event, configured, this::supervisor);
     SupervisorPoints.publish(

@@ -3,7 +3,10 @@ package io.supervised.cdi;
 import io.supervised.ChildContext;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.cdi.transaction.TransactionInterceptor;
+import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.ClusterSupervisor;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
@@ -30,10 +33,20 @@ public class SupervisedExtension implements Extension {
     event.addScope(ChildScoped.class, false, false);
     event.addAnnotatedType(
         container.createAnnotatedType(Lifecycle.class), Lifecycle.class.getName());
+    event.addAnnotatedType(
+        container.createAnnotatedType(TransactionInterceptor.class),
+        TransactionInterceptor.class.getName());
   }
 
   public <T> void find(@Observes @WithAnnotations(Supervised.class) ProcessAnnotatedType<T> event) {
     state.find(event.getAnnotatedType());
+  }
+
+  /** Late, so that it sees the annotations that other extensions add. */
+  public <T> void track(@Observes @Priority(Integer.MAX_VALUE) ProcessAnnotatedType<T> event) {
+    if (Supervision.of(event.getAnnotatedType()).isPresent()) {
+      TransactionalBeans.bind(event);
+    }
   }
 
   public <T> void wrap(@Observes ProcessInjectionTarget<T> event) {

@@ -126,7 +126,7 @@ class ArchitectureTest {
     uses.put("cluster", "call core peer registry store tls");
     uses.put("placement", "core registry");
     uses.put("segment", "child core group registry state");
-    uses.put("hosting", "child core group registry segment state");
+    uses.put("hosting", "child core group registry segment state store");
     uses.put("options", "call child cluster peer placement segment tiebreak tls");
     uses.put("directory", "child codec core group log placement registry segment");
     uses.put("operation", "call core directory log placement registry segment stub");

@@ -42,6 +42,10 @@ final class ChildCalls {
 
   /** In the caller's thread; false if it has to wait, or be refused. */
   boolean performNow(Delivery call) {
+    Instance instance = child.callable();
+    if (instance != null && !instance.mayRunOnThisThread()) {
+      return false;
+    }
     return call.isConcurrent() ? performBeside(call) : performAlone(call);
   }
 

@@ -42,6 +42,12 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   }
 
   @Override
+  public boolean mayRunOnThisThread() {
+    Instance present = instance;
+    return present != null && present.mayRunOnThisThread();
+  }
+
+  @Override
   public void destroy() {
     Instance last = instance;
     instance = null;

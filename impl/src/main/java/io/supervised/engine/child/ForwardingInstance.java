@@ -27,4 +27,9 @@ public interface ForwardingInstance extends Instance {
   default void destroy() {
     instance().destroy();
   }
+
+  @Override
+  default boolean mayRunOnThisThread() {
+    return instance().mayRunOnThisThread();
+  }
 }

@@ -22,6 +22,11 @@ public interface InstanceFactory {
       task.run();
     }
 
+    /** Whether a local caller may run a call on its own thread, which is the current one. */
+    default boolean mayRunOnThisThread() {
+      return true;
+    }
+
     /** Whether the object is this instance; an instance that can't tell says no. */
     default boolean is(Object candidate) {
       return false;

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.Run;
+import io.supervised.TransactionalState;
 import io.supervised.engine.state.StateRules;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -121,5 +122,9 @@ public record SupervisedBean(
             TimedMethod.of(type).stream().filter(timed -> timed.period().compareTo(unused) <= 0))
         .map(timed -> timed.method().getName())
         .toList();
+  }
+
+  public boolean hasTransactionalState() {
+    return type.isAnnotationPresent(TransactionalState.class);
   }
 }

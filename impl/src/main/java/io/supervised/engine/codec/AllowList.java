@@ -101,6 +101,12 @@ public final class AllowList {
     return new StreamFilter(this, bytes);
   }
 
+  /** Whether a signature names an implementation of the type, or a pattern covers the type's own package. */
+  boolean mayAllowSubclassOf(Class<?> type) {
+    return patterns.match(type)
+        || reached.stream().anyMatch(other -> other != type && type.isAssignableFrom(other));
+  }
+
   private boolean decide(Class<?> type) {
     if (type.isArray()) {
       return allows(type.getComponentType());

@@ -119,7 +119,7 @@ final class SignatureClosure {
     }
   }
 
-  private static boolean isSerialized(Field field) {
+  static boolean isSerialized(Field field) {
     return !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers());
   }
 
@@ -142,7 +142,7 @@ final class SignatureClosure {
   }
 
   /** An application may well run with classes whose optional dependencies are missing; what can't load can't be sent. */
-  private static void tolerantly(Runnable reflection) {
+  static void tolerantly(Runnable reflection) {
     try {
       reflection.run();
     } catch (LinkageError

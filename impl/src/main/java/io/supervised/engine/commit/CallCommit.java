@@ -7,7 +7,6 @@ import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -166,7 +165,7 @@ public final class CallCommit {
       }
     }
     if (keeper.rules().replicatesEachCall()) {
-      awaitReplication(keeper);
+      keeper.awaitReplication();
     }
   }
 
@@ -210,20 +209,5 @@ public final class CallCommit {
         .failure()
         .map(failure -> failure.cause().toString())
         .orElse(WriteOutcome.ACTIVATION_ENDED.description());
-  }
-
-  private void awaitReplication(StateKeeper state) {
-    WriteOutcome outcome;
-    try {
-      outcome = state.write().get();
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      throw child.outcomeUnknown("the thread was interrupted during the write");
-    } catch (ExecutionException impossible) {
-      throw new IllegalStateException(impossible);
-    }
-    if (!outcome.isSafe()) {
-      throw child.outcomeUnknown(outcome.description());
-    }
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.commit;
 
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.TransactionalWriter;
 import io.supervised.engine.state.WriteOutcome;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ public final class CallTransactions {
   private @Nullable Snapshot savepoint;
   private @Nullable Snapshot lastCommitted;
   private boolean reentered;
+
+  /** What the open transaction has written to the state row. */
+  private @Nullable Snapshot prepared;
 
   CallTransactions(CommitContext child, StateKeeper keeper, boolean atomic) {
     this.child = child;
@@ -74,13 +78,44 @@ public final class CallTransactions {
       throw child.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
     }
     if (atomic || keeper.rules().replicatesEachCall()) {
-      withoutTracking(() -> {
-        try {
-          var unused = keeper.snapshot();
-        } catch (Exception failed) {
-          throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
-        }
-      });
+      withoutTracking(this::prepareState);
+    }
+  }
+
+  private void prepareState() {
+    Snapshot state;
+    try {
+      state = keeper.snapshot();
+    } catch (Exception failed) {
+      throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+    }
+    if (keeper.writer() instanceof TransactionalWriter row) {
+      keeper
+          .awaitReplication(); // or a concurrent read would write the old state with a later
+                               // version
+      row.writeInTransaction(state);
+      prepared = state;
+    }
+  }
+
+  /** A commit whose connection broke is reported as failed, although the database may have applied it. The row decides. */
+  private Transaction.Outcome outcome(@Nullable Throwable thrown) {
+    Transaction.Outcome reported = open == null ? Transaction.Outcome.ACTIVE : open.outcome(thrown);
+    Snapshot written = prepared;
+    if (reported == Transaction.Outcome.ACTIVE || written == null) {
+      return reported;
+    }
+    prepared = null;
+    try {
+      return reported == Transaction.Outcome.COMMITTED
+              || keeper.writer().open().hasSameContent(written)
+          ? Transaction.Outcome.COMMITTED
+          : reported;
+    } catch (RuntimeException unreadable) {
+      CommitLog.LOG.inDoubt(child.childName(), unreadable);
+      keeper.discard();
+      child.reload();
+      return reported;
     }
   }
 
@@ -104,7 +139,7 @@ public final class CallTransactions {
    */
   @Nullable
   Snapshot rollbackTarget(@Nullable Throwable thrown, boolean mayFail) {
-    Transaction.Outcome outcome = open == null ? Transaction.Outcome.ACTIVE : open.outcome(thrown);
+    Transaction.Outcome outcome = outcome(thrown);
     if (outcome == Transaction.Outcome.COMMITTED) {
       open = null;
       if (mayFail) {

@@ -57,4 +57,11 @@ interface CommitLog extends BasicLogger {
       value =
           "The call to child '%s' was rolled back, because the state that it left cannot be saved (%s). Correct the state")
   SupervisedException rolledBack(String child, String cause, @Cause Throwable failure);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1606,
+      value =
+          "The outcome of a transaction of child '%s' cannot be read from its state row. The child restarts from that row. Check the database")
+  void inDoubt(String child, @Cause Throwable cause);
 }

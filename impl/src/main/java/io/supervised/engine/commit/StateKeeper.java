@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -268,6 +269,26 @@ public final class StateKeeper {
       next.complete(WriteOutcome.TIMED_OUT);
     }
     return next;
+  }
+
+  /** Blocks until all members have the checkpoint, or throws {@link io.supervised.OutcomeUnknownException}. */
+  void awaitReplication() {
+    WriteOutcome outcome;
+    try {
+      outcome = write().get();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      throw child.outcomeUnknown("the thread was interrupted during the write");
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+    if (!outcome.isSafe()) {
+      throw child.outcomeUnknown(outcome.description());
+    }
+  }
+
+  StateWriter writer() {
+    return writer;
   }
 
   // ---- the end

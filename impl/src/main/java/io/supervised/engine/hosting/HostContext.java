@@ -94,7 +94,7 @@ abstract class HostContext implements SegmentContext {
   @Override
   public CompletionStage<Optional<DesiredState.Passivated>> identify(
       String child, Optional<StoredSpec> wanted) {
-    return host.threads().compare(() -> host.plan().identify().apply(child, wanted));
+    return host.threads().offload(() -> host.plan().identify().apply(child, wanted));
   }
 
   @Override
@@ -121,7 +121,7 @@ abstract class HostContext implements SegmentContext {
 
   @Override
   public CompletionStage<Optional<String>> difference(StoredSpec there, StoredSpec wanted) {
-    return host.threads().compare(() -> host.plan().difference().apply(there, wanted));
+    return host.threads().offload(() -> host.plan().difference().apply(there, wanted));
   }
 
   @Override

@@ -26,12 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A segment in this node's hands, and what its supervisor can have done here. For the thread of the segments. */
 final class HostedSegment extends HostContext {
 
   private static final long WRITE_AGAIN_MILLIS = 20;
+  private static final long ROW_RETRY_MILLIS = 500;
   private static final long LOAD_AGAIN_MILLIS = 10;
 
   private final SegmentSupervisor supervisor;
@@ -191,8 +193,7 @@ final class HostedSegment extends HostContext {
   }
 
   private ChildPlan plan(StartRequest beginning) {
-    return host.plan()
-        .childPlan(beginning, number, new ReplicatingStateWriter(host, number, states, beginning));
+    return host.plan().childPlan(beginning, number, states.writerFor(beginning));
   }
 
   private void notTried(String child, Token token) {
@@ -255,13 +256,27 @@ final class HostedSegment extends HostContext {
     if (states.kept().inFlight(child).isPresent()) {
       host.threads()
           .execute(() -> supervisor.handedOver(child, to.moves(), false)); // it is not kept yet
-    } else {
-      host.handovers()
-          .send(
-              Handover.of(child, number, next),
-              to,
-              done -> supervisor.handedOver(child, to.moves(), done));
+      return;
     }
+    var unused = next.storedSpec()
+        .flatMap(spec -> states.row(child, spec))
+        .map(row -> states.replicate(row, supervisor.nextVersion(), () -> isMoving(child, to)))
+        .orElse(CompletableFuture.completedStage(true))
+        .thenAccept(replicated -> {
+          Consumer<Boolean> arrived = done -> supervisor.handedOver(child, to.moves(), done);
+          if (replicated) {
+            host.handovers().send(Handover.of(child, number, next), to, arrived);
+          } else {
+            host.threads().after(ROW_RETRY_MILLIS, () -> arrived.accept(false));
+          }
+        });
+  }
+
+  private boolean isMoving(String child, SegmentHint to) {
+    ChildEntry entry = supervisor.known(child);
+    return entry != null
+        && entry.desired() instanceof DesiredState.Moved
+        && entry.moves() == to.moves();
   }
 
   void stateWritten(String child, Version version, GridView before, GridView after) {

@@ -7,6 +7,7 @@ import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -56,5 +57,15 @@ final class ReplicatingStateWriter implements StateWriter {
             .readReplicated(activation.child())
             .filter(entry -> entry.decided().compareTo(restored) > 0)
             .isPresent();
+  }
+
+  /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
+  Optional<ChildEntry> reserve(Snapshot state) {
+    return host.ask(
+            segment,
+            Optional.<ChildEntry>empty(),
+            holder -> CompletableFuture.completedStage(
+                holder.reserveState(activation.child(), activation.token(), state)))
+        .join();
   }
 }

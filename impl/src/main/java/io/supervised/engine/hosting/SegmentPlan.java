@@ -11,6 +11,7 @@ import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.state.StateWriter;
+import io.supervised.engine.store.TransactionalRows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ import java.util.function.UnaryOperator;
  * @param stopTimeout how long a child may take to stop, unless its specification says otherwise
  * @param mostOrders how many operations of users may wait
  * @param hasLocalStore whether each node stores entries in a directory of its own
+ * @param rows those of a database store
  * @param identify as {@link io.supervised.engine.segment.SegmentContext#identify}; may block
  */
 public record SegmentPlan(
@@ -56,6 +58,7 @@ public record SegmentPlan(
     Duration stopTimeout,
     int mostOrders,
     boolean hasLocalStore,
+    Optional<TransactionalRows> rows,
     BiFunction<String, Optional<StoredSpec>, Optional<DesiredState.Passivated>> identify) {
 
   private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);

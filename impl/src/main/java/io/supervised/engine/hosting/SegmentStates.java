@@ -1,11 +1,20 @@
 package io.supervised.engine.hosting;
 
+import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.StartRequest;
+import io.supervised.engine.state.StateWriter;
+import io.supervised.engine.state.WriteOutcome;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** Where the children of a segment leave their states, and find them again. For the thread of the segments, except for reads. */
 final class SegmentStates implements PendingStateWrites.Desk {
@@ -32,6 +41,39 @@ final class SegmentStates implements PendingStateWrites.Desk {
 
   Optional<ChildEntry> readReplicated(String child) {
     return host.registry().stateEntry(host.reader().key(segment, child));
+  }
+
+  StateWriter writerFor(StartRequest activation) {
+    ReplicatingStateWriter grid = new ReplicatingStateWriter(host, segment, this, activation);
+    return row(activation.child(), activation.spec())
+        .<StateWriter>map(row -> new RowStateWriter(row, grid, this, activation.life()))
+        .orElse(grid);
+  }
+
+  /** The row of a state that may be written in transactions, which includes that of a bean that this node lacks. */
+  Optional<StateRow> row(String child, StoredSpec spec) {
+    SupervisedBean bean = host.plan().beans().get(spec.bean());
+    return host.plan()
+        .rows()
+        .filter(rows -> bean == null || bean.hasTransactionalState())
+        .map(rows ->
+            new StateRow(rows, RegistryKey.stateOf(host.reader().key(segment, child)), child));
+  }
+
+  /** Claims a row and copies it to the data grid, which lacks the last commit if its node has died; completes with whether all members have it. */
+  CompletionStage<Boolean> replicate(StateRow row, Version version, BooleanSupplier stillNeeded) {
+    return host.threads()
+        .offload(() -> {
+          try {
+            return Optional.of(row.claim(version, read(row.child())));
+          } catch (RuntimeException failed) {
+            SegmentLog.LOG.debugf(failed, "the move of '%s' waits for its row", row.child());
+            return Optional.<ChildEntry>empty();
+          }
+        })
+        .thenCompose(claimed -> claimed.isPresent() && stillNeeded.getAsBoolean()
+            ? kept.write(row.child(), claimed.get()).thenApply(WriteOutcome::isSafe)
+            : CompletableFuture.completedStage(false));
   }
 
   void superseded(String child, Version version, ChildEntry by) {

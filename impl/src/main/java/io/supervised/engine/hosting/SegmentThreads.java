@@ -56,9 +56,9 @@ public final class SegmentThreads implements AutoCloseable {
     return replying;
   }
 
-  /** Compares values of users, and goes on with the answer on the thread that decides. */
-  <T> CompletionStage<T> compare(Supplier<T> comparison) {
-    return CompletableFuture.supplyAsync(comparison, comparing)
+  /** Runs work that may block, and continues with its result on the thread that decides. */
+  <T> CompletionStage<T> offload(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, comparing)
         .thenApplyAsync(same -> same, this::execute);
   }
 

@@ -45,6 +45,7 @@ import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.store.Store;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -271,6 +272,7 @@ final class NodeWiring {
         configuration.childStopTimeout(),
         configuration.calls().outstanding(),
         configuration.cluster().store().filter(store -> !store.isShared()).isPresent(),
+        configuration.cluster().store().flatMap(Store::transactionalRows),
         (child, wanted) -> onDemand.legacy().identify(child, wanted));
   }
 

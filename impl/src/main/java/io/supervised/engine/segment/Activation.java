@@ -214,6 +214,13 @@ final class Activation {
         : WriteOutcome.SUPERSEDED.completed();
   }
 
+  /** A child that terminates itself still commits its last transaction, with an empty state. */
+  Optional<ChildEntry> reserveState(Token which, Snapshot state) {
+    return hasEnded(which)
+        ? Optional.empty()
+        : Optional.of(stateEntry(ownsState() ? state : Snapshot.DROPPED, null));
+  }
+
   private boolean ownsState() {
     return (decision.entry().runs() || decision.isMoving() || decision.entry().isPassivated())
         && !isOfAnotherLife();

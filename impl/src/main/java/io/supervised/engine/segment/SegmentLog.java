@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.RestartLimit;
+import io.supervised.SupervisedException;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
@@ -61,4 +62,16 @@ public interface SegmentLog extends BasicLogger {
           "What was last decided about child '%s' can't be read: a node of a newer build has written it. It is left alone; it does not run"
               + " here, and orders for it wait. Upgrade this node, or stop it, so that a newer one takes over")
   void unread(String child);
+
+  @Message(
+      id = 1850,
+      value =
+          "The state row of child '%s' was not written, because this activation has ended or a later one has claimed the row. Repeat the call")
+  SupervisedException fenced(String child);
+
+  @Message(
+      id = 1851,
+      value =
+          "The state row of child '%s' cannot be read or written: %s. Check the database of supervised.store.data-source")
+  SupervisedException rowFailed(String child, String cause);
 }

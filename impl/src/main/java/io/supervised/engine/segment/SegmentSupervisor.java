@@ -259,6 +259,16 @@ public final class SegmentSupervisor {
         : controller.activation().writeState(token, state, unchangedSince);
   }
 
+  /** Assigns the state of an activation the next version without writing it; empty if the activation has ended. */
+  public Optional<ChildEntry> reserveState(String child, Token token, Snapshot state) {
+    return Optional.ofNullable(names.controller(child))
+        .flatMap(controller -> controller.activation().reserveState(token, state));
+  }
+
+  public Version nextVersion() {
+    return grant.nextWrite();
+  }
+
   public void restartDue(String child, Token token) {
     withController(child, controller -> controller.activation().restartDue(token));
   }

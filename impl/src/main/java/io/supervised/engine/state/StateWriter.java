@@ -4,7 +4,7 @@ import java.util.concurrent.CompletionStage;
 
 /** One activation's access to the replicated state of its child, fenced by the activation's token. Thread-safe. */
 public interface StateWriter {
-  /** Reads the state that the previous activation saved; called once, before any write. May block and throw. */
+  /** Reads the state that the previous activation saved; called before any write. May block and throw. */
   Snapshot open();
 
   /**

@@ -1,0 +1,25 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Writes the kept state of a bean's children to the database store inside the JTA transaction of each method. The state and the application's
+ * rows then commit together, and agree after a crash at any point. A node that has lost the child cannot commit either of them.
+ *
+ * <p>{@code supervised.store.data-source} must name the JTA data source that has the application's rows; XA is not needed. The deployment fails
+ * without a database store, without kept state, or with a {@link Concurrent} method that is not {@link ReadOnly}.
+ *
+ * <p>The annotation implies {@link Durability#EACH_CALL}, which also covers changes outside transactions. If the state cannot be written, the
+ * transaction rolls back and the caller gets the cause. A child cannot start while the database is unavailable.
+ */
+@Documented
+@Inherited
+@Retention(RUNTIME)
+@Target(TYPE)
+public @interface TransactionalState {}

@@ -1,0 +1,79 @@
+package io.supervised.cdi.transaction;
+
+import io.supervised.engine.commit.CallTransactions;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.UserTransaction;
+
+/** Replaces the {@link UserTransaction} in a field of a child, and reports the transactions that its methods demarcate. */
+record TrackedUserTransaction(UserTransaction delegate, TransactionRegistry registry)
+    implements UserTransaction {
+  @Override
+  public void begin() throws NotSupportedException, SystemException {
+    delegate.begin();
+    CallTransactions call = CallTransactions.current();
+    if (call != null && !call.isActive() && registry.isInTransaction()) {
+      call.begin(registry.track(), true);
+    }
+  }
+
+  @Override
+  public void commit()
+      throws RollbackException, HeuristicMixedException, HeuristicRollbackException,
+          SystemException {
+    prepare();
+    try {
+      delegate.commit();
+    } finally {
+      settle();
+    }
+  }
+
+  private void prepare() throws RollbackException, SystemException {
+    CallTransactions call = CallTransactions.current();
+    try {
+      if (call != null && call.isActive()) {
+        registry.prepare(call);
+      }
+    } catch (RuntimeException refused) {
+      rollback();
+      RollbackException rolledBack = new RollbackException(refused.getMessage());
+      rolledBack.initCause(refused);
+      throw rolledBack;
+    }
+  }
+
+  @Override
+  public void rollback() throws SystemException {
+    try {
+      delegate.rollback();
+    } finally {
+      settle();
+    }
+  }
+
+  private static void settle() {
+    CallTransactions call = CallTransactions.current();
+    if (call != null) {
+      call.settle();
+    }
+  }
+
+  @Override
+  public void setRollbackOnly() throws SystemException {
+    delegate.setRollbackOnly();
+  }
+
+  @Override
+  public int getStatus() throws SystemException {
+    return delegate.getStatus();
+  }
+
+  @Override
+  public void setTransactionTimeout(int seconds) throws SystemException {
+    delegate.setTransactionTimeout(seconds);
+  }
+}

@@ -1,0 +1,108 @@
+package io.supervised.cdi.transaction;
+
+import io.supervised.engine.child.ForwardingInstance;
+import io.supervised.engine.child.InstanceFactory;
+import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.state.StateRules;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.UserTransaction;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the supervised beans that have both state and transactions, and has their transactions tracked. */
+public final class TransactionalBeans {
+  private TransactionalBeans() {}
+
+  /** Adds the interceptor wherever a supervised bean with state is {@code @Transactional}. */
+  public static <T> void bind(ProcessAnnotatedType<T> event) {
+    AnnotatedType<T> type = event.getAnnotatedType();
+    if (!isTracked(type)) {
+      return;
+    }
+    if (isTransactional(type)) {
+      event.configureAnnotatedType().add(new TransactionTracked.Literal());
+    } else {
+      event
+          .configureAnnotatedType()
+          .filterMethods(TransactionalBeans::isTransactional)
+          .forEach(method -> method.add(new TransactionTracked.Literal()));
+    }
+  }
+
+  public static boolean isTracked(AnnotatedType<?> type) {
+    return StateRules.hasState(type.getJavaClass())
+        && (isTransactional(type)
+            || type.getMethods().stream().anyMatch(TransactionalBeans::isTransactional)
+            || !userTransactions(type).isEmpty());
+  }
+
+  private static boolean isTransactional(Annotated element) {
+    return hasTransactional(element.getAnnotations(), new HashSet<>());
+  }
+
+  /** Also through stereotypes and interceptor bindings. */
+  private static boolean hasTransactional(Collection<Annotation> annotations, Set<Class<?>> seen) {
+    return annotations.stream()
+        .map(Annotation::annotationType)
+        .anyMatch(kind -> kind == Transactional.class
+            || (seen.add(kind) && hasTransactional(List.of(kind.getAnnotations()), seen)));
+  }
+
+  private static List<Field> userTransactions(AnnotatedType<?> type) {
+    return type.getFields().stream()
+        .filter(field -> !field.isStatic() && field.getBaseType() == UserTransaction.class)
+        .map(field -> field.getJavaMember())
+        .toList();
+  }
+
+  /**
+   * Creates the instances of a tracked bean.
+   *
+   * @param suspends whether the server suspends the caller's transaction around the code of a child
+   */
+  public static InstanceFactory tracking(
+      InstanceFactory factory,
+      AnnotatedType<?> type,
+      BeanManager container,
+      BooleanSupplier suspends) {
+    TransactionRegistry registry = new TransactionRegistry(container);
+    List<Field> fields = userTransactions(type);
+    fields.forEach(field -> field.setAccessible(true));
+    return child -> {
+      Instance instance = factory.create(child);
+      for (Field field : fields) {
+        if (field.get(instance.target()) instanceof UserTransaction injected) {
+          field.set(instance.target(), new TrackedUserTransaction(injected, registry));
+        }
+      }
+      return suspends.getAsBoolean() ? instance : new Isolated(instance, registry);
+    };
+  }
+
+  /** Stays out of its caller's transaction, which could roll back after the call was answered. */
+  private record Isolated(Instance instance, TransactionRegistry registry)
+      implements ForwardingInstance {
+    @Override
+    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+        throws IllegalAccessException, InvocationTargetException {
+      return instance.invoke(method, arguments);
+    }
+
+    @Override
+    public boolean mayRunOnThisThread() {
+      return !registry.isInTransaction();
+    }
+  }
+}

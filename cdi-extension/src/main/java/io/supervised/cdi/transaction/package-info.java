@@ -1,0 +1,5 @@
+/** Reports the JTA transactions of a child's methods to the engine, so that its kept state follows their outcome. */
+@NullMarked
+package io.supervised.cdi.transaction;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,34 @@
+package io.supervised.engine.hosting;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.TransactionalWriter;
+import io.supervised.engine.state.WriteOutcome;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/** Writes the states of one activation to their {@link StateRow} in transactions, and to the data grid after them. Thread-safe. */
+record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates states, UUID life)
+    implements TransactionalWriter {
+  @Override
+  public Snapshot open() {
+    Version version = reserve(Snapshot.NONE).written();
+    return row.claim(version, states.read(row.child())).stateOf(life);
+  }
+
+  @Override
+  public void writeInTransaction(Snapshot state) {
+    row.writeInTransaction(reserve(state));
+  }
+
+  private ChildEntry reserve(Snapshot state) {
+    return grid.reserve(state).orElseThrow(() -> SegmentLog.LOG.fenced(row.child()));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
+    return grid.write(state, changed);
+  }
+}
