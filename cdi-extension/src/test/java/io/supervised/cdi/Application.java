@@ -49,7 +49,7 @@ public final class Application implements AutoCloseable {
   }
 
   /** The same with extensions of others beside ours. */
-  static Application start(
+  public static Application start(
       int port,
       Map<String, String> settings,
       List<? extends Extension> extensions,

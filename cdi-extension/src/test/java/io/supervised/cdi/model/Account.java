@@ -1,0 +1,117 @@
+package io.supervised.cdi.model;
+
+import io.supervised.Atomic;
+import io.supervised.ChildContext;
+import io.supervised.Durability;
+import io.supervised.Keep;
+import io.supervised.ReadOnly;
+import io.supervised.Stateful;
+import io.supervised.Supervised;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The behaviour that all beans of the model test share: a list of numbers, and ways to fail while adding one. */
+public abstract class Account {
+  @Inject
+  ChildContext self;
+
+  abstract List<Integer> items();
+
+  public List<Integer> add(int item) {
+    items().add(item);
+    return List.copyOf(items());
+  }
+
+  public CompletionStage<List<Integer>> addLater(int item) {
+    return later(() -> add(item));
+  }
+
+  public List<Integer> crash(int item) {
+    add(item);
+    throw new IllegalStateException("rejected");
+  }
+
+  @Atomic
+  public List<Integer> failAtomically(int item) {
+    return crash(item);
+  }
+
+  @Atomic
+  public CompletionStage<List<Integer>> failLater(int item) {
+    return later(() -> crash(item));
+  }
+
+  @Transactional
+  public List<Integer> commit(int item) {
+    return add(item);
+  }
+
+  @Transactional(rollbackOn = IOException.class)
+  public List<Integer> rollBack(int item) throws IOException {
+    add(item);
+    throw new IOException("rejected");
+  }
+
+  @ReadOnly
+  public String describe() {
+    return self.arguments() + " " + items();
+  }
+
+  private static <T> CompletionStage<T> later(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, task -> new Thread(task).start());
+  }
+
+  /** The field has the same name in all these beans, so that each could read the state of another. */
+  public abstract static class WithField extends Account {
+    @Keep
+    private List<Integer> items = new ArrayList<>();
+
+    @Override
+    List<Integer> items() {
+      return items;
+    }
+  }
+
+  @Supervised(name = "cart", onDemand = true, passivateAfter = "PT1S")
+  public static class Cart extends WithField {}
+
+  /** The next release of {@link Cart}. */
+  @Supervised(name = "cart", onDemand = true, passivateAfter = "PT1S")
+  public static class NextCart extends WithField {
+    @Keep
+    String note = "new";
+  }
+
+  @Supervised(onDemand = true, passivateAfter = "PT1S", durability = Durability.EACH_CALL)
+  public static class Ledger extends WithField {}
+
+  @Supervised(
+      onDemand = true,
+      passivateAfter = "PT1S",
+      durability = Durability.EVERY,
+      saveEvery = "PT0.3S")
+  public static class Journal extends Account implements Stateful<List<Integer>> {
+    private final List<Integer> items = new ArrayList<>();
+
+    @Override
+    List<Integer> items() {
+      return items;
+    }
+
+    @Override
+    public List<Integer> snapshot() {
+      return List.copyOf(items);
+    }
+
+    @Override
+    public void restore(List<Integer> state) {
+      items.addAll(state);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.supervised.cdi.model;
+
+import static io.supervised.cdi.Patience.SOON;
+import static org.awaitility.Awaitility.await;
+
+import com.arjuna.ats.jta.cdi.TransactionExtension;
+import io.supervised.Supervisor;
+import io.supervised.cdi.Application;
+import io.supervised.engine.FaultInjection;
+import io.supervised.engine.TestPorts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The containers of one run of the model test, with a store in a directory. */
+final class ModelCluster implements AutoCloseable {
+  static final int BEANS = 3;
+  static final int DURABLE_BEAN = 1;
+  private static final int PORT = TestPorts.draw();
+
+  private final Path store;
+  private final List<Application> nodes = new ArrayList<>();
+  private int started;
+  private boolean nextRelease;
+
+  ModelCluster(Path store) {
+    this.store = store;
+    join();
+  }
+
+  Class<? extends Account> type(int bean) {
+    return List.of(
+            nextRelease ? Account.NextCart.class : Account.Cart.class,
+            Account.Ledger.class,
+            Account.Journal.class)
+        .get(bean);
+  }
+
+  Supervisor node(int choice) {
+    return nodes.get(choice % nodes.size()).get(Supervisor.class);
+  }
+
+  void join() {
+    Map<String, String> settings = Map.of(
+        "supervised.node.name",
+        "n" + started++,
+        "supervised.segments",
+        "16",
+        "supervised.store.path",
+        store.toString());
+    nodes.add(Application.start(
+        PORT, settings, List.of(new TransactionExtension()), type(0), type(1), type(2)));
+    awaitMembers();
+  }
+
+  void ensureSurvivor() {
+    if (nodes.size() == 1) {
+      join();
+    }
+  }
+
+  void leave(int choice) {
+    nodes.remove(choice % nodes.size()).close();
+    awaitMembers();
+  }
+
+  void kill(int choice) {
+    FaultInjection.crash(nodes.get(choice % nodes.size()).supervisor());
+    leave(choice);
+  }
+
+  void restart(boolean otherRelease) {
+    close();
+    nextRelease ^= otherRelease;
+    join();
+  }
+
+  void awaitPassivation() {
+    await()
+        .atMost(SOON)
+        .until(() -> nodes.stream()
+            .allMatch(node -> node.supervisor().countChildren() == 0
+                && node.supervisor().localChildren().isEmpty()));
+  }
+
+  private void awaitMembers() {
+    await()
+        .atMost(SOON)
+        .until(() -> nodes.stream()
+            .allMatch(node -> node.supervisor().nodes().size() == nodes.size()
+                && node.supervisor().hasQuorum()));
+  }
+
+  @Override
+  public void close() {
+    nodes.forEach(Application::close);
+    nodes.clear();
+  }
+}

@@ -1,0 +1,138 @@
+package io.supervised.cdi.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.ChildConflictException;
+import io.supervised.ChildSpec;
+import io.supervised.NoSuchChildException;
+import io.supervised.PassivatedChild;
+import io.supervised.Supervisor;
+import io.supervised.WrongTypeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+
+/** Applies steps to a cluster and to a plain map, and asserts that they agree. */
+final class ModelRun {
+  private final ModelCluster cluster;
+  private final Map<String, Expected> model = new TreeMap<>();
+
+  private record Expected(int bean, List<Integer> arguments, List<Integer> items) {}
+
+  ModelRun(ModelCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void apply(Step step) {
+    String name = step.child();
+    int value = step.value();
+    Supervisor node = cluster.node(value / ModelCluster.BEANS);
+    switch (step.operation()) {
+      case CALL -> added(step, account(node, step).add(value));
+      case ASYNC_CALL ->
+        added(step, account(node, step).addLater(value).toCompletableFuture().join());
+      case COMMIT -> added(step, account(node, step).commit(value));
+      case READ ->
+        assertThat(account(node, step).describe())
+            .isEqualTo(model.get(name).arguments() + " " + model.get(name).items());
+      case THROW -> rejected(() -> account(node, step).crash(value));
+      case ATOMIC_THROW -> rejected(() -> account(node, step).failAtomically(value));
+      case ATOMIC_ASYNC_THROW ->
+        rejected(
+            () -> account(node, step).failLater(value).toCompletableFuture().join());
+      case ROLL_BACK -> rejected(() -> account(node, step).rollBack(value));
+      case OTHER_BEAN ->
+        refusedIfPresent(
+            name,
+            WrongTypeException.class,
+            present -> node.child(cluster.type((present.bean() + 1) % ModelCluster.BEANS), name)
+                .proxy()
+                .add(value));
+      case START ->
+        start(node, name, model.computeIfAbsent(name, absent -> created(value, List.of(value))));
+      case START_OTHER_SPEC ->
+        refusedIfPresent(
+            name,
+            ChildConflictException.class,
+            present -> start(node, name, created(present.bean(), List.of(-1))));
+      case EXISTS -> assertThat(node.exists(name)).isEqualTo(model.containsKey(name));
+      case TERMINATE -> assertThat(node.terminateChild(name)).isEqualTo(model.remove(name) != null);
+      case RESTART -> needsChild(name, () -> node.restartChild(name));
+      case MOVE ->
+        needsChild(name, () -> node.move(name, cluster.node(value).localNode().name()));
+      case PASSIVATE -> passivate(node);
+      case JOIN -> cluster.join();
+      case LEAVE -> {
+        cluster.ensureSurvivor();
+        cluster.leave(value);
+      }
+      case KILL -> kill(node, value);
+      case FULL_RESTART -> cluster.restart(false);
+      case NEW_RELEASE -> cluster.restart(true);
+    }
+  }
+
+  private static Expected created(int choice, List<Integer> arguments) {
+    return new Expected(choice % ModelCluster.BEANS, arguments, new ArrayList<>());
+  }
+
+  /** Any call creates a child that does not exist. */
+  private Account account(Supervisor node, Step step) {
+    Expected expected =
+        model.computeIfAbsent(step.child(), absent -> created(step.value(), List.of()));
+    return node.child(cluster.type(expected.bean()), step.child()).proxy();
+  }
+
+  private void added(Step step, List<Integer> actual) {
+    List<Integer> items = model.get(step.child()).items();
+    items.add(step.value());
+    assertThat(actual).isEqualTo(items);
+  }
+
+  private static void rejected(ThrowingCallable call) {
+    assertThatThrownBy(call).hasMessageEndingWith("rejected");
+  }
+
+  private void refusedIfPresent(String name, Class<?> refusal, Consumer<Expected> operation) {
+    if (model.containsKey(name)) {
+      assertThatThrownBy(() -> operation.accept(model.get(name))).isInstanceOf(refusal);
+    }
+  }
+
+  private void needsChild(String name, Runnable operation) {
+    if (model.containsKey(name)) {
+      operation.run();
+    } else {
+      assertThatThrownBy(operation::run).isInstanceOf(NoSuchChildException.class);
+    }
+  }
+
+  private void start(Supervisor node, String name, Expected child) {
+    ChildSpec.Builder<?> spec = ChildSpec.of(cluster.type(child.bean())).named(name);
+    child.arguments().forEach(spec::argument);
+    node.startChild(spec.build());
+  }
+
+  private void passivate(Supervisor node) {
+    cluster.awaitPassivation();
+    assertThat(node.passivatedChildren(null, Integer.MAX_VALUE).children())
+        .extracting(PassivatedChild::name)
+        .containsExactlyInAnyOrderElementsOf(model.keySet());
+  }
+
+  /** Only passivated children and those with EACH_CALL promise to survive the death of a node. */
+  private void kill(Supervisor node, int value) {
+    cluster.ensureSurvivor();
+    passivate(node);
+    model.forEach((name, child) -> {
+      if (child.bean() == ModelCluster.DURABLE_BEAN) {
+        apply(new Step(Step.Operation.CALL, name, value));
+      }
+    });
+    cluster.kill(value);
+  }
+}

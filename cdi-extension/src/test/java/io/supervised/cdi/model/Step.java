@@ -1,0 +1,71 @@
+package io.supervised.cdi.model;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/**
+ * One operation of a sequence. Every step is valid in every state, so any of them can be removed when a failure is shrunk.
+ *
+ * @param child empty for an operation on the cluster
+ * @param value the item to add; it also selects the node and the bean
+ */
+record Step(Operation operation, String child, int value) {
+  private static final int CHILDREN = 16;
+  private static final int STEPS_PER_PHASE = 50;
+
+  enum Operation {
+    CALL,
+    ASYNC_CALL,
+    READ,
+    THROW,
+    ATOMIC_THROW,
+    ATOMIC_ASYNC_THROW,
+    COMMIT,
+    ROLL_BACK,
+    OTHER_BEAN,
+    START,
+    START_OTHER_SPEC,
+    EXISTS,
+    TERMINATE,
+    RESTART,
+    MOVE,
+    PASSIVATE,
+    JOIN,
+    LEAVE,
+    KILL,
+    FULL_RESTART,
+    NEW_RELEASE
+  }
+
+  /** Operations on the cluster take seconds, so a sequence has each of them about once, in random order, between many others. */
+  static List<Step> sequence(long seed) {
+    Random random = new Random(seed);
+    List<Operation> onChildren = List.copyOf(EnumSet.range(Operation.CALL, Operation.MOVE));
+    List<Operation> onCluster =
+        new ArrayList<>(EnumSet.range(Operation.PASSIVATE, Operation.NEW_RELEASE));
+    onCluster.add(Operation.PASSIVATE);
+    Collections.shuffle(onCluster, random);
+    List<Step> steps = new ArrayList<>();
+    for (Operation phaseEnd : onCluster) {
+      for (int i = 0; i < STEPS_PER_PHASE; i++) {
+        steps.add(new Step(
+            onChildren.get(random.nextInt(onChildren.size())),
+            "c" + random.nextInt(CHILDREN),
+            random.nextInt(1_000)));
+      }
+      steps.add(new Step(phaseEnd, "", random.nextInt(1_000)));
+    }
+    IntStream.range(0, CHILDREN)
+        .forEach(child -> steps.add(new Step(Operation.READ, "c" + child, child)));
+    return steps;
+  }
+
+  @Override
+  public String toString() {
+    return operation + " " + child + " " + value;
+  }
+}
