@@ -9,6 +9,7 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
+import io.supervised.StoreUnavailableException;
 import io.supervised.WrongTypeException;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
@@ -200,4 +201,11 @@ interface CallLog extends BasicLogger {
       value =
           "The call to child '%s' did not run, because the child failed to start: %s. The log of its node has the stack trace")
   ActivationFailedException startFailed(String child, String cause);
+
+  @Message(
+      id = 1050,
+      value =
+          "The request did not run, because node '%s' cannot write to its store (supervised.store.on-failure=refuse)."
+              + " See SUPV00424 in the log of that node, and retry when the store is available")
+  StoreUnavailableException storeUnavailable(String node);
 }

@@ -10,4 +10,9 @@ public interface Callees {
   /** The running child of that name, or null. */
   @Nullable
   Callee find(String name);
+
+  /** Whether a child that this node is responsible for cannot be activated now, because its start cannot be stored. */
+  default boolean awaitsStore(String name) {
+    return false;
+  }
 }

@@ -8,6 +8,7 @@ import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.InstanceFactory.Instance;
 import io.supervised.engine.child.Refusal;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ final class DirectCall implements Delivery {
     this.chain = chain;
     this.chains = chains;
     this.endings = endings;
+  }
+
+  @Override
+  public Optional<Method> method() {
+    return Optional.of(target.method());
   }
 
   @Override

@@ -111,7 +111,9 @@ final class Incoming {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean never = cluster.lacks(absent) && !cluster.startsOnDemand(absent, called);
-      reply.refused(never ? RefusalReason.NO_SUCH_CHILD : RefusalReason.NOT_HERE, failure);
+      RefusalReason waiting =
+          local.children().awaitsStore(absent) ? RefusalReason.NO_STORE : RefusalReason.NOT_HERE;
+      reply.refused(never ? RefusalReason.NO_SUCH_CHILD : waiting, failure);
     }
   }
 

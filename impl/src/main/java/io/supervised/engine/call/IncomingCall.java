@@ -9,7 +9,9 @@ import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.InstanceFactory.Instance;
 import io.supervised.engine.child.Refusal;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -51,6 +53,11 @@ final class IncomingCall implements Delivery {
     this.reply = reply;
     this.chains = chains;
     this.clock = clock;
+  }
+
+  @Override
+  public Optional<Method> method() {
+    return Optional.of(order.target().method());
   }
 
   @Override

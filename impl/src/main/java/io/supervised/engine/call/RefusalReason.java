@@ -17,6 +17,9 @@ enum RefusalReason {
   /** Too many calls wait already. */
   OVERLOADED(3, false),
 
+  /** The store cannot be written, and the node acknowledges nothing without it. */
+  NO_STORE(12, false),
+
   /** The time of the call is over. */
   EXPIRED(4, false),
 
@@ -74,6 +77,7 @@ enum RefusalReason {
       case NOT_HERE -> NOT_HERE;
       case NO_LEASE -> NO_LEASE;
       case OVERLOADED -> OVERLOADED;
+      case NO_STORE -> NO_STORE;
       case EXPIRED -> EXPIRED;
     };
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.child.InstanceFactory.Instance;
 import io.supervised.engine.child.RunningCalls.Running;
+import io.supervised.engine.state.StateRules;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -90,9 +91,18 @@ final class ChildCalls {
       call.refuse(Refusal.NOT_HERE);
     } else if (!host.permission().isValid()) {
       call.refuse(Refusal.NO_LEASE);
+    } else if (host.isStoreRefusing() && needsStore(call)) {
+      call.refuse(Refusal.NO_STORE);
     } else {
       perform(call, instance, onOurThread);
     }
+  }
+
+  private boolean needsStore(Delivery call) {
+    return child.bean().state().filter(StateRules::replicatesEachCall).isPresent()
+        && call.method()
+            .filter(method -> !host.modes(child.bean().type()).of(method).readOnly())
+            .isPresent();
   }
 
   private void perform(Delivery call, Instance instance, boolean onOurThread) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class ChildHost {
   private final Map<Class<?>, List<TimedMethod>> timed = new ConcurrentHashMap<>();
   private final Map<Class<?>, Optional<Method>> loops = new ConcurrentHashMap<>();
   private final Map<Class<?>, CallModes> modes = new ConcurrentHashMap<>();
+  private volatile BooleanSupplier storeRefusing = () -> false;
   private final Map<String, LiveChild> children = new ConcurrentHashMap<>();
   private final NodeCalls calls = new NodeCalls(children.values());
   private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
@@ -253,6 +255,15 @@ public final class ChildHost {
 
   CallModes modes(Class<?> bean) {
     return modes.computeIfAbsent(bean, CallModes::new);
+  }
+
+  /** Refuses work that needs the store while the condition holds. */
+  public void refuseWhile(BooleanSupplier storeFails) {
+    storeRefusing = storeFails;
+  }
+
+  public boolean isStoreRefusing() {
+    return storeRefusing.getAsBoolean();
   }
 
   int mailboxCapacity() {

@@ -1,6 +1,8 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.InstanceFactory.Instance;
+import java.lang.reflect.Method;
+import java.util.Optional;
 
 /** A call that is handed to a child. It is performed once or refused once. */
 public interface Delivery {
@@ -8,6 +10,11 @@ public interface Delivery {
   /** Whether it may run while others of the child do. */
   default boolean isConcurrent() {
     return false;
+  }
+
+  /** The method that a caller has asked for; empty for work of the node itself. */
+  default Optional<Method> method() {
+    return Optional.empty();
   }
 
   /** Whether another instance of the child may perform it, if a call ends this one before. */

@@ -12,6 +12,9 @@ public enum Refusal {
   /** The mailbox is full, or the node has no thread left. */
   OVERLOADED,
 
+  /** The store cannot be written, and the node acknowledges nothing without it. */
+  NO_STORE,
+
   /** The time of the call is over. */
   EXPIRED
 }

@@ -33,6 +33,8 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
         if (unchanged) {
           keeper.discard();
           child.end().forReload();
+        } else {
+          child.plan().state().discardNewerState();
         }
         return CompletableFuture.completedStage(unchanged);
       });

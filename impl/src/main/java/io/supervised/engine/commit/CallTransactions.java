@@ -90,9 +90,8 @@ public final class CallTransactions {
       throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
     }
     if (keeper.writer() instanceof TransactionalWriter row) {
-      keeper
-          .awaitReplication(); // or a concurrent read would write the old state with a later
-                               // version
+      keeper.awaitReplication(); // or a concurrent read would write the old state with a later
+      // version
       row.writeInTransaction(state);
       prepared = state;
     }

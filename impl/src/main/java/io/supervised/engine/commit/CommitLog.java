@@ -1,6 +1,7 @@
 package io.supervised.engine.commit;
 
 import io.supervised.NotExecutedException;
+import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.SupervisedException;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
@@ -64,4 +65,11 @@ interface CommitLog extends BasicLogger {
       value =
           "The outcome of a transaction of child '%s' cannot be read from its state row. The child restarts from that row. Check the database")
   void inDoubt(String child, @Cause Throwable cause);
+
+  @Message(
+      id = 1051,
+      value =
+          "The call to child '%s' ran, but the store has not confirmed its state (supervised.store.on-failure=refuse)."
+              + " The change may be lost if all nodes stop before the store recovers. Repeat the call only if it is idempotent")
+  StoreOutcomeUnknownException notStored(String child);
 }

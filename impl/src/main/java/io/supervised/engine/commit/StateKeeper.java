@@ -282,7 +282,9 @@ public final class StateKeeper {
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     }
-    if (!outcome.isSafe()) {
+    if (outcome == WriteOutcome.NOT_STORED) {
+      throw CommitLog.LOG.notStored(child.childName());
+    } else if (!outcome.isSafe()) {
       throw child.outcomeUnknown(outcome.description());
     }
   }

@@ -3,6 +3,7 @@ package io.supervised.engine.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +142,18 @@ public final class State {
   @Nullable
   EpochRecord epoch() {
     return epoch;
+  }
+
+  /** The round in which this node became a member, unless another member is older. */
+  public OptionalLong foundingRound() {
+    EpochRecord present = epoch();
+    Epoch since = present == null ? null : present.since(id());
+    return present != null
+            && since != null
+            && present.enrolled().values().stream()
+                .allMatch(each -> each.since().compareTo(since) >= 0)
+        ? OptionalLong.of(since.round())
+        : OptionalLong.empty();
   }
 
   /** The oldest members: they grant leases and vote on the next epoch. */

@@ -38,6 +38,7 @@ final class HostedSegment extends HostContext {
 
   private final SegmentSupervisor supervisor;
   private final LastWrites writes = new LastWrites();
+  private final PendingOperations operations = new PendingOperations();
   private final SegmentStates states;
   private final SegmentClosing closing;
   private final IdleMoment idle;
@@ -282,6 +283,15 @@ final class HostedSegment extends HostContext {
   void stateWritten(String child, Version version, GridView before, GridView after) {
     states.kept().written(child, version, before, after);
     closing.letGoIfWritten();
+  }
+
+  void stateNotStored(String child, Version version, GridView before, GridView after) {
+    states.kept().notStored(child, version, before, after);
+    closing.letGoIfWritten();
+  }
+
+  PendingOperations operations() {
+    return operations;
   }
 
   void stateSuperseded(String child, Version version, ChildEntry by) {

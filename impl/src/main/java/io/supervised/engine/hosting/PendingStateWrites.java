@@ -76,9 +76,18 @@ public final class PendingStateWrites {
 
   /** A write has reached the members of the grid. */
   public void written(String child, Version version, GridView before, GridView after) {
+    replicated(child, version, around.mayAcknowledge(before, after), WriteOutcome.REPLICATED);
+  }
+
+  /** The same, but the store lacks it. The store catches up by itself, so a handoff need not wait. */
+  void notStored(String child, Version version, GridView before, GridView after) {
+    replicated(child, version, around.mayAcknowledge(before, after), WriteOutcome.NOT_STORED);
+  }
+
+  private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
     ChildEntry last = underWay.get(child);
-    if (around.mayAcknowledge(before, after)) {
-      answer(child, version, WriteOutcome.REPLICATED);
+    if (toAll) {
+      answer(child, version, outcome);
       done(child, version);
     } else if (!around.mayWrite()) {
       answer(child, version, WriteOutcome.LEASE_LOST); // whoever waits must not wait for a lease

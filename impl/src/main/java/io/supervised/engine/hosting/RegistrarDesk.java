@@ -8,6 +8,7 @@ import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.segment.Registrar;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -25,10 +26,16 @@ final class RegistrarDesk implements Callee {
         throw new IllegalStateException("a registrar comes with its segment");
       });
 
+  /** The requests that begin an operation. Later steps are not refused, since their operation has run in part. */
+  private static final Set<String> NEED_STORE =
+      Set.of("start", "terminate", "restart", "place", "group", "move");
+
   private final SegmentThreads threads;
   private final OrderLimit limit;
   private final Supplier<@Nullable Registrar> registrar;
   private final BooleanSupplier permission;
+  private final BooleanSupplier storeRefusing;
+  private final PendingOperations pending;
 
   /**
    * A desk.
@@ -40,11 +47,15 @@ final class RegistrarDesk implements Callee {
       SegmentThreads threads,
       OrderLimit limit,
       Supplier<@Nullable Registrar> registrar,
-      BooleanSupplier permission) {
+      BooleanSupplier permission,
+      BooleanSupplier storeRefusing,
+      PendingOperations pending) {
     this.threads = threads;
     this.limit = limit;
     this.registrar = registrar;
     this.permission = permission;
+    this.storeRefusing = storeRefusing;
+    this.pending = pending;
   }
 
   @Override
@@ -69,8 +80,11 @@ final class RegistrarDesk implements Callee {
       order.refuse(Refusal.NOT_HERE);
     } else if (!permission.getAsBoolean()) {
       order.refuse(Refusal.NO_LEASE);
+    } else if (storeRefusing.getAsBoolean()
+        && order.method().map(Method::getName).filter(NEED_STORE::contains).isPresent()) {
+      order.refuse(Refusal.NO_STORE);
     } else {
-      order.perform(new Present(present, this::afterThis));
+      order.perform(new Present(present, pending, this::afterThis));
     }
   }
 
@@ -87,13 +101,16 @@ final class RegistrarDesk implements Callee {
     return false; // its thread is not the caller's
   }
 
-  private record Present(Registrar registrar, Executor replying) implements Instance {
+  private record Present(Registrar registrar, PendingOperations pending, Executor replying)
+      implements Instance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
       Object reply = method.invoke(registrar, arguments);
-      return ((CompletionStage<?>) reply).thenApplyAsync(same -> same, replying);
+      return pending
+          .track((CompletionStage<?>) reply)
+          .whenCompleteAsync((value, failure) -> {}, replying);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.supervised.engine.hosting;
 
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
@@ -39,7 +41,8 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
-    if (changed) {
+    if (changed && restoredVersion != null) {
+      discardNewerState();
       restoredVersion = null;
     }
     Version unchangedSince = restoredVersion;
@@ -51,12 +54,29 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public boolean hasNewerState() {
+    return newerState().isPresent();
+  }
+
+  @Override
+  public void discardNewerState() {
+    String key = RegistryKey.stateOf(host.reader().key(segment, activation.child()));
+    try {
+      newerState().ifPresent(lost -> {
+        restoredVersion = null;
+        host.events().stateDiscarded(key, lost);
+      });
+    } catch (RuntimeException unreadable) { // must not fail the write
+      SegmentLog.LOG.debugf(unreadable, "state of '%s' not read", activation.child());
+    }
+  }
+
+  private Optional<ChildEntry> newerState() {
     Version restored = restoredVersion;
-    return restored != null
-        && states
+    return restored == null
+        ? Optional.empty()
+        : states
             .readReplicated(activation.child())
-            .filter(entry -> entry.decided().compareTo(restored) > 0)
-            .isPresent();
+            .filter(entry -> entry.decided().compareTo(restored) > 0);
   }
 
   /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */

@@ -246,9 +246,16 @@ public final class SegmentHost implements AutoCloseable {
 
   /** The registrar of a segment, or null while the segment is not open here. */
   public @Nullable Callee registrar(int number) {
-    return opened(number) == null
+    HostedSegment hosted = segments.get(number);
+    return hosted == null || opened(number) == null
         ? null
-        : new RegistrarDesk(threads, limit, () -> opened(number), () -> mayWrite(number));
+        : new RegistrarDesk(
+            threads,
+            limit,
+            () -> opened(number),
+            () -> mayWrite(number),
+            children::isStoreRefusing,
+            hosted.operations());
   }
 
   private @Nullable Registrar opened(int number) {

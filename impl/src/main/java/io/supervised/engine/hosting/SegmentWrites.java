@@ -22,6 +22,18 @@ record SegmentWrites(SegmentHost host) implements WriteListener {
   }
 
   @Override
+  public void notStored(String key, Version version, GridView before, GridView after) {
+    String child = RegistryKey.name(RegistryKey.childOf(key));
+    host.onHosted(host.reader().segmentOfKey(key), segment -> {
+      if (RegistryKey.isState(key)) {
+        segment.stateNotStored(child, version, before, after);
+      } else {
+        segment.operations().notStored(child);
+      }
+    });
+  }
+
+  @Override
   public void superseded(String key, Version version, ChildEntry by) {
     String child = RegistryKey.name(RegistryKey.childOf(key));
     host.onHosted(host.reader().segmentOfKey(key), segment -> {

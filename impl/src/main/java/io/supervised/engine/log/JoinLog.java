@@ -6,11 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 290 to 299. */
+/** Ids 290 to 299 and 1060 to 1069. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface JoinLog extends BasicLogger {
 
@@ -52,4 +53,12 @@ public interface JoinLog extends BasicLogger {
           "Node '%s' could not restore %d entries of children from its store within %s, since the data grid does not take them. The store"
               + " is left as it was. Start the node again, or raise supervised.node.start-timeout")
   StartupException notRestored(String node, int entries, Duration timeout);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1060,
+      value =
+          "Node '%s' could not record what it has restored, so @StateDiscarded may be inaccurate for hosts that start later."
+              + " Start the remaining hosts before the application takes calls")
+  void marksNotPublished(String node, @Cause Throwable cause);
 }

@@ -122,7 +122,7 @@ public interface OperationLog extends BasicLogger {
   @Message(
       id = 66,
       value =
-          "Older states of %d children are discarded, first those of %s: while this node, which knew them, was cut off, the others began anew"
+          "Older states of %d children are discarded, first those of %s: while a node that knew them was partitioned or not started, the others restarted"
               + " and have newer ones. To join both, observe @StateDiscarded; to have others wait longer for such a node, raise"
               + " supervised.quorum.wait-for-silent")
   void statesDiscarded(int count, List<String> children);

@@ -9,12 +9,15 @@ import io.supervised.engine.core.Input.SegmentClosed;
 import io.supervised.engine.core.Input.SegmentIdle;
 import io.supervised.engine.event.Arrival;
 import io.supervised.engine.event.Arrival.Reason;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** Passes on what becomes of children and segments: to the segments, the core, the listener, and the calls that wait. */
@@ -25,6 +28,11 @@ final class ChildReporter implements ChildReports, SegmentEvents {
   /** Asks the parts of the node only when there is something to report. */
   ChildReporter(NodeWiring node) {
     this.node = node;
+  }
+
+  @Override
+  public void stateDiscarded(String key, ChildEntry state) {
+    node.discarded.report(Map.of(key, EntryCodec.of(state)));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.event.EventDispatcher;
 import io.supervised.engine.log.OperationLog;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.state.Snapshot;
@@ -37,6 +38,7 @@ final class DiscardedStates {
   private final EventDispatcher events;
   private final BiConsumer<Long, Runnable> timer;
   private final Map<String, byte[]> doubtful = new HashMap<>();
+  private final Map<String, byte[]> lost = new HashMap<>();
   private boolean looking;
 
   /** What is known of children. May wait for the data grid. */
@@ -74,6 +76,36 @@ final class DiscardedStates {
     }
   }
 
+  /** Reports states, by their {@link RegistryKey}s, that are known to be discarded. Returns at once. */
+  void report(Map<String, byte[]> states) {
+    synchronized (lost) {
+      if (lost.isEmpty() && !states.isEmpty()) { // one log line for all that come meanwhile
+        timer.accept(FIRST_LOOK_MILLIS, this::fireLost);
+      }
+      lost.putAll(states);
+    }
+  }
+
+  private void fireLost() {
+    List<String> children = new ArrayList<>();
+    synchronized (lost) {
+      lost.forEach((key, frame) -> EntryCodec.read(key, frame).ifPresent(entry -> {
+        if (entry.desired() instanceof DesiredState.Kept kept && !kept.state().isNone()) {
+          children.add(fire(key, kept.state()));
+        }
+      }));
+      lost.clear();
+    }
+    log(children);
+  }
+
+  /** Returns the name of the child. */
+  private String fire(String key, Snapshot state) {
+    String child = RegistryKey.name(RegistryKey.childOf(key));
+    events.ofNode(listener -> event(child, state).ifPresent(listener::stateDiscarded));
+    return child;
+  }
+
   private void lookAfter(long millis) {
     looking = !doubtful.isEmpty();
     if (looking) {
@@ -84,11 +116,15 @@ final class DiscardedStates {
   private synchronized void look(long waited) {
     List<String> discarded = new ArrayList<>();
     doubtful.entrySet().removeIf(state -> isOver(state, discarded));
+    log(discarded);
+    lookAfter(Math.min(2 * waited, MOST_BETWEEN_LOOKS_MILLIS));
+  }
+
+  private static void log(List<String> discarded) {
     if (!discarded.isEmpty()) {
       List<String> some = discarded.subList(0, Math.min(MOST_NAMED, discarded.size()));
       OperationLog.LOG.statesDiscarded(discarded.size(), some);
     }
-    lookAfter(Math.min(2 * waited, MOST_BETWEEN_LOOKS_MILLIS));
   }
 
   /** Whether the cluster has another state by now; if that was begun without this one, the child is added to the discarded. */
@@ -103,11 +139,7 @@ final class DiscardedStates {
       doubted.setValue(present); // what this node still wrote while it was being cut off
       return false;
     }
-    EntryCodec.discardedBy(present, key, state).ifPresent(older -> {
-      String child = RegistryKey.name(RegistryKey.childOf(key));
-      discarded.add(child);
-      events.ofNode(listener -> event(child, older).ifPresent(listener::stateDiscarded));
-    });
+    EntryCodec.discardedBy(present, key, state).ifPresent(older -> discarded.add(fire(key, older)));
     return true;
   }
 

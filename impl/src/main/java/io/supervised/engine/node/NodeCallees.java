@@ -1,10 +1,12 @@
 package io.supervised.engine.node;
 
+import io.supervised.ChildState;
 import io.supervised.engine.call.Callees;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.Holdings;
 import io.supervised.engine.hosting.SegmentHost;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
 import org.jspecify.annotations.Nullable;
 
@@ -21,5 +23,17 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments) implem
       return segments.registrar(RegistrarNames.segment(called));
     }
     return place.equals(node) ? segments.registrar(Holdings.LOCAL) : null;
+  }
+
+  @Override
+  public boolean awaitsStore(String name) {
+    return children.isStoreRefusing()
+        && !RegistrarNames.isOne(name)
+        && (segments.lacks(name)
+            || segments
+                .entry(name)
+                .flatMap(ChildEntry::child)
+                .filter(child -> child.state() == ChildState.STARTING)
+                .isPresent());
   }
 }

@@ -136,6 +136,7 @@ final class NodeWiring {
     if (configuration.admin().isOpen()) {
       host.countCalls();
     }
+    configuration.cluster().store().ifPresent(store -> host.refuseWhile(store::isRefusing));
     this.watch = new ClusterWatch(events);
     this.registry = new ChildRegistry(prefix + "registry");
     BiConsumer<Long, Runnable> waiting =

@@ -96,7 +96,7 @@ final class OnDemandChildren {
   }
 
   private boolean mayTry(String child) {
-    return !host.problems().hasJustFailed(child) && underWay.add(child);
+    return !host.isStoreRefusing() && !host.problems().hasJustFailed(child) && underWay.add(child);
   }
 
   private Optional<StoredSpec> passivatedSpec(String child) {

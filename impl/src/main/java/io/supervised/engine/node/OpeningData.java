@@ -3,8 +3,10 @@ package io.supervised.engine.node;
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.node.StoredChildren.Restored;
 import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.store.Store;
 import java.util.Optional;
 
@@ -12,7 +14,19 @@ import java.util.Optional;
  * How a node opens what is known of children: once it is a member, so that a node which the cluster refuses never touches it. A node with a store
  * does so before, and looks for a cluster once all that was stored is there: so none begins without it.
  */
-record OpeningData(NodeWiring parts, ClusterEvents events) {
+final class OpeningData {
+
+  /** A host that starts late may have stored later rounds than this node. The wall clock exceeds those, unless it was set back. */
+  private static final long ROUNDS_OF_LATE_HOSTS = 10_000;
+
+  private final NodeWiring parts;
+  private final ClusterEvents events;
+  private Optional<RestartMarks> marks = Optional.empty();
+
+  OpeningData(NodeWiring parts, ClusterEvents events) {
+    this.parts = parts;
+    this.events = events;
+  }
 
   /** To be called before the others hear of this node. */
   void restore() {
@@ -29,18 +43,28 @@ record OpeningData(NodeWiring parts, ClusterEvents events) {
 
   private void restore(Store store) throws InterruptedException {
     Restored restored = new StoredChildren(
-            store, parts.name, parts.configuration.cluster().startTimeout())
+            store,
+            parts.name,
+            parts.configuration.cluster().startTimeout(),
+            parts.open.cluster()::segmentOf)
         .restore(this::start);
-    parts.discarded.lookFor(restored.discarded());
+    parts.discarded.report(restored.discarded());
+    marks = restored.marks();
     if (restored.lastRound() > 0) {
-      parts.loop.begin(parts.loop.state().remembering(restored.lastRound()));
+      long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
+      parts.loop.begin(parts.loop.state().remembering(restored.lastRound() + margin));
     }
   }
 
-  /** To be called by a member; does nothing if the data is open. */
+  /** To be called by a member; opens the data unless {@link #restore} has. */
   void open() {
     if (!parts.registry.isOpen()) {
       start();
+    }
+    try {
+      marks.ifPresent(restored -> restored.publish(parts.loop.state().foundingRound()));
+    } catch (RuntimeException gridBusy) {
+      JoinLog.LOG.marksNotPublished(parts.name, gridBusy);
     }
   }
 

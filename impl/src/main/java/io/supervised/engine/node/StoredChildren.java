@@ -4,16 +4,20 @@ import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.Restoration;
 import io.supervised.engine.store.Store;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /** Children that outlive the cluster: what a store has of them comes back when a node starts. */
-record StoredChildren(Store store, String node, Duration timeout) {
+record StoredChildren(Store store, String node, Duration timeout, ToIntFunction<String> segmentOf) {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -22,8 +26,9 @@ record StoredChildren(Store store, String node, Duration timeout) {
    *
    * @param lastRound the last one in which anything was written; 0 if nothing was
    * @param discarded states that the cluster has gone on without, by {@link RegistryKey}
+   * @param marks to be published once the node is a member; empty for a shared store
    */
-  record Restored(long lastRound, Map<String, byte[]> discarded) {}
+  record Restored(long lastRound, Map<String, byte[]> discarded, Optional<RestartMarks> marks) {}
 
   /**
    * Opens the store, brings what it has into the data grid, and has it keep what is there from now on.
@@ -49,6 +54,17 @@ record StoredChildren(Store store, String node, Duration timeout) {
           node, former.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
     }
     long lastRound = former.values().stream().mapToLong(EntryCodec::round).max().orElse(0);
-    return new Restored(lastRound, restoration.discarded());
+    Map<String, byte[]> discarded = new HashMap<>(restoration.discarded());
+    if (store.isShared()) {
+      return new Restored(lastRound, discarded, Optional.empty());
+    }
+    RestartMarks marks = new RestartMarks(present, segmentOf);
+    former.forEach((key, entry) -> {
+      if (marks.isLost(key, entry)) {
+        discarded.put(key, entry);
+      }
+    });
+    former.forEach(marks::include);
+    return new Restored(lastRound, discarded, Optional.of(marks));
   }
 }

@@ -4,6 +4,8 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
+import io.supervised.StoreOutcomeUnknownException;
+import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.ChildReference;
@@ -138,7 +140,10 @@ public final class RegistrarClient {
     }
 
     private void failed(Throwable failure) {
-      if (failure instanceof OutcomeUnknownException) {
+      if (failure instanceof StoreOutcomeUnknownException
+          || (failure instanceof StoreUnavailableException && !doubt)) {
+        result.completeExceptionally(failure);
+      } else if (failure instanceof OutcomeUnknownException) {
         again();
       } else {
         result.completeExceptionally(asSeenByTheUser(failure));

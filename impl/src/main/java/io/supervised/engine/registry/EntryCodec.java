@@ -356,12 +356,12 @@ public final class EntryCodec {
     return new ChildInfo(name, bean, state, node, token, restarts, since).because(reason);
   }
 
-  private static void write(Version version, DataOutputStream out) throws IOException {
+  static void write(Version version, DataOutputStream out) throws IOException {
     write(version.grant(), out);
     out.writeLong(version.sequence());
   }
 
-  private static Version version(DataInputStream in) throws IOException {
+  static Version version(DataInputStream in) throws IOException {
     return new Version(token(in), in.readLong());
   }
 

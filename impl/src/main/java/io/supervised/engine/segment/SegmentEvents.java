@@ -2,6 +2,7 @@ package io.supervised.engine.segment;
 
 import io.supervised.Token;
 import io.supervised.engine.core.Effect.AwaitIdle;
+import io.supervised.engine.registry.ChildEntry;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
@@ -37,4 +38,7 @@ public interface SegmentEvents {
    * @param requested whether a user has moved it
    */
   void moved(MoveEvent event, Instant begun, boolean requested);
+
+  /** A child has changed its state without knowing this one, which a late host has brought. Called on any thread. */
+  default void stateDiscarded(String key, ChildEntry state) {}
 }

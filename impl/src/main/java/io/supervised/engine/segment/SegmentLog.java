@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.RestartLimit;
+import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.SupervisedException;
 import java.lang.invoke.MethodHandles;
 import org.jboss.logging.BasicLogger;
@@ -74,4 +75,11 @@ public interface SegmentLog extends BasicLogger {
       value =
           "The state row of child '%s' cannot be read or written: %s. Check the database of supervised.store.data-source")
   SupervisedException rowFailed(String child, String cause);
+
+  @Message(
+      id = 1052,
+      value =
+          "The operation is not acknowledged, because the store lacks the entry of child '%s' (supervised.store.on-failure=refuse)."
+              + " It may still take effect. Repeat it when the store is available")
+  StoreOutcomeUnknownException notStored(String child);
 }

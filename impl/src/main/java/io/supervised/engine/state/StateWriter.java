@@ -18,4 +18,7 @@ public interface StateWriter {
   default boolean hasNewerState() {
     return false;
   }
+
+  /** Reports such a state as discarded, if there is one, because this activation has changed its own. May block. */
+  default void discardNewerState() {}
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 public enum WriteOutcome {
   REPLICATED("all members have the state"),
   NOT_NEEDED("all members know that the child was terminated"),
+  NOT_STORED("all members have the state, but the store does not"),
   LEASE_LOST("the node lost its lease or the child's segment during the write"),
   SUPERSEDED("another node has written a newer state or taken the child over"),
   ACTIVATION_ENDED("the child crashed or was stopped before the call completed"),

@@ -34,8 +34,13 @@ class RegistrarDeskTest {
   private final Room room = new Room(1).open();
   private volatile @Nullable Registrar registrar = new SegmentRegistrar(room.segment);
   private volatile boolean permitted = true;
-  private final RegistrarDesk desk =
-      new RegistrarDesk(threads, new OrderLimit(2), () -> registrar, () -> permitted);
+  private final RegistrarDesk desk = new RegistrarDesk(
+      threads,
+      new OrderLimit(2),
+      () -> registrar,
+      () -> permitted,
+      () -> false,
+      new PendingOperations());
 
   @AfterEach
   void end() {

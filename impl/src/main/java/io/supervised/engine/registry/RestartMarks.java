@@ -1,0 +1,180 @@
+package io.supervised.engine.registry;
+
+import io.supervised.Token;
+import io.supervised.engine.state.Snapshot;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records, for the last full restarts of a cluster with directory stores, up to which version each segment was restored.
+ *
+ * <p>A host that starts late may bring a state that loses against one changed since the restart. If it lies beyond the mark, the cluster has never
+ * seen it, and its loss must be reported. Otherwise it is just a predecessor of the current state. Not thread-safe.
+ */
+public final class RestartMarks {
+
+  /** Stored as the state of a child that cannot exist, like a {@link Horizon}, so that earlier versions carry it along. */
+  private static final String KEY = RegistryKey.stateOf("\u0005restarts");
+
+  private static final int FORMAT = 1;
+  private static final int MAX_RESTARTS = 8;
+
+  /** Stands for the restart that this node may be about to take part in. */
+  private static final long UPCOMING = Long.MAX_VALUE;
+
+  private final ReplicatedMap map;
+  private final ToIntFunction<String> hash;
+
+  /** By the first round after the restart, then by segment. */
+  private final NavigableMap<Long, Map<Integer, Version>> marks;
+
+  /**
+   * Reads the marks of the cluster.
+   *
+   * @param hash gives the segment of a name
+   */
+  public RestartMarks(ReplicatedMap map, ToIntFunction<String> hash) {
+    this.map = map;
+    this.hash = hash;
+    this.marks = decode(map.get(KEY));
+    marks.put(UPCOMING, new HashMap<>());
+  }
+
+  /** Whether a stored state has lost against one that was changed without knowing it. Must be asked before {@link #include}. */
+  public boolean isLost(String key, byte[] stored) {
+    Version changed = changed(key, stored);
+    Map.Entry<Long, Map<Integer, Version>> restart =
+        marks.higherEntry(changed.grant().round());
+    if (!RegistryKey.isState(key)
+        || restart == null
+        || restart.getKey() == UPCOMING
+        || changed.compareTo(restart.getValue().getOrDefault(segment(key), Version.NONE)) <= 0) {
+      return false;
+    }
+    byte[] present = map.get(key);
+    return present != null
+        && changed(key, present).grant().round() >= restart.getKey()
+        && EntryCodec.isNewer(present, stored)
+        && state(key, stored).isPresent()
+        && state(key, present).isPresent();
+  }
+
+  /** Notes that the cluster has seen an entry. */
+  public void include(String key, byte[] entry) {
+    Version changed = changed(key, entry);
+    if (!changed.equals(Version.NONE)) {
+      int segment = segment(key);
+      marks
+          .tailMap(changed.grant().round(), false)
+          .values()
+          .forEach(restart -> restart.merge(segment, changed, RestartMarks::later));
+    }
+  }
+
+  /**
+   * Merges these marks into those of the cluster. Blocks until the members have them.
+   *
+   * @param founding the round in which this node has founded the cluster, if it has
+   */
+  public void publish(OptionalLong founding) {
+    Map<Integer, Version> restored = marks.remove(UPCOMING);
+    if (restored != null && !restored.isEmpty()) {
+      founding.ifPresent(round -> marks.put(round, restored));
+    }
+    byte[] present = map.get(KEY);
+    do {
+      NavigableMap<Long, Map<Integer, Version>> published = decode(present);
+      published.forEach((round, segments) -> segments.forEach((segment, version) -> marks
+          .computeIfAbsent(round, none -> new HashMap<>())
+          .merge(segment, version, RestartMarks::later)));
+      while (marks.size() > MAX_RESTARTS) {
+        marks.pollFirstEntry();
+      }
+      if (marks.equals(published)) {
+        return;
+      }
+      present = map.replace(KEY, present, successor(present))
+          .toCompletableFuture()
+          .join()
+          .orElse(null);
+    } while (present != null);
+  }
+
+  /** Grant 0 is that of a node's own children, which no other host changes. */
+  private static Version changed(String key, byte[] entry) {
+    return EntryCodec.read(key, entry)
+        .map(ChildEntry::decided)
+        .filter(version -> version.grant().grant() > 0)
+        .orElse(Version.NONE);
+  }
+
+  private int segment(String key) {
+    String child = RegistryKey.childOf(key);
+    return RegistryKey.segment(child).orElseGet(() -> hash.applyAsInt(child));
+  }
+
+  private static Version later(Version one, Version other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+
+  private static Optional<Snapshot> state(String key, byte @Nullable [] frame) {
+    return Optional.ofNullable(frame)
+        .flatMap(present -> EntryCodec.read(key, present))
+        .map(entry ->
+            entry.desired() instanceof DesiredState.Kept kept ? kept.state() : Snapshot.NONE)
+        .filter(state -> !state.isNone());
+  }
+
+  private byte[] successor(byte @Nullable [] present) {
+    long sequence =
+        present == null ? 0 : EntryCodec.readOrUnread(KEY, present).written().sequence();
+    Version next = new Version(new Token(marks.lastKey(), "", 0, 0), sequence + 1);
+    Snapshot content = new Snapshot(FORMAT, encode()).begunLongAgo();
+    return EntryCodec.of(new ChildEntry(
+        new DesiredState.Kept(DesiredState.NO_OPERATION, content), next, next, null));
+  }
+
+  private byte[] encode() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      for (Map.Entry<Long, Map<Integer, Version>> restart : marks.entrySet()) {
+        for (Map.Entry<Integer, Version> mark : restart.getValue().entrySet()) {
+          out.writeLong(restart.getKey());
+          out.writeInt(mark.getKey());
+          EntryCodec.write(mark.getValue(), out);
+        }
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static NavigableMap<Long, Map<Integer, Version>> decode(byte @Nullable [] frame) {
+    NavigableMap<Long, Map<Integer, Version>> decoded = new TreeMap<>();
+    Snapshot content =
+        state(KEY, frame).filter(state -> state.version() == FORMAT).orElse(Snapshot.NONE);
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.bytes()))) {
+      while (in.available() > 0) {
+        decoded
+            .computeIfAbsent(in.readLong(), none -> new HashMap<>())
+            .put(in.readInt(), EntryCodec.version(in));
+      }
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+    return decoded;
+  }
+}
