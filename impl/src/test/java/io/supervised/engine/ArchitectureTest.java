@@ -130,10 +130,12 @@ class ArchitectureTest {
     uses.put("options", "call child cluster peer placement segment tiebreak tls");
     uses.put("directory", "child codec core group log placement registry segment");
     uses.put("operation", "call core directory log placement registry segment stub");
+    uses.put("lock", "call child codec registry state");
+    uses.put("backup", "core directory lock operation placement registry segment state");
     uses.put(
         "node",
-        "call child cluster codec core directory event group hosting log operation options peer placement registry segment state store tiebreak tls");
-    uses.put("admin", "admin.cli admin.http child event options tls");
+        "backup call child cluster codec core directory event group hosting lock log operation options peer placement registry segment state store tiebreak tls");
+    uses.put("admin", "admin.cli admin.http backup child event lock options tls");
     uses.forEach((room, others) -> keepsTo(room, others).check(classes));
   }
 

@@ -3,6 +3,7 @@ package io.supervised.engine.hosting;
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.StateFlush;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
@@ -169,5 +170,10 @@ abstract class HostContext implements SegmentContext {
   @Override
   public boolean mayAcknowledge(GridView before, GridView after) {
     return WriteRule.mayAcknowledge(host.state(), number, before, after);
+  }
+
+  @Override
+  public CompletionStage<List<String>> saveStates() {
+    return StateFlush.of(host.children());
   }
 }

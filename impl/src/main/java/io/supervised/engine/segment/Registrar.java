@@ -5,6 +5,7 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RestoreMarker;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +82,18 @@ public interface Registrar {
 
   /** Returns the problems of the node that answers. Versions without a problem list refuse the call. */
   CompletionStage<List<Problem>> problems();
+
+  /** Replicates the states of all children on the answering node, for a backup. Replies with names for which that failed. */
+  CompletionStage<List<String>> saveStates();
+
+  /** Records the start or the end of a restore. */
+  CompletionStage<Reply> markRestore(RestoreMarker marker);
+
+  /** Loads children of a backup without starting them. A child that exists and may not be replaced is a conflict. */
+  CompletionStage<List<Reply>> loadRestored(List<RestoreOrder> orders);
+
+  /** Starts loaded children, unless they were woken or terminated meanwhile. */
+  CompletionStage<List<Reply>> activateRestored(List<RestoreOrder> orders);
 
   /**
    * A child to be started.

@@ -149,4 +149,9 @@ public interface SegmentContext {
   ClusterNode self();
 
   Instant now();
+
+  /** As {@link Registrar#saveStates}. */
+  default CompletionStage<List<String>> saveStates() {
+    return CompletableFuture.completedFuture(List.of());
+  }
 }

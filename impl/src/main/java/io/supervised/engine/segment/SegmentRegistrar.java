@@ -5,6 +5,7 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -213,6 +214,26 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   @Override
   public CompletionStage<List<Problem>> problems() {
     return segment.context().nodeProblems();
+  }
+
+  @Override
+  public CompletionStage<List<String>> saveStates() {
+    return segment.context().saveStates();
+  }
+
+  @Override
+  public CompletionStage<Reply> markRestore(RestoreMarker marker) {
+    return new SegmentRestore(segment).mark(marker);
+  }
+
+  @Override
+  public CompletionStage<List<Reply>> loadRestored(List<RestoreOrder> orders) {
+    return new SegmentRestore(segment).loadAll(orders);
+  }
+
+  @Override
+  public CompletionStage<List<Reply>> activateRestored(List<RestoreOrder> orders) {
+    return new SegmentRestore(segment).activateAll(orders);
   }
 
   private SegmentMoves moves() {

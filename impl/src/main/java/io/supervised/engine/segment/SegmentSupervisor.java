@@ -338,4 +338,10 @@ public final class SegmentSupervisor {
   CompletionStage<Reply> settled(String name, Reply reply) {
     return decide(name, controller -> controller.promise(reply, false));
   }
+
+  /** Adopts a restored entry with the {@link #nextVersion}, and replies once all members have it. */
+  CompletionStage<Reply> importEntry(String name, ChildEntry entry) {
+    names.learn(name, entry);
+    return settled(name, Reply.of(Registrar.Kind.DONE));
+  }
 }

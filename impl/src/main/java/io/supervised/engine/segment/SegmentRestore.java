@@ -1,0 +1,157 @@
+package io.supervised.engine.segment;
+
+import io.supervised.ChildInfo;
+import io.supervised.ChildState;
+import io.supervised.Token;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.History;
+import io.supervised.engine.registry.MoveHistory;
+import io.supervised.engine.registry.RestoreMarker;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.state.Snapshot;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restores children of a backup into a segment. The holder writes their entries with versions of its own grant, so the versions and
+ * horizons of the backup's cluster play no part, and every later write wins. Not thread-safe.
+ */
+record SegmentRestore(SegmentSupervisor segment) {
+
+  CompletionStage<Reply> mark(RestoreMarker marker) {
+    return segment.mayDecide()
+        ? segment
+            .importState(RestoreMarker.NAME, marker.asState())
+            .thenApply(outcome -> Reply.of(outcome.isSafe() ? Kind.DONE : Kind.UNSETTLED))
+        : askAgain();
+  }
+
+  CompletionStage<List<Reply>> loadAll(List<RestoreOrder> orders) {
+    return forEach(orders, this::load);
+  }
+
+  CompletionStage<List<Reply>> activateAll(List<RestoreOrder> orders) {
+    return forEach(orders, this::activate);
+  }
+
+  private CompletionStage<List<Reply>> forEach(
+      List<RestoreOrder> orders, Function<RestoreOrder, CompletionStage<Reply>> step) {
+    List<CompletableFuture<Reply>> replies = orders.stream()
+        .map(order -> segment.mayDecide() ? step.apply(order) : askAgain())
+        .map(CompletionStage::toCompletableFuture)
+        .toList();
+    return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+        .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
+  }
+
+  private CompletionStage<Reply> load(RestoreOrder order) {
+    String name = order.child().name();
+    ChildEntry known = segment.known(name);
+    if (known != null && RestoreOrder.isRestored(known, order.restore())) {
+      return segment.settled(name, Reply.of(Kind.DONE));
+    } else if (known != null
+        && (known.isUnread() || (RestoreOrder.isOccupied(known) && !order.replace()))) {
+      return Reply.of(Kind.CONFLICT).now();
+    }
+    ChildController present = segment.controller(name);
+    if (present != null && present.isWanted()) {
+      // the instance must be gone first, or its last snapshot would overwrite the restored state
+      return segment
+          .decide(name, child -> child.terminate(order.restore(), true))
+          .thenCompose(stopped -> askAgain());
+    } else if (present != null) {
+      return askAgain();
+    }
+    Optional<DesiredState.Kept> state = order.child().readState();
+    if (state.isEmpty() && known == null) {
+      return writeInactive(order, null);
+    }
+    return segment
+        .importState(
+            name, state.orElse(new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED)))
+        .thenCompose(outcome ->
+            outcome.isSafe() && segment.mayDecide() && Objects.equals(segment.known(name), known)
+                ? writeInactive(order, known)
+                : askAgain());
+  }
+
+  /** An active child is passivated until all are loaded, because it might call one that is still missing. */
+  private CompletionStage<Reply> writeInactive(RestoreOrder order, @Nullable ChildEntry known) {
+    SavedChild child = order.child();
+    History before = known == null ? History.NONE : known.history();
+    Version now = segment.nextVersion();
+    History history = new History(
+        List.of(),
+        child.readEntry().history().ticks(),
+        before.standing(),
+        course(order, before.course(), now));
+    return segment.importEntry(
+        child.name(), new ChildEntry(inactive(child), now, now, null, history));
+  }
+
+  private DesiredState inactive(SavedChild child) {
+    DesiredState desired = child.desired();
+    if (!child.wasActive()) {
+      return desired;
+    }
+    return child
+        .readEntry()
+        .storedSpec()
+        .or(() -> segment.context().declared(child.name()).map(DeclaredChild::spec))
+        .<DesiredState>map(spec -> new DesiredState.Passivated(desired.life(), spec))
+        // declared by a bean that this node lacks
+        .orElseGet(() -> new DesiredState.Ended(DesiredState.Passivated.marker(desired.life())));
+  }
+
+  /** A cluster's first round is its start time. If this one is the older, the child needs a floor for its tokens, as after a move. */
+  private MoveHistory course(RestoreOrder order, MoveHistory before, Version now) {
+    long moves = Math.max(order.moves(), before.moves());
+    if (now.grant().round() > order.sourceRound()) {
+      return new MoveHistory(moves, order.restore(), before.next());
+    }
+    long round = Math.max(order.sourceRound(), segment.context().now().toEpochMilli()) + 1;
+    return new MoveHistory(
+            Math.max(1, moves), order.restore(), new Token(round, now.grant().proposer(), 0, 0))
+        .after(before);
+  }
+
+  private CompletionStage<Reply> activate(RestoreOrder order) {
+    String name = order.child().name();
+    DesiredState desired = order.child().desired();
+    ChildEntry known = segment.known(name);
+    if (known == null || !RestoreOrder.isRestored(known, order.restore())) {
+      return Reply.of(Kind.ABSENT).now();
+    } else if (!known.isPassivated() || !known.desired().life().equals(desired.life())) {
+      return segment.settled(name, Reply.of(Kind.DONE)); // woken or terminated meanwhile
+    }
+    Version now = segment.nextVersion();
+    SegmentContext context = segment.context();
+    boolean waits =
+        desired instanceof DesiredState.Started started && !context.suits(started.spec());
+    ChildInfo saved = order.child().readEntry().report();
+    ChildInfo report = saved == null
+        ? null
+        : new ChildInfo(
+            name,
+            saved.bean(),
+            waits ? ChildState.MOVING : ChildState.STARTING,
+            context.self(),
+            now.grant(),
+            0,
+            context.now());
+    return segment.importEntry(name, new ChildEntry(desired, now, now, report, known.history()));
+  }
+
+  private static CompletionStage<Reply> askAgain() {
+    return Reply.of(Kind.UNSETTLED).now();
+  }
+}
