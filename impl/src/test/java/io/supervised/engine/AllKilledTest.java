@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.tiebreak.DatabaseServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,10 +26,12 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * All nodes are killed, again and again, one of them earlier than the others, and start in any order: nothing is lost that was answered.
- * {@code -Dkills.times} says how often.
+ * {@code -Dkills.times} says how often, and {@code -Doutages.times} how often that happens during an outage of the database.
  */
 @ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
 @Tag("proves:store")
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class AllKilledTest {
 
   private static final int TIMES = Integer.getInteger("kills.times", 2);
+  private static final int OUTAGES = Integer.getInteger("outages.times", 1);
   private static final int ANSWERS = 5 * StoredProcess.COUNTERS;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS) // what the nodes have said is there
@@ -44,6 +48,8 @@ class AllKilledTest {
   private final int port = FreePlaces.draw(StoredProcess.NODES).get(0).port();
   private final Random random = new Random(Long.getLong("kills.seed", 7));
   private final List<Process> processes = new ArrayList<>();
+  private final Map<String, Answer> last = new HashMap<>();
+  private boolean refuse;
 
   /**
    * What a caller was told.
@@ -75,31 +81,66 @@ class AllKilledTest {
     }
   }
 
-  private void goOnAgainAndAgain(IntFunction<String> places) throws Exception {
-    Map<String, Answer> last = new HashMap<>();
-    for (int life = 0; life <= TIMES; life++) {
-      List<Integer> order =
-          new ArrayList<>(IntStream.range(0, StoredProcess.NODES).boxed().toList());
-      Collections.shuffle(order, random);
-      Path answers = folder.resolve("life-" + life);
-      for (int node : order) {
-        start(node, places.apply(node), answers);
+  @ParameterizedTest
+  @EnumSource
+  void nodes_that_refuse_lose_nothing_if_the_database_stops_before_they_are_killed(
+      DatabaseServer.Kind kind) throws Exception {
+    refuse = true;
+    try (DatabaseServer database = new DatabaseServer(kind)) {
+      for (int life = 0; life <= OUTAGES; life++) {
+        Path answers = startAll(life, node -> database.url());
+        database.stop(life % 2 == 0);
+        await()
+            .atMost(START)
+            .until(() -> IntStream.range(0, StoredProcess.NODES)
+                .allMatch(node -> Files.exists(Path.of(answers + ".refused-" + node))));
+        killAllAndCheck(life, answers);
+        if (life < OUTAGES) {
+          database.startAgain();
+        }
       }
-      await().atMost(START).until(() -> read(answers).size() > ANSWERS);
+    }
+  }
+
+  /** Returns the file of the answers, once all children are under load. */
+  private Path startAll(int life, IntFunction<String> places) throws IOException {
+    List<Integer> order =
+        new ArrayList<>(IntStream.range(0, StoredProcess.NODES).boxed().toList());
+    Collections.shuffle(order, random);
+    Path answers = folder.resolve("life-" + life);
+    for (int node : order) {
+      start(node, places.apply(node), answers);
+    }
+    await()
+        .atMost(START)
+        .until(() ->
+            order.stream().allMatch(node -> Files.exists(Path.of(answers + ".joined-" + node))));
+    int before = read(answers).size();
+    await().atMost(START).until(() -> read(answers).size() > before + ANSWERS);
+    return answers;
+  }
+
+  private void goOnAgainAndAgain(IntFunction<String> places) throws Exception {
+    for (int life = 0; life <= TIMES; life++) {
+      Path answers = startAll(life, places);
       kill(List.of(processes.get(random.nextInt(StoredProcess.NODES))));
       int before = read(answers).size();
       await().atMost(START).until(() -> read(answers).size() > before + ANSWERS);
-      kill(List.copyOf(processes));
-      for (Answer answer : read(answers)) {
-        Answer former = last.getOrDefault(answer.child(), new Answer("", 0, 0));
-        assertThat(answer.count()).as("%s in life %d", answer, life).isGreaterThan(former.count());
-        assertThat(answer.round()).as("%s in life %d", answer, life).isGreaterThan(former.round());
-      }
-      read(answers)
-          .forEach(answer -> last.merge(
-              answer.child(), answer, (one, other) -> one.count() > other.count() ? one : other));
-      assertThat(last).containsOnlyKeys(StoredProcess.names());
+      killAllAndCheck(life, answers);
     }
+  }
+
+  private void killAllAndCheck(int life, Path answers) throws InterruptedException {
+    kill(List.copyOf(processes));
+    for (Answer answer : read(answers)) {
+      Answer former = last.getOrDefault(answer.child(), new Answer("", 0, 0));
+      assertThat(answer.count()).as("%s in life %d", answer, life).isGreaterThan(former.count());
+      assertThat(answer.round()).as("%s in life %d", answer, life).isGreaterThan(former.round());
+    }
+    read(answers)
+        .forEach(answer -> last.merge(
+            answer.child(), answer, (one, other) -> one.count() > other.count() ? one : other));
+    assertThat(last).containsOnlyKeys(StoredProcess.names());
   }
 
   private void start(int node, String place, Path answers) throws IOException {
@@ -108,6 +149,7 @@ class AllKilledTest {
             "-Xmx128m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-Drefuse=" + refuse,
             "-cp",
             System.getProperty("java.class.path"),
             StoredProcess.class.getName(),

@@ -7,6 +7,7 @@ import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.Stateful;
+import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.Token;
 import io.supervised.engine.child.InstanceFactory;
@@ -18,18 +19,21 @@ import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.state.StateRules;
+import io.supervised.engine.store.FailurePolicy;
 import io.supervised.engine.store.Store;
+import io.supervised.engine.tiebreak.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.DriverManager;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.h2.jdbcx.JdbcDataSource;
+import javax.sql.DataSource;
 
 /** A process with one of three nodes that store what their children do; it has them count until it is killed. */
 final class StoredProcess {
@@ -57,8 +61,11 @@ final class StoredProcess {
    */
   public static void main(String[] arguments) throws IOException {
     int number = Integer.parseInt(arguments[0]);
-    ClusterSupervisor node = node(number, store(arguments[1]), Integer.parseInt(arguments[2]));
+    FailurePolicy policy = new FailurePolicy(Boolean.getBoolean("refuse"), Patience.SOON);
+    ClusterSupervisor node =
+        node(number, store(arguments[1]).with(policy), Integer.parseInt(arguments[2]));
     node.start();
+    Files.createFile(Path.of(arguments[3] + ".joined-" + number));
     List<String> names = names();
     for (int turn = number; ; turn++) {
       String name = names.get(turn % COUNTERS);
@@ -70,6 +77,8 @@ final class StoredProcess {
             name + " " + answer.count() + " " + answer.token().round() + "\n",
             StandardOpenOption.CREATE,
             StandardOpenOption.APPEND);
+      } catch (StoreUnavailableException refused) {
+        Files.writeString(Path.of(arguments[3] + ".refused-" + number), name);
       } catch (SupervisedException notNow) {
         // others start or end at the moment
       }
@@ -84,8 +93,7 @@ final class StoredProcess {
     if (!where.startsWith("jdbc:")) {
       return Store.in(Path.of(where), CLUSTER, SEGMENTS, false, Clock.systemUTC());
     }
-    JdbcDataSource database = new JdbcDataSource();
-    database.setURL(where);
+    DataSource database = TestDatabase.sourceOf(() -> DriverManager.getConnection(where));
     return Store.in(() -> database, CLUSTER, SEGMENTS, Clock.systemUTC());
   }
 

@@ -103,12 +103,14 @@ public final class DatabaseServer implements AutoCloseable {
   }
 
   private final Path folder;
-  private final Process process;
   private final String url;
+  private final Kind kind;
+  private final int port = TestPorts.draw();
+  private Process process;
 
   /** Skips the test if this machine has no such server, or the build no driver for it. */
   public DatabaseServer(Kind kind) throws IOException {
-    int port = TestPorts.draw();
+    this.kind = kind;
     url = String.format(kind.url, port);
     assumeTrue(
         DriverManager.drivers().anyMatch(driver -> {
@@ -122,6 +124,23 @@ public final class DatabaseServer implements AutoCloseable {
     Files.createDirectories(Path.of("target"));
     folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "database");
     run(folder, kind.prepare(folder));
+    startAgain();
+  }
+
+  public String url() {
+    return url;
+  }
+
+  /** Stops the server without waiting for its clients; after a crash it has to recover from its log. */
+  public void stop(boolean crash) throws InterruptedException {
+    String crashing = kind == Kind.POSTGRESQL ? "-QUIT" : "-KILL";
+    String graceful = kind == Kind.POSTGRESQL ? "-INT" : "-TERM";
+    run(folder, words("kill", crash ? crashing : graceful, process.pid()));
+    process.waitFor();
+  }
+
+  /** Returns once the server accepts connections. */
+  public void startAgain() {
     process = start(folder, kind.run(folder, port));
     Awaitility.await().atMost(Patience.START).ignoreExceptions().until(() -> {
       connect().close();

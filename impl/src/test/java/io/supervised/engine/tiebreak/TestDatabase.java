@@ -36,11 +36,11 @@ public final class TestDatabase implements AutoCloseable {
   }
 
   /** Where connections come from in a test. */
-  interface Origin {
+  public interface Origin {
     Connection connection() throws SQLException;
   }
 
-  static DataSource sourceOf(Origin origin) {
+  public static DataSource sourceOf(Origin origin) {
     return (DataSource) Proxy.newProxyInstance(
         TestDatabase.class.getClassLoader(),
         new Class<?>[] {DataSource.class},

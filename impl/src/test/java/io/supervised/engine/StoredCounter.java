@@ -1,0 +1,58 @@
+package io.supervised.engine;
+
+import static io.supervised.engine.Patience.SOON;
+
+import io.supervised.Durability;
+import io.supervised.ReadOnly;
+import io.supervised.Stateful;
+import io.supervised.engine.child.BeanPolicy;
+import io.supervised.engine.child.InstanceFactory;
+import io.supervised.engine.child.OnDemand;
+import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.state.StateRules;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A counter that starts on demand, for tests of the store. */
+class StoredCounter implements Stateful<Integer> {
+
+  private int count;
+
+  static SupervisedBean bean(Durability durability) {
+    return new SupervisedBean(
+            "counter", StoredCounter.class, 1, false, false, InstanceFactory.of(StoredCounter::new))
+        .under(BeanPolicy.DEFAULT.starting(
+            new OnDemand(Pattern.compile("c-.*"), Optional.empty(), false)))
+        .keeping(StateRules.of(StoredCounter.class, durability, Duration.ofSeconds(1), 0)
+            .orElseThrow());
+  }
+
+  static int add(ClusterSupervisor node, String child, int amount) {
+    return node.child(StoredCounter.class, child).within(SOON).call(counter -> counter.add(amount));
+  }
+
+  int add(int amount) {
+    count += amount;
+    return count;
+  }
+
+  static int read(ClusterSupervisor node, String child) {
+    return node.child(StoredCounter.class, child).within(SOON).call(StoredCounter::count);
+  }
+
+  @ReadOnly
+  int count() {
+    return count;
+  }
+
+  @Override
+  public Integer snapshot() {
+    return count;
+  }
+
+  @Override
+  public void restore(Integer saved) {
+    count = saved;
+  }
+}
