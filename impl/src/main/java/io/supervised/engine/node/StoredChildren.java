@@ -39,6 +39,8 @@ record StoredChildren(Store store, String node, Duration timeout, ToIntFunction<
     long begun = System.nanoTime();
     Map<String, byte[]> former = store.open(node);
     ReplicatedMap present = data.get();
+    // this node may already be the primary owner of keys that the members write
+    store.start(present::forEachHere, present::get);
     Restoration restoration = new Restoration(present);
     Map<String, byte[]> missing = restoration.bring(former);
     while (!missing.isEmpty()) {
@@ -48,7 +50,7 @@ record StoredChildren(Store store, String node, Duration timeout, ToIntFunction<
       LockSupport.parkNanos(RETRY_NANOS);
       missing = restoration.bring(missing);
     }
-    store.keep(present::forEachHere, present::get);
+    store.catchUp();
     if (!former.isEmpty()) {
       JoinLog.LOG.restored(
           node, former.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));

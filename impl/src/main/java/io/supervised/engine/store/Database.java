@@ -67,7 +67,7 @@ final class Database implements Place {
     private final RowWriter writer = new RowWriter(table, () -> stale.set(true));
     private volatile boolean unreachable;
 
-    /** What was read at startup, which the first synchronization need not look up. */
+    /** What was read at startup, and need not be written while the node restores it. */
     private volatile Map<String, byte[]> known;
 
     Rows(Map<String, byte[]> known, Duration limit) {
@@ -81,8 +81,15 @@ final class Database implements Place {
         checkWritable();
         return Map.of();
       }
+      List<Change> unknown = changes.stream()
+          .filter(
+              change -> change.removal() || !Arrays.equals(known.get(change.key()), change.entry()))
+          .toList();
+      if (unknown.isEmpty()) {
+        return Map.of();
+      }
       Map<String, String> later =
-          transactions.withoutSetup(limit, connection -> writer.write(connection, changes));
+          transactions.withoutSetup(limit, connection -> writer.write(connection, unknown));
       reached();
       return later;
     }

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param refuses whether a change is acknowledged only once it is stored
  * @param timeout how long a write may take before the store counts as failing
- * @param hardLimit the time after which a transaction is aborted, and after which a flush at shutdown that makes no progress is given up
+ * @param hardLimit the time after which a transaction is aborted
  */
 public record FailurePolicy(boolean refuses, Duration timeout, Duration hardLimit) {
 

@@ -46,15 +46,16 @@ final class IsolatedWrites {
 
   /** Tries all entries at shutdown. The node has left the cluster by then, so newer rows of the remaining nodes are expected. */
   synchronized void retryAll() {
-    int before;
-    do { // horizons follow in a second pass
-      before = backlog.size();
+    int fruitless = 0;
+    while (fruitless < 2) { // one retry; horizons also follow in a later pass
+      int before = backlog.size();
       for (Change change : backlog.isolated()) {
         if (!Thread.currentThread().isInterrupted()) {
           attempt(change, newness -> !status.isForeign(change.key()));
         }
       }
-    } while (backlog.size() < before);
+      fruitless = backlog.size() < before ? 0 : fruitless + 1;
+    }
   }
 
   private boolean isInRegistry(String key, String newness) {

@@ -18,8 +18,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Persists the entries of the registry, so that they survive a restart of all nodes. Each incarnation of a node calls {@link #open}, {@link #keep}
- * and {@link #close}, in this order. Thread-safe.
+ * Persists the entries of the registry, so that they survive a restart of all nodes. Each incarnation of a node calls {@link #open}, {@link #start},
+ * {@link #catchUp} and {@link #close}, in this order. Thread-safe.
  */
 public final class Store {
 
@@ -91,22 +91,31 @@ public final class Store {
   }
 
   /**
-   * Writes all entries that the store lacks, and accepts writes from then on.
+   * Accepts writes from now on.
    *
    * @param present the entries that this node has; read again for compaction and after an outage
    * @param registry distinguishes a newer row of this cluster from a row of a second cluster
-   * @throws StartupException if the store cannot be written
    */
-  public void keep(Entries present, Lookup registry) {
+  public void start(Entries present, Lookup registry) {
     StoreWriter created =
         new StoreWriter(node, requireNonNull(medium, "not open"), policy, present, registry, clock);
     writer = created;
     created.start();
   }
 
-  /** As {@link #keep(Entries, Lookup)}, for the only writer of a store. */
+  /**
+   * Writes all entries that the store lacks, and removes the journals of previous incarnations.
+   *
+   * @throws StartupException if the store cannot be written
+   */
+  public void catchUp() {
+    requireNonNull(writer, "not started").catchUp();
+  }
+
+  /** Calls {@link #start} and {@link #catchUp}, for the only writer of a store. */
   public void keep(Entries present) {
-    keep(present, key -> null);
+    start(present, key -> null);
+    catchUp();
   }
 
   /** Writes an entry. Completes normally once it is stored, or once the store fails or times out; the entry is then written later. */

@@ -75,11 +75,14 @@ final class StoreWriter {
     return thread;
   }
 
-  /** Starts the threads, and writes all entries that the medium lacks. */
   void start() {
     thread.start();
     everyTick(this::watch);
     everyTick(() -> isolated.retryDue(() -> !failing && !closing));
+  }
+
+  /** Writes all entries that the medium lacks, and keeps it synchronized from then on. */
+  void catchUp() {
     synchronizer.runNow(all).ifPresent(reason -> {
       throw StoreLog.LOG.firstWriteFailed(medium, reason);
     });
@@ -252,7 +255,7 @@ final class StoreWriter {
       int before;
       do {
         before = backlog.size();
-        thread.join(policy.hardLimit().toMillis());
+        thread.join(policy.hardLimit().toMillis() * 3 / 2); // time to retry an aborted batch
       } while (thread.isAlive() && backlog.size() != before);
       abandon();
       thread.join(TICK_MILLIS);

@@ -220,7 +220,8 @@ class DatabaseRecoveryTest {
     Store store = Store.in(() -> from, "shop", 64, Clock.systemUTC()).with(policy);
     stores.add(store);
     store.open("a");
-    store.keep(memory::forEach, memory::get);
+    store.start(memory::forEach, memory::get);
+    store.catchUp();
     return store;
   }
 

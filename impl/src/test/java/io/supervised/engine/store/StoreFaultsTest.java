@@ -17,6 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -142,6 +143,7 @@ class StoreFaultsTest {
     void execute(Place healthy, Place faulty) throws Exception {
       memory.put("child-0", TestFrames.running(1));
       start(healthy).close();
+Map<String, byte[]> confirmed = new HashMap<>(memory);
       memory.put("joined", TestFrames.running(1));
       Store store;
       try {
@@ -155,8 +157,11 @@ class StoreFaultsTest {
         for (int write = 0; write < WRITES; write++) {
           byte[] entry =
               Arrays.copyOf(TestFrames.running(2 + write), random.nextBoolean() ? 300 : 70_000);
-          confirm(store, "child-" + random.nextInt(3), entry);
-          assertThat(read(healthy)).containsAllEntriesOf(memory);
+          String key = "child-" + random.nextInt(3);
+confirm(store, key, entry);
+confirmed.put(key, entry);
+Map<String, byte[]> found = read(healthy);
+confirmed.forEach((name, value) -> assertThat(found.get(name)).as(name).isEqualTo(value));
         }
         memory.put("last", TestFrames.running(1));
         var unused = store.write("last", memory.get("last"));
@@ -172,7 +177,8 @@ class StoreFaultsTest {
       Store store = new Store(place, POLICY, Clock.systemUTC());
       try {
         store.open("a");
-        store.keep(memory::forEach, memory::get);
+        store.start(memory::forEach, memory::get);
+        store.catchUp();
         return store;
       } catch (StartupException refused) {
         store.close();

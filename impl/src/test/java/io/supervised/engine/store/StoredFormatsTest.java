@@ -8,6 +8,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,16 @@ class StoredFormatsTest {
           assertThat(kept.state().version()).isEqualTo(2);
           assertThat(kept.state().bytes()).isEqualTo("five".getBytes(UTF_8));
         });
+  }
+
+  @Test
+  void a_journal_with_its_committed_length_is_read_as_whole() throws Exception {
+    copy("with-committed-length.journal");
+    Place.Opened opened = new JournalDirectory(
+            directory, new Origin("shop", 64), false, Clock.systemUTC(), Disk.REAL)
+        .open("a", FailurePolicy.DEFAULT);
+    assertThat(opened.entries()).hasSize(6);
+    assertThat(opened.medium().problems()).isEmpty();
   }
 
   private static ChildEntry entry(Map<String, byte[]> entries, String key) {
