@@ -52,6 +52,7 @@ final class Caches {
   /** Connects the channel; no cache of ours runs yet. */
   void connect(JChannel channel) {
     manager.start();
+    GridEventLogger.install(GlobalComponentRegistry.of(manager));
     Transport transport = GlobalComponentRegistry.of(manager).getComponent(Transport.class);
     if (!(transport instanceof JGroupsTransport jgroups) || jgroups.getChannel() != channel) {
       throw ClusterLog.LOG.foreignChannel(String.valueOf(transport));
