@@ -143,7 +143,7 @@ class StoreFaultsTest {
     void execute(Place healthy, Place faulty) throws Exception {
       memory.put("child-0", TestFrames.running(1));
       start(healthy).close();
-Map<String, byte[]> confirmed = new HashMap<>(memory);
+      Map<String, byte[]> confirmed = new HashMap<>(memory);
       memory.put("joined", TestFrames.running(1));
       Store store;
       try {
@@ -158,10 +158,11 @@ Map<String, byte[]> confirmed = new HashMap<>(memory);
           byte[] entry =
               Arrays.copyOf(TestFrames.running(2 + write), random.nextBoolean() ? 300 : 70_000);
           String key = "child-" + random.nextInt(3);
-confirm(store, key, entry);
-confirmed.put(key, entry);
-Map<String, byte[]> found = read(healthy);
-confirmed.forEach((name, value) -> assertThat(found.get(name)).as(name).isEqualTo(value));
+          confirm(store, key, entry);
+          confirmed.put(key, entry);
+          Map<String, byte[]> found = read(healthy);
+          confirmed.forEach(
+              (name, value) -> assertThat(found.get(name)).as(name).isEqualTo(value));
         }
         memory.put("last", TestFrames.running(1));
         var unused = store.write("last", memory.get("last"));
