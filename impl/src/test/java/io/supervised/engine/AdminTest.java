@@ -134,6 +134,11 @@ class AdminTest {
         .atMost(SOON)
         .until(() -> node.find("clerk").filter(AdminTest::isBack).isPresent());
     assertThat(read(node, "api/beans")).contains("\"restarts\":1,\"calls\":1,\"failed\":1,");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(read(node, "api/children/clerk"))
+            .containsOnlyOnce("\"crashed\"")
+            .containsPattern("\"crashed\".*\"started\"[^{]*$"));
   }
 
   private static boolean isBack(ChildInfo child) {

@@ -95,14 +95,21 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
 
   @Override
   public void childStarted(ChildEvent event) {
-    events.addLocal("started", event);
+    events.addLocal("started", event, "");
     next.childStarted(event);
   }
 
   @Override
   public void childStopped(ChildEvent event) {
-    events.addLocal("stopped", event);
+    events.addLocal("stopped", event, "");
     next.childStopped(event);
+  }
+
+  /** After a quick restart the registry may never show the crash, since it merges consecutive writes. */
+  @Override
+  public void childCrashed(CrashEvent event) {
+    events.addLocal("crashed", event.child(), event.reason());
+    next.childCrashed(event);
   }
 
   @Override

@@ -116,9 +116,9 @@ public final class RecentEvents implements EventMemory {
   }
 
   /** What happens to a child of this node. The others may never hear of it: what is written while nodes are apart can be lost. */
-  synchronized void addLocal(String what, ChildEvent child) {
+  synchronized void addLocal(String what, ChildEvent child, String detail) {
     addLocal(new Occurrence(
-        0, now(), what, Optional.of(child.name()), child.node().name(), "", child.token()));
+        0, now(), what, Optional.of(child.name()), child.node().name(), detail, child.token()));
   }
 
   /** Records the first failure of a method in each hour, so that a frequent timer does not displace the rest of the history. */

@@ -120,6 +120,7 @@ final class EffectPerformer implements Consumer<Effect> {
     for (Member member : change.gone()) {
       Departure how = with.departures().of(member);
       with.problems().gone(member, how);
+      with.events().ofNode(listener -> listener.nodeDown(member.asNode(), how));
       if (how != Departure.LEFT && !member.name().equals(nodeName)) {
         ProblemLog.LOG.nodeFailed(
             member.name(),
@@ -127,7 +128,6 @@ final class EffectPerformer implements Consumer<Effect> {
             how == Departure.DIED ? "has died" : "stopped responding and was evicted",
             nodes(change.members()));
       }
-      with.events().ofNode(listener -> listener.nodeDown(member.asNode(), how));
     }
     change
         .come()

@@ -51,7 +51,6 @@ public final class Node {
   private static final Duration LOOK_AT_ENDED = Duration.ofSeconds(1);
   private static final Duration LOOK_AT_OBSERVERS = Duration.ofSeconds(1);
   private static final Duration LOOK_AT_UNUSED = Duration.ofMillis(500);
-
   private static final int TICKS_IN_A_LEASE = 48;
 
   final NodeWiring parts;

@@ -73,7 +73,7 @@ class RecentEventsTest {
   @Test
   void a_node_tells_how_it_was_itself_apart_from_what_others_saw_too() {
     events.add("node down", NODE, "has died");
-    events.addLocal("started", child("x"));
+    events.addLocal("started", child("x"), "");
     events.add("stood still", NODE, "for 3.0 s", Duration.ofSeconds(3));
     RecentEvents other = new RecentEvents(CLOCK);
     other.learn(events.own());
