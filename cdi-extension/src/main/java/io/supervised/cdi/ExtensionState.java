@@ -117,6 +117,7 @@ final class ExtensionState {
         deployment.configured(config, container(), frames, contexts, stubbed);
     configured.forEach(stubbed);
     config.warnOfUnknownKeys();
+    configuration = config.withSettings(configuration);
     List<String> problems = new ArrayList<>(LibraryCopies.problems(requireNonNull(loader)));
     problems.addAll(deployment.problems());
     problems.addAll(childPoints.problems(configured));
@@ -156,7 +157,7 @@ final class ExtensionState {
     Class<?> application =
         configured.isEmpty() ? SupervisedExtension.class : configured.get(0).type();
     try {
-      HealthProbes.publish(event, application, () -> supervisor().health());
+      HealthProbes.publish(event, application, this::supervisor);
     } catch (LinkageError noHealth) {
       ExtensionLog.LOG.trace("nobody asks for the health of the node", noHealth);
     }

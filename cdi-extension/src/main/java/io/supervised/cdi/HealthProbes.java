@@ -1,6 +1,8 @@
 package io.supervised.cdi;
 
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.problem.ProblemList;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.Any;
@@ -14,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 import org.eclipse.microprofile.health.Startup;
@@ -31,13 +34,24 @@ final class HealthProbes {
    *
    * @param application a class of the application, in whose archive the checks are put
    */
-  static void publish(AfterBeanDiscovery event, Class<?> application, Supplier<NodeHealth> health) {
+  static void publish(
+      AfterBeanDiscovery event, Class<?> application, Supplier<ClusterSupervisor> node) {
+    Supplier<NodeHealth> health = () -> node.get().health();
     event.addBean(
         new Probe(application, Startup.Literal.INSTANCE, check(health, NodeHealth::started)));
-    event.addBean(
-        new Probe(application, Readiness.Literal.INSTANCE, check(health, NodeHealth::ready)));
+    event.addBean(new Probe(application, Readiness.Literal.INSTANCE, () -> readiness(node.get())));
     event.addBean(
         new Probe(application, Liveness.Literal.INSTANCE, check(health, NodeHealth::live)));
+  }
+
+  /** Problems do not change the status: all nodes would leave the load balancer at once. Messages are omitted, since probes are public. */
+  private static HealthCheckResponse readiness(ClusterSupervisor node) {
+    ProblemList problems = node.problems();
+    HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME)
+        .status(node.health().ready())
+        .withData("problems", problems.all().size());
+    problems.affectedByKind().forEach((kind, count) -> response.withData(kind, count));
+    return response.build();
   }
 
   private static HealthCheck check(Supplier<NodeHealth> health, Predicate<NodeHealth> good) {

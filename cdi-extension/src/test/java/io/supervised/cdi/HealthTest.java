@@ -50,6 +50,31 @@ class HealthTest {
     }
   }
 
+  @Test
+  void problems_are_data_of_a_readiness_check_that_stays_up() {
+    int port = TestPorts.draw();
+    try (Application application = Application.start(port, oneOfTwoHosts(port), Clerk.class)) {
+      HealthCheckResponse answer = application
+          .container()
+          .select(HealthCheck.class, Readiness.Literal.INSTANCE)
+          .get()
+          .call();
+      assertThat(answer.getStatus()).isEqualTo(Status.UP);
+      assertThat(answer.getData().orElseThrow()).containsEntry("node-missing", 1L);
+    }
+  }
+
+  /** Settings of a node that starts although another listed host is missing. */
+  static Map<String, String> oneOfTwoHosts(int port) {
+    return Map.of(
+        "supervised.transport.hosts",
+        "127.0.0.1:" + port + ",127.0.0.1:" + (port + 1),
+        "supervised.transport.bind-address",
+        "127.0.0.1",
+        "supervised.quorum.size",
+        "2");
+  }
+
   private static Status ask(Application application, Annotation kind) {
     HealthCheckResponse answer =
         application.container().select(HealthCheck.class, kind).get().call();

@@ -104,8 +104,10 @@ class TelemetryTest {
 
   @Supervised
   static class Rooster {
-    @Every("PT0.1S")
-    void crow() {}
+    @Every("100ms")
+    void crow() throws IOException {
+      throw new IOException("hoarse");
+    }
   }
 
   static class Traces {
@@ -135,13 +137,16 @@ class TelemetryTest {
   @Test
   void children_nodes_and_crashes_are_counted() {
     int port = TestPorts.draw();
-    try (Application application = Application.start(port, Map.of(), Clerk.class, Metrics.class)) {
+    try (Application application =
+        Application.start(port, HealthTest.oneOfTwoHosts(port), Clerk.class, Metrics.class)) {
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(told())
               .contains(
                   "supervised.child.count {supervised.bean=\"clerk\", supervised.child.state=\"active\"} 3",
-                  "supervised.node.count {} 1"));
+                  "supervised.node.count {} 1",
+                  "supervised.problem.count {} 1",
+                  "supervised.problem.affected {supervised.problem.kind=\"node-missing\"} 1"));
       application
           .supervisor()
           .child(Clerk.class, "clerk-0")
@@ -271,6 +276,7 @@ class TelemetryTest {
     }
     assertThat(SPANS.getFinishedSpanItems()).allSatisfy(span -> {
       assertThat(span.getName()).isEqualTo("rooster/crow");
+      assertThat(span.getStatus().getDescription()).isEqualTo("hoarse");
       assertThat(span.getParentSpanContext().isValid()).isFalse();
     });
     SPANS.reset();

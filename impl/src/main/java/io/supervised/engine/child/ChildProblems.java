@@ -27,6 +27,16 @@ public final class ChildProblems {
 
   private final Map<String, Failure> starts = new LinkedHashMap<>();
   private final Map<String, Failure> runs = new LinkedHashMap<>();
+  private volatile RunFailureListener runFailures = (child, method, cause) -> {};
+
+  /** Is notified of each failed scheduled run, on the child's thread; must not block. */
+  public interface RunFailureListener {
+    void failed(String child, String method, String cause);
+  }
+
+  public void onRunFailure(RunFailureListener listener) {
+    runFailures = listener;
+  }
 
   /** The last failure of a child; {@code source} is the bean or method by which the problem list groups it. */
   private record Failure(
@@ -51,6 +61,7 @@ public final class ChildProblems {
   }
 
   void runFailed(ChildPlan child, String method, Throwable cause) {
+    runFailures.failed(child.name(), method, Thrown.text(cause));
     add(
         runs,
         method + " " + child.name(),

@@ -42,6 +42,7 @@ public final class NodeMonitor {
   NodeMonitor(NodeWiring parts, Optional<ReloadingContext> adminTls) {
     this.parts = parts;
     this.adminTls = adminTls;
+    parts.past.ifPresent(past -> parts.host.problems().onRunFailure(past::runFailed));
     Discovery discovery = parts.configuration.cluster().discovery();
     this.membership = new MembershipProblems(
         discovery instanceof HostsDiscovery ? discovery.addresses() : List.of(), Instant::now);
