@@ -3,7 +3,8 @@ package io.supervised;
 /**
  * When the state of a child is kept for the one that follows it, whatever its bean is: {@link Stateful}, or one with {@link Keep} on
  * fields. At an orderly stop it always is: before the child moves, before it is restarted by hand or with its group, and when its work
- * loop returns. A crash keeps nothing of what was changed since the last time.
+ * loop returns. With every durability, a crash on a living node goes back to the last answered call, unless
+ * {@code supervised.bean.<name>.checkpoints} is false.
  */
 public enum Durability {
   /** At an orderly stop only. The death of a node loses what was changed since. */

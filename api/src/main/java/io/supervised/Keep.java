@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * strings, collections, records, anything serializable. Fields are known by their names: one that is new keeps the value that the
  * constructor gave it, and one that is gone is ignored. A value that the field can't take counts as a failed start.
  *
- * <p>Values are read between calls, but beside a {@link Run} method and {@link Concurrent} calls.
+ * <p>See also {@link AfterRestore} and {@link BeforeLastSnapshot}. Values are read between calls, but beside a {@link Run} method and {@link Concurrent} calls.
  */
 @Documented
 @Retention(RUNTIME)

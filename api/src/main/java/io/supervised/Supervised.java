@@ -76,6 +76,9 @@ public @interface Supervised {
    * wait for that. None starts by itself with the cluster. After {@link Supervisor#terminateChild} the next call starts a new one. Not
    * together with {@link #everyNode()} or {@link #instances()}. Default: false.
    *
+   * <p>If a start fails, the waiting calls get an {@link ActivationFailedException}, and only the next call tries again. The usual restarts apply
+   * instead with a {@link #maxRestarts() limit}, and to a child with a work loop or timers that was not started by a call.
+   *
    * @return true to start children when they are called
    */
   boolean onDemand() default false;
@@ -98,9 +101,9 @@ public @interface Supervised {
   String expireAfter() default "";
 
   /**
-   * How long a child that started {@link #onDemand()} may be unused before it sleeps: its instance ends, and the next call by its name
-   * starts another one with the state that it had. It needs {@link Keep} or {@link Stateful}. Meanwhile it takes the memory of its state
-   * alone, and is in no list of children; what is still due by the clock ends with the instance. Not together with {@link
+   * How long a child that started {@link #onDemand()} may be unused before it is passivated: its instance ends, and the next call by
+   * its name starts another one with the same bean, specification and state. It needs {@link Keep} or {@link Stateful}. Meanwhile it takes the memory of its state
+   * alone, and is listed only by {@link Supervisor#passivatedChildren}; what is still due by the clock ends with the instance. Not together with {@link
    * #expireAfter()}. Config, if there is a value here: {@code supervised.bean.<name>.passivate-after}. Default: never.
    *
    * @return a duration (as in {@code 5s}, or ISO-8601) of a second to 365 days, or the empty string for never
