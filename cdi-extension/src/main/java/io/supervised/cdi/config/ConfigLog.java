@@ -9,7 +9,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 300 to 329. */
+/** Ids 300 to 329, and 1200 to 1299. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface ConfigLog extends BasicLogger {
 
@@ -57,4 +57,11 @@ interface ConfigLog extends BasicLogger {
           "The DNS does not know %s, of which one may be this machine: the node waits for that, for %s at most. Check the names if it"
               + " does not start")
   void unknownHosts(List<String> hosts, Duration patience);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1200,
+      value =
+          "The key '%s' in %s lacks its first letter and has no effect. Correct it, or save the file with LF or CRLF line ends")
+  void truncatedKey(String key, String source);
 }

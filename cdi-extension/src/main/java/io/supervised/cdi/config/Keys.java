@@ -143,6 +143,9 @@ final class Keys {
         add(ConfigLog.LOG.notReadable(
             settings.source(key),
             wide ? "UTF-16" : "a form with invisible characters before a key"));
+      } else if (key.startsWith(PREFIX.substring(1))) {
+        // SmallRye Config drops the character after a line end that is a lone CR
+        ConfigLog.LOG.truncatedKey(key, settings.source(key));
       }
     }
   }

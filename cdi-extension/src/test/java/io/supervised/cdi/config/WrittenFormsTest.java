@@ -195,6 +195,15 @@ class WrittenFormsTest {
   }
 
   @Test
+  void a_key_that_a_lone_carriage_return_truncates_is_reported() throws IOException {
+    ConfigReader reader = reader("a=b\rsupervised.cluster.name=shop\r");
+    assertThat(ConfigReaderTest.warnings(reader::node))
+        .singleElement()
+        .asString()
+        .contains("SUPV01200");
+  }
+
+  @Test
   void a_key_in_capitals_is_reported() throws IOException {
     ConfigReader reader = reader("Supervised.Cluster.Name=shop");
     reader.node();
