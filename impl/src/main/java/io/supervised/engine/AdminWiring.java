@@ -3,10 +3,13 @@ package io.supervised.engine;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminContext;
 import io.supervised.engine.admin.AdminRoutes;
+import io.supervised.engine.admin.BackupRoutes;
+import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
@@ -36,6 +39,9 @@ final class AdminWiring {
         monitor::problems,
         monitor::drainedNodes,
         monitor.certificates());
-    return AdminRoutes.of(context);
+    Routes routes = AdminRoutes.of(context);
+    LockRoutes.addTo(routes, MaintenanceWiring.locks(node));
+    BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
+    return routes;
   }
 }

@@ -31,6 +31,11 @@ import picocli.CommandLine.ScopeType;
       DrainCommand.class,
       ResumeCommand.class,
       RebalanceCommand.class,
+      LocksCommand.class,
+      UnlockCommand.class,
+      BackupCommand.class,
+      VerifyCommand.class,
+      RestoreCommand.class,
       CompletionCommand.class,
     })
 final class RootCommand {

@@ -1,0 +1,103 @@
+package io.supervised.engine.backup;
+
+import io.supervised.engine.core.Holdings;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.Horizon;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.state.Snapshot;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Reads a child's entry and the state that belongs to it, while the cluster keeps writing both. Not thread-safe. */
+final class ChildExporter {
+
+  private static final int ATTEMPTS = 500;
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final RegistryLookup lookup;
+  private final Consumer<String> warnings;
+  private final Map<Integer, Horizon> horizons = new HashMap<>();
+
+  ChildExporter(RegistryLookup lookup, Consumer<String> warnings) {
+    this.lookup = lookup;
+    this.warnings = warnings;
+  }
+
+  /** Returns empty if a backup needs nothing of that name. */
+  Optional<SavedChild> export(String name) {
+    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+      int segment = lookup.segmentOf(name);
+      String key = lookup.key(segment, name);
+      // read before the entry: live entries are rewritten before a horizon passes them
+      Horizon horizon = horizons.computeIfAbsent(segment, lookup::horizon);
+      ChildEntry entry = read(key, name).orElse(null);
+      if (entry == null
+          || horizon.hides(entry)
+          || (entry.isPassing() && !RestoreOrder.isOccupied(entry))) {
+        return Optional.empty();
+      }
+      if (!(entry.desired() instanceof DesiredState.Placed)) {
+        Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name);
+        if (state.isEmpty() || !isAhead(state.get(), entry)) {
+          return saved(name, segment, entry, state.filter(kept -> belongsTo(kept, entry)));
+        } else if (attempt == ATTEMPTS) {
+          warnings.accept(BackupLog.LOG.stateDeleted(name));
+          return saved(name, segment, entry, Optional.empty());
+        }
+      }
+      LockSupport.parkNanos(RETRY_NANOS);
+    }
+    throw BackupLog.LOG.unsettled(name);
+  }
+
+  private Optional<ChildEntry> read(String key, String name) {
+    Optional<ChildEntry> entry = lookup.registry().entryOrUnread(key);
+    if (entry.filter(ChildEntry::isUnread).isPresent()) {
+      throw BackupLog.LOG.unreadableEntry(name);
+    }
+    return entry;
+  }
+
+  /** A termination or a move deletes the state with a write of its own, which can arrive before the new entry. */
+  private static boolean isAhead(ChildEntry state, ChildEntry entry) {
+    boolean terminated = entry.desired() instanceof DesiredState.Ended && !entry.isPassivated();
+    return !terminated
+        && !belongsTo(state, entry)
+        && state.decided().compareTo(entry.written()) > 0;
+  }
+
+  private static boolean belongsTo(ChildEntry state, ChildEntry entry) {
+    if (!(state.desired() instanceof DesiredState.Kept kept) || isDeletion(kept)) {
+      return false;
+    }
+    return entry.desired() instanceof DesiredState.Ended ended
+        ? ended.operation().equals(DesiredState.Passivated.marker(kept.life()))
+        : entry.desired().life().equals(kept.life());
+  }
+
+  private static boolean isDeletion(DesiredState.Kept kept) {
+    return kept.life().equals(DesiredState.NO_OPERATION)
+        && kept.state().isNone()
+        && kept.state().begun() == Snapshot.DROPPED.begun();
+  }
+
+  private static Optional<SavedChild> saved(
+      String name, int segment, ChildEntry entry, Optional<ChildEntry> state) {
+    if (segment == Holdings.LOCAL && state.isEmpty()) {
+      return Optional.empty(); // every node starts its own
+    }
+    int destination =
+        entry.desired() instanceof DesiredState.Moved moved ? moved.segment() : segment;
+    return Optional.of(new SavedChild(
+        name, destination, EntryCodec.of(entry), state.map(EntryCodec::of).orElse(new byte[0])));
+  }
+}

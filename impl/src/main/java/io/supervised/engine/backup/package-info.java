@@ -1,0 +1,5 @@
+/** Backup of a running cluster, its file format, and restore. The format is described in {@code docs/backup.md}. */
+@NullMarked
+package io.supervised.engine.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.backup.BackupContext;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.lock.LockTable;
+import io.supervised.engine.registry.RegistryLookup;
+
+/** Connects backups and the operator's view of locks to a running node. */
+public final class MaintenanceWiring {
+
+  private MaintenanceWiring() {}
+
+  public static BackupContext backups(Node node) {
+    NodeWiring parts = node.parts;
+    ClusterOptions cluster = parts.configuration.cluster();
+    return new BackupContext(
+        cluster.name(),
+        cluster.segments(),
+        parts.configuration.calls().maxBytes(),
+        parts.loop::stateNow,
+        parts.registry,
+        parts.names,
+        parts.registrars);
+  }
+
+  public static LockTable locks(Node node) {
+    NodeWiring parts = node.parts;
+    return new LockTable(
+        parts.plan.beans().stream()
+            .filter(bean -> bean.name().equals(LockTable.BEAN))
+            .findFirst(),
+        new RegistryLookup(parts.registry, parts.names::homeOf),
+        parts.specifications.codec(),
+        parts.calls.router(),
+        parts.directory::nodes);
+  }
+}

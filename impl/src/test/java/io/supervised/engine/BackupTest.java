@@ -1,0 +1,214 @@
+package io.supervised.engine;
+
+import static io.supervised.engine.BackupCluster.account;
+import static io.supervised.engine.BackupCluster.add;
+import static io.supervised.engine.BackupCluster.command;
+import static io.supervised.engine.Patience.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.ChildState;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.QuorumLostException;
+import io.supervised.Supervisor;
+import io.supervised.Token;
+import io.supervised.engine.backup.BackupContext;
+import io.supervised.engine.backup.ClusterRestore;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.MaintenanceWiring;
+import io.supervised.engine.operation.RegistrarClient;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups that are restored into a cluster of another name and size. */
+@Tag("nodes")
+class BackupTest {
+
+  /** The count of each child is its position in this list plus one. */
+  private static final List<String> CHILDREN =
+      List.of("cart-1", "plain", "placed", "near", "moved", "total-0", "total-1", "gauge@a");
+
+  @TempDir
+  private Path directory;
+
+  private final BackupCluster source = new BackupCluster("backup-source");
+  private final BackupCluster target = new BackupCluster("backup-target");
+
+  @AfterEach
+  void stop_all() {
+    source.close();
+    target.close();
+  }
+
+  private Path populateAndBackUp(ClusterSupervisor node) {
+    node.startChild(account("plain").argument("EUR").build());
+    node.startChild(account("placed").onlyOn("a").build());
+    node.startChild(account("near").nearTo("placed").build());
+    node.startChild(account("moved").build());
+    node.startChild(account("terminated").build());
+    node.move("moved", "a");
+    node.move("total-1", "a");
+    node.terminateChild("terminated");
+    node.terminateChild("total-2");
+    CHILDREN.forEach(child -> add(node, child, CHILDREN.indexOf(child) + 1));
+    await().atMost(SOON).until(() -> !node.localChildren().contains("cart-1"));
+    Path file = directory.resolve("backup");
+    command(node, 0, "backup", file);
+    return file;
+  }
+
+  private static void assertCounts(Supervisor node, int added) {
+    assertThat(CHILDREN)
+        .allSatisfy(child ->
+            assertThat(add(node, child, 0)).isEqualTo(CHILDREN.indexOf(child) + 1 + added));
+  }
+
+  private static Token token(Supervisor node) {
+    return await()
+        .atMost(SOON)
+        .until(
+            () -> node.find("plain").filter(child -> child.state() == ChildState.ACTIVE),
+            Optional::isPresent)
+        .orElseThrow()
+        .token();
+  }
+
+  @Test
+  void every_kind_of_child_is_restored_into_an_older_cluster_and_later_writes_last() {
+    ClusterSupervisor a = target.start("a", directory.resolve("store"));
+    ClusterSupervisor b = target.start("b", directory.resolve("store"));
+    add(a, "total-0", 100);
+    a.move("total-0", "b"); // also takes the number of the backup's first placement group
+    ClusterSupervisor origin = source.start("a");
+    Path file = populateAndBackUp(origin);
+    origin.restartChild("plain");
+    add(origin, "plain", 100);
+
+    command(b, 0, "restore", file);
+
+    assertThat(b.whereIs("cart-1")).isEmpty();
+    assertThat(token(b)).isGreaterThan(token(origin));
+    assertCounts(a, 0);
+    assertCounts(b, 0);
+    assertThat(List.of("plain", "placed", "near", "moved"))
+        .allSatisfy(child -> assertThat(b.specOf(child)).isEqualTo(origin.specOf(child)));
+    assertThat(a.localChildren()).contains("placed", "near", "moved", "total-1");
+    assertThat(b.find("terminated")).isEmpty();
+    assertThat(b.find("total-2")).isEmpty();
+
+    CHILDREN.forEach(child -> add(b, child, 10));
+    b.move("moved", "b");
+    Token beforeRestart = token(b);
+    target.close();
+    ClusterSupervisor restarted = target.start("a", directory.resolve("store"));
+    assertCounts(restarted, 10);
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(token(restarted)).isGreaterThan(beforeRestart));
+    assertThat(command(restarted, 1, "restore", file)).contains("SUPV01463");
+  }
+
+  @Test
+  void nothing_is_overwritten_unless_the_operator_says_so() throws IOException {
+    ClusterSupervisor node = source.start("a");
+    Path file = populateAndBackUp(node);
+    byte[] saved = Files.readAllBytes(file);
+    CHILDREN.forEach(child -> add(node, child, 10));
+    add(node, "cart-new", 7);
+
+    command(node, 1, "backup", file);
+    assertThat(file).hasBinaryContent(saved);
+    assertThat(command(node, 1, "restore", file)).contains("SUPV01462");
+    InputStream truncated = new ByteArrayInputStream(saved, 0, saved.length - 1);
+    assertThatThrownBy(() -> new ClusterRestore(context(node)).restore(truncated, true))
+        .hasMessageContaining("SUPV01453");
+    assertCounts(node, 10);
+
+    command(node, 0, "restore", file, "--replace");
+    assertCounts(node, 0);
+    assertThat(add(node, "cart-new", 0)).isEqualTo(7);
+  }
+
+  @Test
+  void a_restore_that_is_interrupted_at_each_step_resumes_and_keeps_later_writes()
+      throws IOException {
+    byte[] backup = Files.readAllBytes(populateAndBackUp(source.start("a")));
+    ClusterSupervisor node = target.start("a");
+    int added = 0;
+    for (int orders = 2; !restores(node, backup, orders); orders++) {
+      assertThat(ClusterRestore.problems(context(node).registry())).hasSize(1);
+      if (node.whereIs("plain").isPresent()) {
+        add(node, "plain", 1);
+        added++;
+      }
+    }
+    assertThat(added).isPositive();
+    add(node, "plain", -added);
+    assertCounts(node, 0);
+    assertThat(ClusterRestore.problems(context(node).registry())).isEmpty();
+  }
+
+  /** Runs a restore whose orders fail after the given number, and returns whether it completed. */
+  private static boolean restores(ClusterSupervisor node, byte[] backup, int orders) {
+    AtomicInteger left = new AtomicInteger(orders);
+    RegistrarClient failing = new RegistrarClient(
+        registrar -> {
+          if (left.getAndDecrement() <= 0) {
+            throw new QuorumLostException("injected");
+          }
+          return node.calls(registrar);
+        },
+        SOON,
+        (millis, retry) -> retry.run(),
+        System::nanoTime);
+    BackupContext real = context(node);
+    ClusterRestore restore = new ClusterRestore(new BackupContext(
+        real.cluster(),
+        real.segments(),
+        real.maxCallBytes(),
+        real.state(),
+        real.registry(),
+        real.names(),
+        failing));
+    try {
+      assertThat(restore.restore(new ByteArrayInputStream(backup), false).warnings())
+          .isEmpty();
+      return true;
+    } catch (OutcomeUnknownException interrupted) {
+      assertThat(interrupted).hasMessageContaining("SUPV01466");
+      return false;
+    }
+  }
+
+  private static BackupContext context(ClusterSupervisor node) {
+    return MaintenanceWiring.backups(node.slot.present().orElseThrow());
+  }
+
+  @Test
+  void format_1_restores_into_a_distributed_registry_and_reports_a_missing_node() {
+    Path file = Path.of("src/test/resources/backup/format-1.backup");
+    UnaryOperator<ClusterOptions> distributed = usual -> new ClusterOptions(
+        usual.name(), usual.discovery(), usual.segments(), true, usual.startTimeout());
+    ClusterSupervisor b = target.start("b", distributed);
+    target.start("c", distributed);
+    assertThat(command(b, 1, "restore", file)).contains("SUPV01468", "gauge@a");
+    ClusterSupervisor a = target.start("a", distributed);
+    add(a, "gauge@a", CHILDREN.size());
+    assertCounts(b, 0);
+    // with the terminated total-2, and the gauges of b and c
+    assertThat(command(a, 0, "backup", directory.resolve("again"), "--json"))
+        .contains("\"children\":" + (CHILDREN.size() + 3));
+  }
+}

@@ -1,0 +1,63 @@
+package io.supervised.engine.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.engine.registry.SavedChild;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BackupReaderTest {
+
+  private byte[] backup;
+
+  @BeforeEach
+  void load() throws IOException {
+    backup = Files.readAllBytes(Path.of("src/test/resources/backup/format-1.backup"));
+  }
+
+  @Test
+  void what_is_read_is_written_again_byte_for_byte() throws IOException {
+    List<SavedChild> children = new ArrayList<>();
+    BackupSummary summary = BackupReader.read(new ByteArrayInputStream(backup), children::add);
+    ByteArrayOutputStream copy = new ByteArrayOutputStream();
+    BackupWriter writer = new BackupWriter(copy, summary.header());
+    for (SavedChild child : children) {
+      writer.write(child);
+    }
+    writer.finish(summary.trailer());
+    assertThat(copy.toByteArray()).isEqualTo(backup);
+    assertThat(summary.bytes()).isEqualTo(backup.length);
+  }
+
+  @Test
+  void a_change_of_any_byte_is_detected() {
+    for (int at = 0; at < backup.length; at++) {
+      byte[] damaged = backup.clone();
+      damaged[at] ^= (byte) (1 << (at % Byte.SIZE));
+      assertRefused(damaged, "SUPV0145[012].*");
+    }
+  }
+
+  @Test
+  void any_other_length_is_detected() {
+    for (int length = 0; length < backup.length; length++) {
+      assertRefused(Arrays.copyOf(backup, length), "SUPV0145[03].*");
+    }
+    assertRefused(Arrays.copyOf(backup, backup.length + 1), "SUPV01452.*");
+  }
+
+  private static void assertRefused(byte[] file, String message) {
+    assertThatThrownBy(() -> BackupReader.read(new ByteArrayInputStream(file), child -> {}))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageMatching(message);
+  }
+}

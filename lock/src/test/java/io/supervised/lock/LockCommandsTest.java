@@ -1,0 +1,96 @@
+package io.supervised.lock;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.junit.SupervisedCluster;
+import io.supervised.junit.TestCluster;
+import io.supervised.junit.TestNode;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("nodes")
+@SupervisedCluster(
+    nodes = 1,
+    discovery = false,
+    beans = {FencedLocks.class, LockChild.class},
+    settings = {
+      "supervised.admin.port=17740",
+      "supervised.admin.token=" + LockCommandsTest.TOKEN,
+      "supervised.bean.fencedLock.passivate-after=PT1S",
+      "supervised.call.deadline=PT1M"
+    })
+class LockCommandsTest {
+
+  static final String TOKEN = "only-for-operators";
+
+  private TestNode node;
+
+  @BeforeEach
+  void lookUp(TestCluster cluster) {
+    node = cluster.node(0);
+  }
+
+  @Test
+  void an_operator_sees_the_holder_of_a_passivated_lock_and_releases_it()
+      throws InterruptedException {
+    Hold stuck = lock("stock/eu west");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> node.supervisor().localChildren().isEmpty());
+    assertThat(command("locks"))
+        .contains(
+            "stock/eu west", node.name(), "thread " + Thread.currentThread().getName(), "since");
+    assertThat(command("unlock", "unknown")).contains("SUPV01411");
+    assertThat(command("unlock", "stock/eu west", "--fence=2")).contains("SUPV01412");
+    assertThat(node.supervisor().localChildren()).isEmpty();
+
+    command("unlock", "stock/eu west", "--fence=1");
+    assertThat(command("locks", "--json")).contains("\"held\":0");
+    assertThat(lock("stock/eu west").fence()).isEqualTo(2);
+    stuck.close();
+    assertThat(command("locks", "stock/eu west", "--json")).contains("\"fence\":2");
+  }
+
+  @Test
+  void fences_after_a_restore_exceed_those_issued_after_the_backup(
+      TestCluster cluster, @TempDir Path directory) throws InterruptedException {
+    String file = directory.resolve("backup").toString();
+    Hold saved = lock("saved");
+    command("backup", file);
+    saved.close();
+    long lastSaved = lock("saved").fence();
+    long lastUnsaved = lock("unsaved").fence();
+    node.stop();
+
+    node = cluster.start();
+    assertThat(command("restore", file, "--json")).contains("\"restored\":1");
+    assertThat(lock("saved").fence()).isGreaterThan(lastSaved);
+    assertThat(lock("unsaved").fence()).isGreaterThan(lastUnsaved);
+  }
+
+  private Hold lock(String name) throws InterruptedException {
+    return node.get(FencedLocks.class).tryLock(name, Duration.ZERO).orElseThrow();
+  }
+
+  private String command(String... words) {
+    List<String> arguments = new ArrayList<>(List.of(words));
+    arguments.add("--url=" + node.get(ClusterSupervisor.class).adminUrl().orElseThrow());
+    arguments.add("--token=" + TOKEN);
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(output, true, UTF_8);
+    CommandRunner.run(false, stream, stream, arguments.toArray(String[]::new));
+    return output.toString(UTF_8);
+  }
+}
