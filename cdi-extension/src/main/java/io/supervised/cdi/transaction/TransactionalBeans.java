@@ -12,14 +12,11 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the supervised beans that have both state and transactions, and has their transactions tracked. */
 public final class TransactionalBeans {
@@ -94,11 +91,6 @@ public final class TransactionalBeans {
   /** Stays out of its caller's transaction, which could roll back after the call was answered. */
   private record Isolated(Instance instance, TransactionRegistry registry)
       implements ForwardingInstance {
-    @Override
-    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
-        throws IllegalAccessException, InvocationTargetException {
-      return instance.invoke(method, arguments);
-    }
 
     @Override
     public boolean mayRunOnThisThread() {

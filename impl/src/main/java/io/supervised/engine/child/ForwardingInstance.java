@@ -1,12 +1,21 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.InstanceFactory.Instance;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
 
 /** An instance around another one, to add something to what that does. */
 public interface ForwardingInstance extends Instance {
 
   /** The one that it is around. */
   Instance instance();
+
+  @Override
+  default @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+      throws IllegalAccessException, InvocationTargetException {
+    return instance().invoke(method, arguments);
+  }
 
   @Override
   default void run(Runnable task) {
