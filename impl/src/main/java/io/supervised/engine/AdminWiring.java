@@ -9,6 +9,7 @@ import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeMonitor;
@@ -39,8 +40,9 @@ final class AdminWiring {
         monitor::problems,
         monitor::drainedNodes,
         monitor.certificates());
-    Routes routes = AdminRoutes.of(context);
-    LockRoutes.addTo(routes, MaintenanceWiring.locks(node));
+    LockTable locks = MaintenanceWiring.locks(node);
+    Routes routes = AdminRoutes.of(context, child -> LockRoutes.explain(locks, child));
+    LockRoutes.addTo(routes, locks);
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
     return routes;
   }

@@ -148,7 +148,7 @@ class BackupTest {
     ClusterSupervisor node = target.start("a");
     int added = 0;
     for (int orders = 2; !restores(node, backup, orders); orders++) {
-      assertThat(ClusterRestore.problems(context(node).registry())).hasSize(1);
+      await().atMost(SOON).until(() -> command(node, 0, "status").contains("restore-incomplete"));
       if (node.whereIs("plain").isPresent()) {
         add(node, "plain", 1);
         added++;
@@ -157,7 +157,7 @@ class BackupTest {
     assertThat(added).isPositive();
     add(node, "plain", -added);
     assertCounts(node, 0);
-    assertThat(ClusterRestore.problems(context(node).registry())).isEmpty();
+    await().atMost(SOON).until(() -> !command(node, 0, "status").contains("restore-incomplete"));
   }
 
   /** Runs a restore whose orders fail after the given number, and returns whether it completed. */

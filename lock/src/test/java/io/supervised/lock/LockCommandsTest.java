@@ -52,6 +52,7 @@ class LockCommandsTest {
     assertThat(command("locks"))
         .contains(
             "stock/eu west", node.name(), "thread " + Thread.currentThread().getName(), "since");
+    assertThat(command("explain", "fencedLock-stock/eu west", "--json")).contains("\"fence\":1");
     assertThat(command("unlock", "unknown")).contains("SUPV01411");
     assertThat(command("unlock", "stock/eu west", "--fence=2")).contains("SUPV01412");
     assertThat(node.supervisor().localChildren()).isEmpty();

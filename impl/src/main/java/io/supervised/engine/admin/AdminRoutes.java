@@ -7,8 +7,10 @@ import static io.supervised.engine.admin.http.Permission.TOKEN;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.admin.http.Routes;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Lists the routes for the page, the probes, the reports and the actions. */
 public final class AdminRoutes {
@@ -17,6 +19,11 @@ public final class AdminRoutes {
 
   /** Returns a table to which the caller may add further routes. */
   public static Routes of(AdminContext node) {
+    return of(node, child -> Map.of());
+  }
+
+  /** The same, with further fields in the explanation of a child. */
+  public static Routes of(AdminContext node, Function<String, Map<String, Object>> details) {
     Routes routes = new Routes();
     routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));
@@ -38,8 +45,12 @@ public final class AdminRoutes {
         "/api/children", READ, request -> Response.of(reports.children(request.parameters())));
 
     AdminActions actions = new AdminActions(node.supervisor());
-    Route explain =
-        request -> Response.of(reports.child(request.required("name"), request.parameters()));
+    Route explain = request -> {
+      String name = request.required("name");
+      Map<String, Object> fields = new LinkedHashMap<>(details.apply(name));
+      fields.putAll(reports.child(name, request.parameters()));
+      return Response.of(fields);
+    };
     // the name can be in the query too, because browsers remove "." and ".." from a path
     for (String child : List.of("/api/children/{name}", "/api/child")) {
       routes.get(child, READ, explain);

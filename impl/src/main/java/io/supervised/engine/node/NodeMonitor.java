@@ -35,6 +35,7 @@ public final class NodeMonitor {
 
   private final NodeWiring parts;
   private final NodeSurvey survey;
+  private final RestoreMonitor restores = new RestoreMonitor();
   private final ClusterProblems problems;
   private final Optional<ReloadingContext> adminTls;
   private final List<CertificateMonitor> certificates = new ArrayList<>();
@@ -58,6 +59,7 @@ public final class NodeMonitor {
   }
 
   void start() {
+    restores.start(parts);
     parts.segments.answerProblemsWith(this::localProblems);
     for (CertificateMonitor certificate : certificates) {
       certificate.check(Instant.now());
@@ -70,6 +72,7 @@ public final class NodeMonitor {
     List<Problem> all = new ArrayList<>(membership.problems());
     parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
     all.addAll(parts.segments.problems());
+    all.addAll(restores.problems());
     certificates.forEach(certificate -> certificate.problem().ifPresent(all::add));
     return all;
   }
