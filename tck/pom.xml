@@ -125,6 +125,11 @@
       <artifactId>smallrye-config</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -222,6 +227,26 @@
                 <supervised.tck.all-in-one>${project.basedir}/../cdi-extension/target/supervised-cdi-extension-${project.version}-all.jar</supervised.tck.all-in-one>
                 <supervised.tck.folder>${project.build.directory}/servers</supervised.tck.folder>
                 <supervised.tck.page>${servers.page}</supervised.tck.page>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- in a server with a real database, which the test fixtures of the engine start -->
+            <id>servers-with-database</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <phase>integration-test</phase>
+            <configuration>
+              <testClassesDirectory>${project.build.testOutputDirectory}</testClassesDirectory>
+              <includes>
+                <include>**/server/*Test.class</include>
+              </includes>
+              <systemPropertyVariables>
+                <supervised.tck.servers>${servers}</supervised.tck.servers>
+                <supervised.tck.maven>${maven.home}/bin/mvn</supervised.tck.maven>
+                <supervised.tck.repository>${settings.localRepository}</supervised.tck.repository>
+                <supervised.tck.maven-mode>offline=${settings.offline}</supervised.tck.maven-mode>
               </systemPropertyVariables>
             </configuration>
           </execution>

@@ -177,11 +177,30 @@ class ServerTest {
   @Test
   @Order(7)
   @Shows(Check.DATABASE)
-  @Proves("servers: a child writes to a database and reads from it in one transaction")
+  @Proves(
+      "servers: a child writes to a database and reads from it in one transaction, and its state follows that")
   void children_use_a_database_in_transactions() {
     long balance = balance("deposit");
     assertThat(balance("vain")).isEqualTo(balance + 1);
     assertThat(balance("deposit")).as("after what was rolled back").isEqualTo(balance + 1);
+    assertStateFollowsTransactions();
+  }
+
+  private void assertStateFollowsTransactions() {
+    assertThat(pay(a, "insert")).isEqualTo("returned 1");
+    for (ServerNode caller : List.of(a, b)) {
+      for (String ending : List.of("insert", "rollbackOn", "keepOn", "crash")) {
+        assertThat(pay(caller, ending)).as(ending).isEqualTo("threw 1");
+      }
+      assertThat(pay(caller, "setRollbackOnly")).isEqualTo("returned 1");
+    }
+    assertThat(pay(a, "checked")).isEqualTo("threw 2");
+    assertThat(pay(b, "dontRollbackOn")).isEqualTo("threw 3");
+    assertThat(pay(a, "own")).isEqualTo("returned 4");
+  }
+
+  private static String pay(ServerNode caller, String ending) {
+    return caller.questions().get("tck/purse?q=" + ending);
   }
 
   private long balance(String deposit) {
