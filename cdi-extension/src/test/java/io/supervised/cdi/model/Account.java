@@ -4,6 +4,7 @@ import io.supervised.Atomic;
 import io.supervised.ChildContext;
 import io.supervised.Durability;
 import io.supervised.Keep;
+import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
@@ -89,6 +90,7 @@ public abstract class Account {
   }
 
   @Supervised(onDemand = true, passivateAfter = "PT1S", durability = Durability.EACH_CALL)
+  @Pipelined
   public static class Ledger extends WithField {}
 
   @Supervised(

@@ -3,6 +3,7 @@ package io.supervised.cdi.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.Child;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildSpec;
 import io.supervised.NoSuchChildException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Applies steps to a cluster and to a plain map, and asserts that they agree. */
@@ -35,6 +37,7 @@ final class ModelRun {
       case CALL -> added(step, account(node, step).add(value));
       case ASYNC_CALL ->
         added(step, account(node, step).addLater(value).toCompletableFuture().join());
+      case BURST -> burst(node, step);
       case COMMIT -> added(step, account(node, step).commit(value));
       case READ ->
         assertThat(account(node, step).describe())
@@ -80,17 +83,29 @@ final class ModelRun {
     return new Expected(choice % ModelCluster.BEANS, arguments, new ArrayList<>());
   }
 
-  /** Any call creates a child that does not exist. */
   private Account account(Supervisor node, Step step) {
+    return child(node, step).proxy();
+  }
+
+  /** Any call creates a child that does not exist. */
+  private Child<? extends Account> child(Supervisor node, Step step) {
     Expected expected =
         model.computeIfAbsent(step.child(), absent -> created(step.value(), List.of()));
-    return node.child(cluster.type(expected.bean()), step.child()).proxy();
+    return node.child(cluster.type(expected.bean()), step.child());
   }
 
   private void added(Step step, List<Integer> actual) {
     List<Integer> items = model.get(step.child()).items();
     items.add(step.value());
     assertThat(actual).isEqualTo(items);
+  }
+
+  private void burst(Supervisor node, Step step) {
+    Child<? extends Account> child = child(node, step);
+    Stream.generate(() -> child.callAsync(account -> account.add(step.value())))
+        .limit(5)
+        .toList()
+        .forEach(call -> added(step, call.toCompletableFuture().join()));
   }
 
   private static void rejected(ThrowingCallable call) {

@@ -20,6 +20,7 @@ record Step(Operation operation, String child, int value) {
   enum Operation {
     CALL,
     ASYNC_CALL,
+    BURST,
     READ,
     THROW,
     ATOMIC_THROW,

@@ -141,6 +141,7 @@ public final class CallRouter {
     if (chain.contains(child)) {
       throw CallLog.LOG.cycle(child, String.join(" -> ", chain) + " -> " + child);
     }
+    local.chains().awaitOutputGate();
     Callee here = local.children().find(child);
     if (here != null && !plan.later() && !outgoing.has(child)) {
       DirectCall direct = direct(here, child, plan, arguments, chain);
@@ -232,6 +233,7 @@ public final class CallRouter {
     if (cluster.hasLostQuorum()) {
       throw CallLog.LOG.quorumLost(child);
     }
+    local.chains().awaitOutputGate();
     boolean stays = local.children().find(child) != null;
     PendingCall call = new PendingCall(
         child,

@@ -71,6 +71,11 @@ final class IncomingCall implements Delivery {
   }
 
   @Override
+  public boolean acceptsHeldReply() {
+    return true;
+  }
+
+  @Override
   public void refuse(Refusal reason) {
     reply.refused(RefusalReason.of(reason), "");
   }

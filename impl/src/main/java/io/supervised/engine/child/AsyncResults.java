@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.commit.HeldReply;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -17,6 +18,8 @@ final class AsyncResults {
   /** When each was returned; null before the first. Nobody completes what nobody refers to any more. */
   private @Nullable Map<CompletionStage<?>, Long> pending;
 
+  private int heldReplies;
+
   /** The instance with an eye on what it returns. */
   Instance of(Instance instance) {
     return new Watched(instance, this);
@@ -24,6 +27,11 @@ final class AsyncResults {
 
   private void add(CompletionStage<?> result) {
     if (result instanceof CompletableFuture<?> future && future.isDone()) {
+      return;
+    }
+    if (result instanceof HeldReply) {
+      countHeld(1);
+      var unused = result.whenComplete((value, thrown) -> countHeld(-1));
       return;
     }
     begun(result);
@@ -44,20 +52,29 @@ final class AsyncResults {
     }
   }
 
+  private synchronized void countHeld(int change) {
+    heldReplies += change;
+  }
+
+  private synchronized boolean areAny() {
+    return count() + heldReplies > 0;
+  }
+
+  /** The number of stages that the bean has returned. */
   synchronized int count() {
     return pending == null ? 0 : pending.size();
   }
 
   /** Waits until none is pending, for as long as the condition holds. */
   void await(BooleanSupplier worthWaiting) throws InterruptedException {
-    while (count() > 0 && worthWaiting.getAsBoolean()) {
+    while (areAny() && worthWaiting.getAsBoolean()) {
       awaitChange();
     }
   }
 
   @SuppressWarnings("WaitNotInLoop") // the caller loops, and checks its condition without this lock
   private synchronized void awaitChange() throws InterruptedException {
-    if (count() > 0) {
+    if (areAny()) {
       wait(CHECK_MILLIS);
     }
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallChains {
 
-  private static final Link NONE = new Link(List.of(), List.of(), null);
+  private static final Link NONE = new Link(List.of(), List.of(), null, null);
 
   // not static: nodes in one JVM have children of the same names
   @SuppressWarnings("ThreadLocalUsage")
@@ -28,9 +28,13 @@ public final class CallChains {
    * @param waiting the names of the children that wait for it, itself the last
    * @param runs what stands still on this thread while it waits, as given to {@link #enter}
    * @param caller who has made the call that runs, as the node of the child sees it; null if none does
+   * @param outputGate waits until this code may call another child; null if it always may
    */
   public record Link(
-      List<String> waiting, List<Object> runs, @Nullable Function<ClusterNode, Caller> caller) {}
+      List<String> waiting,
+      List<Object> runs,
+      @Nullable Function<ClusterNode, Caller> caller,
+      @Nullable Runnable outputGate) {}
 
   /** The names of these children, the first one first; empty if no code of a child runs. */
   public List<String> current() {
@@ -64,7 +68,7 @@ public final class CallChains {
       Object run,
       @Nullable Function<ClusterNode, Caller> caller) {
     Link before = link();
-    current.set(new Link(with(waiting, child), with(before.runs(), run), caller));
+    current.set(new Link(with(waiting, child), with(before.runs(), run), caller, null));
     return before;
   }
 
@@ -85,6 +89,22 @@ public final class CallChains {
     List<T> longer = new ArrayList<>(some);
     longer.add(last);
     return List.copyOf(longer);
+  }
+
+  /** Sets the gate of the code that runs on this thread, until it is left. */
+  void gateOutput(Runnable gate) {
+    Link link = current.get();
+    if (link != null) {
+      current.set(new Link(link.waiting(), link.runs(), link.caller(), gate));
+    }
+  }
+
+  /** Blocks until the code on this thread may call another child. */
+  public void awaitOutputGate() {
+    Runnable gate = link().outputGate();
+    if (gate != null) {
+      gate.run();
+    }
   }
 
   /** A call to another child throws this now, on a thread that runs code of a child. */

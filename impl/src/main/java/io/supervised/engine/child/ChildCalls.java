@@ -27,6 +27,8 @@ final class ChildCalls {
   private final AsyncResults results = new AsyncResults();
   private final @Nullable RecentCalls recent; // if they are counted
 
+  private boolean mayHoldReply; // of the call that has the turn
+
   /** No calls yet. */
   ChildCalls(LiveChild child, ChildHost host, LogContext log) {
     this.child = child;
@@ -111,6 +113,9 @@ final class ChildCalls {
     if (call.isUse()) {
       running.isUse(begun);
     }
+    if (!call.isConcurrent()) {
+      mayHoldReply = call.acceptsHeldReply();
+    }
     LogContext before = log.enter();
     try {
       call.perform(instance);
@@ -142,6 +147,26 @@ final class ChildCalls {
     } else {
       mailbox.add(new CallCompletion(commit, () -> completeLater(completion)));
     }
+  }
+
+  boolean mayHoldReply() {
+    return mayHoldReply;
+  }
+
+  /** As {@link io.supervised.engine.commit.CommitContext#replyExecutor}. */
+  Executor replyExecutor(boolean keepTurn) {
+    Executor replies = host.threads().callbacks();
+    if (!keepTurn) {
+      return replies;
+    }
+    mailbox.extendTurn();
+    return reply -> replies.execute(() -> {
+      try {
+        reply.run();
+      } finally {
+        mailbox.endTurn();
+      }
+    });
   }
 
   private void completeLater(Runnable completion) {

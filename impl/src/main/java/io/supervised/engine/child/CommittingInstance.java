@@ -2,11 +2,13 @@ package io.supervised.engine.child;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.Pipelined;
 import io.supervised.engine.child.InstanceFactory.Instance;
 import io.supervised.engine.commit.CallCommit;
 import io.supervised.engine.commit.CallMode;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.commit.CommitContext;
+import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.state.Subject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -60,12 +62,17 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
 
-    return new CallCommit(this, child.keeper(), modes.of(method))
+    CallMode mode = modes.of(method);
+    if (mode.pipelined()) {
+      host.chains().gateOutput(this::awaitOutput);
+    }
+    return new CallCommit(this, child.keeper(), mode)
         .run(() -> instance().invoke(method, arguments));
   }
 
   @Override
   public void run(Runnable task) {
+    awaitOutput();
     try {
       new CallCommit(this, child.keeper(), CallMode.ofTask(child.bean().type())).run(() -> {
         instance().run(task);
@@ -146,5 +153,25 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Override
   public void complete(Runnable completion, boolean concurrent) {
     child.calls().complete(completion, concurrent);
+  }
+
+  @Override
+  public boolean mayHoldReply() {
+    return child.calls().mayHoldReply();
+  }
+
+  @Override
+  public Executor replyExecutor(boolean keepTurn) {
+    return child.calls().replyExecutor(keepTurn);
+  }
+
+  @Override
+  public void awaitOutput() {
+    StateKeeper keeper = child.keeper();
+    if (keeper != null
+        && keeper.rules().replicatesEachCall()
+        && child.bean().type().isAnnotationPresent(Pipelined.class)) {
+      keeper.awaitEarlierWrites();
+    }
   }
 }

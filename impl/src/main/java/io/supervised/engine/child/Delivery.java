@@ -22,6 +22,11 @@ public interface Delivery {
     return false;
   }
 
+  /** Whether it accepts a stage in place of the result, so that no thread waits for replication. */
+  default boolean acceptsHeldReply() {
+    return false;
+  }
+
   /** Whether it postpones the passivation or expiry of the child. */
   default boolean isUse() {
     return true;

@@ -40,7 +40,8 @@ public final class CallCommit {
   }
 
   /**
-   * Returns or throws what the invocation does; a stage is replaced by one that completes after the commit.
+   * Returns or throws what the invocation does; a stage is replaced by one that completes after the commit. A result may
+   * come as a {@link HeldReply}.
    *
    * @throws io.supervised.OutcomeUnknownException if the changes of the call may be lost
    */
@@ -63,8 +64,8 @@ public final class CallCommit {
       if (result instanceof CompletionStage<?> stage) {
         return finishAfter(stage);
       }
-      finish(null);
-      return result;
+      applyOutcome(null);
+      return reply(result);
     } finally {
       CallTransactions.bind(outer);
     }
@@ -101,6 +102,9 @@ public final class CallCommit {
       }
     }
     child.crash(thrown);
+    if (keeper != null && mode.pipelined() && keeper.rules().replicatesEachCall()) {
+      keeper.awaitEarlierWrites(); // the exception may reveal their state
+    }
   }
 
   private <T> CompletionStage<T> finishAfter(CompletionStage<T> stage) {
@@ -150,6 +154,26 @@ public final class CallCommit {
   }
 
   private void finish(@Nullable Throwable thrown) {
+    applyOutcome(thrown);
+    if (keeper != null && keeper.rules().replicatesEachCall()) {
+      keeper.awaitReplication();
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
+  private @Nullable Object reply(@Nullable Object result) {
+    if (keeper == null || !keeper.rules().replicatesEachCall()) {
+      return result;
+    }
+    CompletableFuture<WriteOutcome> write = keeper.write();
+    if (write.isDone() || mode.concurrent() || !child.mayHoldReply()) {
+      keeper.await(write);
+      return result;
+    }
+    return HeldReply.of(result, write, mode.pipelined(), keeper, child);
+  }
+
+  private void applyOutcome(@Nullable Throwable thrown) {
     if (keeper == null) {
       return;
     }
@@ -163,9 +187,6 @@ public final class CallCommit {
       } else {
         checkpoint(keeper);
       }
-    }
-    if (keeper.rules().replicatesEachCall()) {
-      keeper.awaitReplication();
     }
   }
 

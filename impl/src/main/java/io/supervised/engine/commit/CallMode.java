@@ -2,24 +2,26 @@ package io.supervised.engine.commit;
 
 import io.supervised.Atomic;
 import io.supervised.Concurrent;
+import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
 import io.supervised.engine.stub.Declarations;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /** How a call treats the kept state, according to the annotations of its method. */
-public record CallMode(boolean atomic, boolean readOnly, boolean concurrent) {
+public record CallMode(boolean atomic, boolean readOnly, boolean concurrent, boolean pipelined) {
   public static CallMode of(Class<?> bean, Method method) {
     Declarations declared = Declarations.of(bean, method);
     return new CallMode(
         isAtomic(bean) || declared.onMethodOrType(Atomic.class).isPresent(),
         declared.onMethod(ReadOnly.class).isPresent(),
-        declared.onMethodOrType(Concurrent.class).isPresent());
+        declared.onMethodOrType(Concurrent.class).isPresent(),
+        bean.isAnnotationPresent(Pipelined.class));
   }
 
   /** The mode of a task that a child has scheduled. */
   public static CallMode ofTask(Class<?> bean) {
-    return new CallMode(isAtomic(bean), false, false);
+    return new CallMode(isAtomic(bean), false, false, bean.isAnnotationPresent(Pipelined.class));
   }
 
   private static boolean isAtomic(@Nullable Class<?> type) {

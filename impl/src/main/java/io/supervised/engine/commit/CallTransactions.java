@@ -77,6 +77,7 @@ public final class CallTransactions {
     if (keeper.isFrozen()) {
       throw child.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
     }
+    child.awaitOutput();
     if (atomic || keeper.rules().replicatesEachCall()) {
       withoutTracking(this::prepareState);
     }

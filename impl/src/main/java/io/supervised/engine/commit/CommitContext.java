@@ -36,6 +36,15 @@ public interface CommitContext {
   /** Keeps the mailbox from starting the next call. The executor accepts one task, after which the mailbox continues. */
   Executor extendTurn();
 
+  /** Whether the caller of the call that has the turn accepts a {@link HeldReply}. */
+  boolean mayHoldReply();
+
+  /** Accepts one task, which sends a held reply; with {@code keepTurn} the next call starts after it. */
+  Executor replyExecutor(boolean keepTurn);
+
+  /** Blocks until the state of earlier pipelined calls is replicated, and throws if that fails. */
+  void awaitOutput();
+
   /** Runs the completion of a call between other calls, or beside them; also while the activation stops. */
   void complete(Runnable completion, boolean concurrent);
 }

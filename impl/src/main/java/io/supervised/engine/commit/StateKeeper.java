@@ -273,20 +273,44 @@ public final class StateKeeper {
 
   /** Blocks until all members have the checkpoint, or throws {@link io.supervised.OutcomeUnknownException}. */
   void awaitReplication() {
+    await(write());
+  }
+
+  /** As {@link #awaitReplication} for the writes so far; starts none unless the last one has failed. */
+  public void awaitEarlierWrites() {
+    CompletableFuture<WriteOutcome> last;
+    synchronized (this) {
+      last = lastWrite;
+    }
+    if (last != null) {
+      await(last.isDone() && !last.join().isSafe() ? write() : last);
+    }
+  }
+
+  void await(CompletableFuture<WriteOutcome> write) {
     WriteOutcome outcome;
     try {
-      outcome = write().get();
+      outcome = write.get();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
       throw child.outcomeUnknown("the thread was interrupted during the write");
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     }
-    if (outcome == WriteOutcome.NOT_STORED) {
-      throw CommitLog.LOG.notStored(child.childName());
-    } else if (!outcome.isSafe()) {
-      throw child.outcomeUnknown(outcome.description());
+    if (!outcome.isSafe()) {
+      throw unacknowledged(outcome);
     }
+  }
+
+  RuntimeException unacknowledged(WriteOutcome outcome) {
+    return outcome == WriteOutcome.NOT_STORED
+        ? CommitLog.LOG.notStored(child.childName())
+        : child.outcomeUnknown(outcome.description());
+  }
+
+  @Nullable
+  Object copyOf(@Nullable Object result) {
+    return codec.isolated(result, "result");
   }
 
   StateWriter writer() {

@@ -55,6 +55,9 @@ final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
   volatile Snapshot left = Snapshot.NONE;
   /** Whether all members get what is kept; null for not yet. */
   volatile CompletableFuture<Boolean> kept = CompletableFuture.completedFuture(true);
+  /** Whether calls come from another thread, which needs no blocked thread for its reply. */
+  volatile boolean holdsReplies;
+
   /** Of the last end. */
   volatile @Nullable Throwable cause;
 
@@ -255,6 +258,11 @@ final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
   /** A call whose end goes into the diary as {@code name: result}, or as {@code name: the reason why not}. */
   Delivery call(String name, Method method) {
     return new Delivery() {
+      @Override
+      public boolean acceptsHeldReply() {
+        return holdsReplies;
+      }
+
       @Override
       public boolean isConcurrent() {
         return method.isAnnotationPresent(Concurrent.class);
