@@ -17,6 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <hazelcast.version>5.7.0</hazelcast.version>
     <pekko.version>1.7.0</pekko.version>
+    <database />
     <rows>all</rows>
     <products>all</products>
     <turns>5</turns>
@@ -59,6 +60,16 @@
       <artifactId>hazelcast</artifactId>
       <version>${hazelcast.version}</version>
     </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>7.1.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -85,6 +96,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
+                    <argument>-Ddatabase=${database}</argument>
                     <argument>-cp</argument>
                     <classpath />
                     <argument>io.supervised.comparison.Comparison</argument>

@@ -1,19 +1,15 @@
 package io.supervised.comparison;
 
-import io.supervised.benchmarks.Latency;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 
-/** Calls to counters of another node, and of the own one. */
+/** Remote and local calls that replicate nothing. */
 final class Calls implements Row {
 
   private static final int COUNTERS = 2_000;
   private static final int COUNTERS_OF_A_NODE = 100;
-  private static final int MANY = 64;
-  private static final int SETTLED_TURNS = 2;
-  private static final double QUICKER = 1.05;
 
   @Override
   public String name() {
@@ -22,7 +18,7 @@ final class Calls implements Row {
 
   @Override
   public List<Product> products() {
-    return List.of(Product.SUPERVISED, Product.JGROUPS, Product.PEKKO, Product.HAZELCAST);
+    return List.of(Product.SUPERVISED, Product.JGROUPS, Product.PEKKO);
   }
 
   @Override
@@ -31,52 +27,20 @@ final class Calls implements Row {
       cluster.create(0, COUNTERS);
       Waiting.until(
           "counters on each node", () -> Collections.min(cluster.counts()) >= COUNTERS_OF_A_NODE);
-      String there = counters(cluster.last());
-      warmUp(cluster, 1, there);
-      figures.add("remote call, µs", turn(cluster, 1, there).micros());
-      warmUp(cluster, MANY, there);
-      long before = cluster.processorNanos();
-      double perSecond = turn(cluster, MANY, there).perSecond();
-      figures.add("remote calls in a second, 64 under way", perSecond);
-      figures.add(
-          "processor time of a remote call, µs",
-          (cluster.processorNanos() - before) / 1e3 / (perSecond * Latency.SECONDS));
+      BitSet there = counters(cluster.last());
+      Turn.warm(cluster, Workload.IN_FLIGHT, there)
+          .reportThroughput("remote, 64 in flight", figures);
+      Turn.warm(cluster, 1, there).reportLatency("remote, one at a time", figures);
       if (product != Product.JGROUPS) { // there it is a cell of an array
-        String here = counters(cluster.first());
-        warmUp(cluster, MANY, here);
-        figures.add(
-            "calls in a second on the own node, 64 under way",
-            turn(cluster, MANY, here).perSecond());
+        Turn.warm(cluster, Workload.IN_FLIGHT, counters(cluster.first()))
+            .reportThroughput("local, 64 in flight", figures);
       }
     }
   }
 
-  /**
-   * What calls took in a while.
-   *
-   * @param micros the median
-   */
-  private record Turn(double micros, double perSecond) {}
-
-  private static String counters(NodeProcess node) throws IOException {
+  private static BitSet counters(NodeProcess node) throws IOException {
     BitSet counters = node.here();
     counters.clear(COUNTERS, Math.max(COUNTERS, counters.length()));
-    return Cluster.text(counters);
-  }
-
-  /** Calls until the JVMs have compiled what that takes: until they have hardly become quicker for a while. */
-  private static void warmUp(Cluster cluster, int underWay, String counters) throws IOException {
-    double best = 0;
-    int since = 0;
-    while (since < SETTLED_TURNS) {
-      double perSecond = turn(cluster, underWay, counters).perSecond();
-      since = perSecond > QUICKER * best ? 0 : since + 1;
-      best = Math.max(best, perSecond);
-    }
-  }
-
-  private static Turn turn(Cluster cluster, int underWay, String counters) throws IOException {
-    String[] seen = cluster.first().ask("latency " + underWay + " " + counters).split(" ", -1);
-    return new Turn(Double.parseDouble(seen[0]), Double.parseDouble(seen[1]));
+    return counters;
   }
 }

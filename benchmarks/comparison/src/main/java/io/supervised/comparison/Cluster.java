@@ -10,13 +10,19 @@ import java.util.List;
 final class Cluster implements AutoCloseable {
 
   private final Product product;
+  private final Workload workload;
   private final List<NodeProcess> nodes = new ArrayList<>();
 
   /** One whose nodes start together, and have joined. */
   Cluster(Product product, int size) throws IOException {
+    this(product, size, Workload.PLAIN);
+  }
+
+  Cluster(Product product, int size, Workload workload) throws IOException {
+    this.workload = workload;
     this.product = product;
     for (int number = 0; number < size; number++) {
-      nodes.add(new NodeProcess(product, number, size));
+      nodes.add(new NodeProcess(product, number, size, workload));
     }
     try {
       for (NodeProcess node : nodes) {
@@ -38,7 +44,7 @@ final class Cluster implements AutoCloseable {
 
   /** One more node, which has joined. */
   void grow() throws IOException {
-    NodeProcess node = new NodeProcess(product, nodes.size(), nodes.size() + 1);
+    NodeProcess node = new NodeProcess(product, nodes.size(), nodes.size() + 1, workload);
     nodes.add(node);
     node.answer();
   }
@@ -76,9 +82,13 @@ final class Cluster implements AutoCloseable {
 
   /** The processor time of all nodes, in nanoseconds: unlike a clock, it does not see what else the machine does. */
   long processorNanos() throws IOException {
+    return sum("processor");
+  }
+
+  long sum(String question) throws IOException {
     long sum = 0;
     for (NodeProcess node : nodes) {
-      sum += node.number("processor");
+      sum += node.number(question);
     }
     return sum;
   }

@@ -8,8 +8,24 @@ import java.util.function.Predicate;
 /** Measures the rows in turns, one product after the other, so that what else the machine does meets them all. */
 public final class Comparison {
 
+  private static final String DATABASE = System.getProperty("database", "");
   private static final List<Row> ROWS = List.of(
-      new Calls(), new Starts(), new Idleness(), new Crashes(), new Changes(), new ColdStarts());
+      new Calls(),
+      new WorkloadCalls(
+          "durable-counter", new Workload(Workload.Work.COUNTER, true, ""), Product.HAZELCAST),
+      new WorkloadCalls(
+          "durable-order", new Workload(Workload.Work.ORDER, true, ""), Product.HAZELCAST),
+      new WorkloadCalls(
+          "stored-counter", new Workload(Workload.Work.COUNTER, true, DATABASE), Product.JDBC),
+      new WorkloadCalls(
+          "stored-order", new Workload(Workload.Work.ORDER, true, DATABASE), Product.JDBC),
+      new WorkloadCalls(
+          "blocking", new Workload(Workload.Work.BLOCKING, false, ""), Product.THREAD_POOL),
+      new Starts(),
+      new Idleness(),
+      new Crashes(),
+      new Changes(),
+      new ColdStarts());
 
   private Comparison() {}
 

@@ -15,23 +15,28 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** An entry of a map for each counter, as an object with one backup; a call is an entry processor where the entry is. */
+/** An entry of a map for each counter, as an object with one synchronous backup, or two if the workload is durable; a call is an entry processor where the entry is. */
 final class HazelcastContender implements Contender {
 
   private static final int PORT = 19_700;
   private static final int BATCH = 1_000;
 
   private final HazelcastInstance node = Hazelcast.newHazelcastInstance(configuration());
-  private final IMap<Integer, Long> map = node.getMap("counters");
+  private final IMap<Integer, Object> map = node.getMap("counters");
 
   /** What runs at the entry and at its backup. */
-  private record Add(int amount) implements EntryProcessor<Integer, Long, Long> {
+  private record Add(int amount) implements EntryProcessor<Integer, Object, Long> {
 
     private static final long serialVersionUID = 1L;
 
     @Override
-    public Long process(Map.Entry<Integer, Long> entry) {
-      long value = entry.getValue() + amount;
+    public Long process(Map.Entry<Integer, Object> entry) {
+      if (entry.getValue() instanceof Order order) {
+        Order paid = order.pay(amount);
+        entry.setValue(paid);
+        return paid.paid();
+      }
+      long value = (Long) entry.getValue() + amount;
       entry.setValue(value);
       return value;
     }
@@ -42,7 +47,9 @@ final class HazelcastContender implements Contender {
         .setProperty("hazelcast.logging.type", "none")
         .setProperty("hazelcast.phone.home.enabled", "false")
         .setProperty("hazelcast.shutdownhook.enabled", "false")
-        .addMapConfig(new MapConfig("counters").setInMemoryFormat(InMemoryFormat.OBJECT));
+        .addMapConfig(new MapConfig("counters")
+            .setInMemoryFormat(InMemoryFormat.OBJECT)
+            .setBackupCount(Workload.ofThisNode().durable() ? 2 : 1));
     NetworkConfig network = configuration.getNetworkConfig().setPort(PORT);
     network.getInterfaces().setEnabled(true).addInterface("127.0.0.1");
     JoinConfig join = network.getJoin();
@@ -62,10 +69,11 @@ final class HazelcastContender implements Contender {
 
   @Override
   public void create(int from, int to) throws Exception {
+    Object initial = Workload.ofThisNode().work() == Workload.Work.ORDER ? Order.sample() : 0L;
     for (int first = from; first < to; first += BATCH) {
-      Map<Integer, Long> batch = new HashMap<>();
+      Map<Integer, Object> batch = new HashMap<>();
       for (int counter = first; counter < Math.min(first + BATCH, to); counter++) {
-        batch.put(counter, 0L);
+        batch.put(counter, initial);
       }
       map.setAllAsync(batch).toCompletableFuture().get(1, TimeUnit.MINUTES);
     }

@@ -74,6 +74,7 @@ final class NodeMain {
       case "here" -> Base64.getEncoder().encodeToString(contender.here().toByteArray());
       case "processor" ->
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
+      case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
       case "recovery" -> Recovery.millis(contender, counters(question[1]));
@@ -102,7 +103,7 @@ final class NodeMain {
           ? CompletableFuture.completedStage(addNow(counter))
           : contender.add(counter, 1);
     });
-    return seen.p50() + " " + seen.perSecond();
+    return seen.p50() + " " + seen.p99() + " " + seen.perSecond();
   }
 
   private long addNow(int counter) {

@@ -6,8 +6,10 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.List;
 
 /** A node in a process of its own, seen from here. */
 final class NodeProcess {
@@ -17,24 +19,26 @@ final class NodeProcess {
   private final BufferedReader answers;
 
   /** Starts it, and does not wait. What it logs is in a file beside the results. */
-  NodeProcess(Product product, int number, int size) throws IOException {
-    process = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xms256m",
-            "-Xmx1g",
-            // without it, CompletableFuture begins a thread for each task on a machine with two
-            // cores
-            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
-            "-Djava.net.preferIPv4Stack=true",
-            // Hazelcast asks for these
-            "--add-opens=java.base/java.lang=ALL-UNNAMED",
-            "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("java.class.path"),
-            NodeMain.class.getName(),
-            product.name(),
-            Integer.toString(number),
-            Integer.toString(size))
+  NodeProcess(Product product, int number, int size, Workload workload) throws IOException {
+    List<String> command = new ArrayList<>(List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-Xms256m",
+        "-Xmx1g",
+        // without it, CompletableFuture begins a thread for each task on a machine with two
+        // cores
+        "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
+        "-Djava.net.preferIPv4Stack=true",
+        // Hazelcast asks for these
+        "--add-opens=java.base/java.lang=ALL-UNNAMED",
+        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+        "-cp",
+        System.getProperty("java.class.path"),
+        NodeMain.class.getName(),
+        product.name(),
+        Integer.toString(number),
+        Integer.toString(size)));
+    command.addAll(1, workload.options());
+    process = new ProcessBuilder(command)
         .redirectError(Results.file(product.name() + "-" + number + ".log").toFile())
         .start();
     orders = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);

@@ -6,7 +6,9 @@ enum Product {
   JGROUPS("raw JGroups"),
   INFINISPAN("Infinispan"),
   PEKKO("Pekko"),
-  HAZELCAST("Hazelcast");
+  HAZELCAST("Hazelcast"),
+  JDBC("plain JDBC"),
+  THREAD_POOL("thread pool");
 
   private final String title;
 
@@ -22,6 +24,8 @@ enum Product {
       case INFINISPAN -> new InfinispanContender();
       case PEKKO -> new PekkoContender();
       case HAZELCAST -> new HazelcastContender();
+      case JDBC -> new JdbcContender();
+      case THREAD_POOL -> new PooledContender();
     };
   }
 

@@ -4,38 +4,40 @@ import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.Keep;
+import io.supervised.Pipelined;
 import io.supervised.StartResult;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import javax.sql.DataSource;
 
-/** A child for each counter, in Weld SE, with all defaults. */
+/** A child for each counter, in Weld SE, with the defaults except for what the workload asks. */
 final class SupervisedContender implements Contender {
 
   private static final String PREFIX = "counter-";
 
+  private static final Workload WORKLOAD = Workload.ofThisNode();
   private final SeContainer container = container();
   private final Supervisor supervisor = container.select(Supervisor.class).get();
 
-  /** The supervised bean. Its value moves with it. */
-  @Supervised(autoStart = false)
-  public static class Counter {
+  /** What the supervised beans share. */
+  public abstract static class Numbered {
 
     @Inject
     ChildContext self;
-
-    @Keep
-    private long value;
 
     @PostConstruct
     void begin() {
@@ -51,19 +53,76 @@ final class SupervisedContender implements Contender {
       return Integer.parseInt(self.name().substring(PREFIX.length()));
     }
 
+    public abstract long add(int amount);
+  }
+
+  @Supervised(autoStart = false)
+  public static class Counter extends Numbered {
+    @Keep
+    private long value;
+
+    @Override
     public long add(int amount) {
+      if (WORKLOAD.work() == Workload.Work.BLOCKING) {
+        Workload.block();
+      }
       value += amount;
       return value;
     }
   }
 
+  @Supervised(autoStart = false)
+  public static class OrderChild extends Numbered {
+    @Keep
+    private Order order = Order.sample();
+
+    @Override
+    public long add(int amount) {
+      order = order.pay(amount);
+      return order.paid();
+    }
+  }
+
+  @Pipelined
+  @Supervised(autoStart = false)
+  public static class HotCounter extends Counter {}
+
+  @Pipelined
+  @Supervised(autoStart = false)
+  public static class HotOrder extends OrderChild {}
+
+  /** The data source of the store. */
+  public static class Database {
+    @Produces
+    @Named("store")
+    @ApplicationScoped
+    DataSource store() {
+      return WORKLOAD.pool(4);
+    }
+  }
+
+  private static Class<? extends Numbered> bean(int counter) {
+    boolean hot = WORKLOAD.durable() && counter >= WorkloadCalls.FIRST_HOT;
+    if (WORKLOAD.work() == Workload.Work.ORDER) {
+      return hot ? HotOrder.class : OrderChild.class;
+    }
+    return hot ? HotCounter.class : Counter.class;
+  }
+
   private static SeContainer container() {
     System.setProperty("supervised.cluster.name", "comparison");
     System.setProperty("supervised.transport.port", "19300");
+    if (WORKLOAD.durable()) {
+      System.setProperty("supervised.defaults.durability", "each-call");
+    }
+    if (!WORKLOAD.database().isEmpty()) {
+      System.setProperty("supervised.store.data-source", "store");
+      System.setProperty("supervised.store.on-failure", "refuse");
+    }
     return SeContainerInitializer.newInstance()
         .disableDiscovery()
         .addExtensions(new SupervisedExtension())
-        .addBeanClasses(Counter.class)
+        .addBeanClasses(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class)
         .initialize();
   }
 
@@ -77,7 +136,7 @@ final class SupervisedContender implements Contender {
   public void create(int from, int to) throws Exception {
     List<ChildSpec<?>> left = new ArrayList<>();
     for (int counter = from; counter < to; counter++) {
-      left.add(ChildSpec.of(Counter.class).named(PREFIX + counter).build());
+      left.add(ChildSpec.of(bean(counter)).named(PREFIX + counter).build());
     }
     Waiting.until("the start of all counters", () -> {
       start(left);
@@ -91,8 +150,8 @@ final class SupervisedContender implements Contender {
     left.removeIf(asked -> !(results.next() instanceof StartResult.Rejected));
   }
 
-  private Child<Counter> child(int counter) {
-    return supervisor.child(Counter.class, PREFIX + counter);
+  private Child<? extends Numbered> child(int counter) {
+    return supervisor.child(bean(counter), PREFIX + counter);
   }
 
   @Override

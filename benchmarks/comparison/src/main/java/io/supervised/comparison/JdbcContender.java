@@ -1,0 +1,53 @@
+package io.supervised.comparison;
+
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+
+/** A row for each counter; a call is SELECT FOR UPDATE, UPDATE and COMMIT. An order is read and written as 1 kB, without serializing it. */
+final class JdbcContender extends PooledContender {
+  private final Workload workload = Workload.ofThisNode();
+  private final DataSource database = workload.pool(Workload.IN_FLIGHT);
+
+  @Override
+  public void create(int from, int to) throws Exception {
+    try (Connection connection = database.getConnection();
+        Statement create = connection.createStatement();
+        PreparedStatement insert = connection.prepareStatement(
+            "INSERT INTO counter SELECT id, ? FROM generate_series(?, ?) id")) {
+      create.execute("CREATE TABLE IF NOT EXISTS counter (id int PRIMARY KEY, state bytea)");
+      insert.setBytes(1, new byte[workload.work() == Workload.Work.ORDER ? 1_024 : Long.BYTES]);
+      insert.setInt(2, from);
+      insert.setInt(3, to - 1);
+      insert.executeUpdate();
+    }
+    super.create(from, to);
+  }
+
+  @Override
+  public long addNow(int counter, int amount) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement select =
+            connection.prepareStatement("SELECT state FROM counter WHERE id = ? FOR UPDATE");
+        PreparedStatement update =
+            connection.prepareStatement("UPDATE counter SET state = ? WHERE id = ?")) {
+      connection.setAutoCommit(false);
+      select.setInt(1, counter);
+      ByteBuffer state;
+      try (ResultSet row = select.executeQuery()) {
+        row.next();
+        state = ByteBuffer.wrap(row.getBytes(1));
+      }
+      state.putLong(0, state.getLong(0) + amount);
+      update.setBytes(1, state.array());
+      update.setInt(2, counter);
+      update.executeUpdate();
+      connection.commit();
+      return state.getLong(0);
+    }
+  }
+}

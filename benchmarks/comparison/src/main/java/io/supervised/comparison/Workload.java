@@ -1,0 +1,51 @@
+package io.supervised.comparison;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+
+/**
+ * What a call does, and which guarantee it has. A node reads it from its system properties.
+ *
+ * @param durable whether three nodes have the state before the reply
+ * @param database the JDBC URL of a PostgreSQL database that must also have it; empty for none
+ */
+record Workload(Work work, boolean durable, String database) {
+  static final Workload PLAIN = new Workload(Work.COUNTER, false, "");
+  static final int IN_FLIGHT = 64;
+
+  enum Work {
+    COUNTER,
+    ORDER,
+    BLOCKING
+  }
+
+  static Workload ofThisNode() {
+    return new Workload(
+        Work.valueOf(System.getProperty("workload.work")),
+        Boolean.getBoolean("workload.durable"),
+        System.getProperty("workload.database"));
+  }
+
+  List<String> options() {
+    return List.of(
+        "-Dworkload.work=" + work,
+        "-Dworkload.durable=" + durable,
+        "-Dworkload.database=" + database);
+  }
+
+  /** Stands for a database query. */
+  static void block() {
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+  }
+
+  DataSource pool(int connections) {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(database);
+    pool.setSchema(WorkloadCalls.SCHEMA);
+    pool.setMaximumPoolSize(connections);
+    return pool;
+  }
+}

@@ -1,0 +1,60 @@
+package io.supervised.comparison;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+
+/** Remote calls under a {@link Workload}, against a product that gives the same guarantee. */
+record WorkloadCalls(String name, Workload workload, Product peer) implements Row {
+  /** Dropped and created for each run. */
+  static final String SCHEMA = "supervised_comparison";
+
+  /** Counters from this number on are pipelined, where a product makes that distinction. */
+  static final int FIRST_HOT = 1_500;
+
+  private static final int COUNTERS = FIRST_HOT + 100;
+
+  @Override
+  public List<Product> products() {
+    return List.of(Product.SUPERVISED, peer);
+  }
+
+  @Override
+  public void measure(Product product, Figures figures) throws Exception {
+    if (peer == Product.JDBC) {
+      createSchema();
+    }
+    boolean clustered = product != Product.JDBC && product != Product.THREAD_POOL;
+    try (Cluster cluster = new Cluster(product, clustered ? 3 : 1, workload)) {
+      cluster.create(0, COUNTERS);
+      Waiting.until(
+          "counters on each node", () -> Collections.min(cluster.counts()) >= COUNTERS / 4);
+      BitSet remote = cluster.last().here();
+      Turn.warm(cluster, Workload.IN_FLIGHT, remote.get(0, FIRST_HOT))
+          .reportThroughput(name + ", 64 in flight", figures);
+      if (peer == Product.HAZELCAST) {
+        Turn.warm(cluster, 1, remote.get(0, FIRST_HOT))
+            .reportLatency(name + ", one at a time", figures);
+        BitSet hot = new BitSet();
+        hot.set(remote.nextSetBit(FIRST_HOT));
+        Turn.warm(cluster, Workload.IN_FLIGHT, hot)
+            .reportThroughput(name + ", one hot child", figures);
+      }
+    }
+  }
+
+  private void createSchema() throws SQLException {
+    if (workload.database().isEmpty()) {
+      throw new IllegalArgumentException("give -Ddatabase=<JDBC URL of a PostgreSQL database>");
+    }
+    try (Connection connection = DriverManager.getConnection(workload.database());
+        Statement statement = connection.createStatement()) {
+      statement.execute("DROP SCHEMA IF EXISTS " + SCHEMA + " CASCADE");
+      statement.execute("CREATE SCHEMA " + SCHEMA);
+    }
+  }
+}
