@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,12 +41,15 @@ record WildFlyWithDatabase(Server wildFly, String url) implements Server {
   @Override
   public Launch prepare(NodePlan plan) throws IOException {
     Launch launch = wildFly.prepare(plan);
-    try (InputStream driver = org.postgresql.Driver.class
+    try (InputStream driver = DriverManager.getDriver(url)
+        .getClass()
         .getProtectionDomain()
         .getCodeSource()
         .getLocation()
         .openStream()) {
       Files.copy(driver, launch.deployments().orElseThrow().resolve("postgresql.jar"));
+    } catch (SQLException noDriver) {
+      throw new IOException(noDriver);
     }
     Path file = plan.folder().resolve("configuration/standalone.xml");
     Files.writeString(
