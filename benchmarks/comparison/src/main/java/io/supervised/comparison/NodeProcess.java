@@ -24,8 +24,10 @@ final class NodeProcess {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xms256m",
         "-Xmx1g",
-// as root, shortens the warm-up where busy threads would starve the JIT compilers
-"-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=-15", "-XX:+DisplayVMOutputToStderr",
+        // as root, shortens the warm-up where busy threads would starve the JIT compilers
+        "-XX:ThreadPriorityPolicy=1",
+        "-XX:CompilerThreadPriority=-15",
+        "-XX:+DisplayVMOutputToStderr",
         // without it, CompletableFuture begins a thread for each task on a machine with two
         // cores
         "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",

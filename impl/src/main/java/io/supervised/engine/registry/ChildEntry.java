@@ -4,7 +4,6 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.state.Snapshot;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +25,6 @@ public record ChildEntry(
     @Nullable ChildInfo report,
     History history) {
 
-  private static final Comparator<ChildEntry> ORDER =
-      Comparator.comparing(ChildEntry::decided).thenComparing(ChildEntry::written);
-
   /** Of a child of which nothing is to be remembered, if it is one at all. */
   public ChildEntry(
       DesiredState desired, Version decided, Version written, @Nullable ChildInfo report) {
@@ -41,7 +37,8 @@ public record ChildEntry(
   }
 
   public boolean isNewerThan(ChildEntry other) {
-    return ORDER.compare(this, other) > 0;
+    return new EntryVersions(decided, written)
+        .isNewerThan(new EntryVersions(other.decided, other.written));
   }
 
   /** What a newer build has written, in a way that this one can't read. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntryCodec {
 
-  private static final int FORMAT = 1;
+  static final int FORMAT = 1;
   private static final int DECLARED = 0;
   private static final int STARTED = 1;
   private static final int ENDED = 2;
@@ -108,8 +108,8 @@ public final class EntryCodec {
     if (other == null) {
       return true;
     }
-    Optional<ChildEntry> ours = age(entry);
-    Optional<ChildEntry> theirs = age(other);
+    Optional<EntryVersions> ours = EntryVersions.of(entry);
+    Optional<EntryVersions> theirs = EntryVersions.of(other);
     return theirs.isPresent() && (ours.isEmpty() || ours.get().isNewerThan(theirs.get()));
   }
 
@@ -131,7 +131,7 @@ public final class EntryCodec {
 
   /** The round of the epoch in which an entry was written; 0 if a newer build did, in a way that this one can't read. */
   public static long round(byte[] entry) {
-    return age(entry).map(read -> read.written().grant().round()).orElse(0L);
+    return EntryVersions.of(entry).map(read -> read.written().grant().round()).orElse(0L);
   }
 
   /**
@@ -139,7 +139,7 @@ public final class EntryCodec {
    * that this build can't read has the greatest.
    */
   public static String newness(byte[] entry) {
-    return age(entry)
+    return EntryVersions.of(entry)
         .map(read -> newness(read.decided()) + newness(read.written()))
         .orElse("f".repeat(2 * NEWNESS));
   }
@@ -170,18 +170,6 @@ public final class EntryCodec {
     return entry.desired() instanceof DesiredState.Kept kept
         ? Optional.of(kept.state())
         : Optional.empty();
-  }
-
-  /** An entry that says no more than how new it is. */
-  private static Optional<ChildEntry> age(byte[] frame) {
-    try (DataInputStream in = open(frame)) {
-      return in.readUnsignedByte() == FORMAT
-          ? Optional.of(
-              new ChildEntry(new DesiredState.AsDeclared(), version(in), version(in), null))
-          : Optional.empty();
-    } catch (IOException damaged) {
-      return Optional.empty();
-    }
   }
 
   private static DataInputStream open(byte[] frame) {

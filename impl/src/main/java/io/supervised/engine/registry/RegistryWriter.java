@@ -3,9 +3,11 @@ package io.supervised.engine.registry;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.core.GridView;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -127,7 +129,7 @@ final class RegistryWriter implements AutoCloseable {
         RegistryLog.LOG.notWritten(unwritten);
         pause();
       }
-      while (!closed && (map == null || pending.isEmpty())) {
+      while (!closed && (map == null || pending.keySet().stream().allMatch(this::mustWait))) {
         changed.await();
       }
       if (closed) {
@@ -137,10 +139,31 @@ final class RegistryWriter implements AutoCloseable {
       Iterator<Map.Entry<String, ChildEntry>> waiting = pending.entrySet().iterator();
       while (waiting.hasNext() && batch.size() < MOST_UNDER_WAY) {
         Map.Entry<String, ChildEntry> next = waiting.next();
-        batch.put(next.getKey(), next.getValue());
-        waiting.remove();
+        if (!mustWait(next.getKey())) {
+          batch.put(next.getKey(), next.getValue());
+          waiting.remove();
+        }
       }
       return batch;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** A second write of a state would only conflict with the one in flight. Meanwhile, newer states replace it. */
+  private boolean mustWait(String key) {
+    return RegistryKey.isState(key) && underWay.contains(key);
+  }
+
+  private void finished(Collection<String> keys) {
+    lock.lock();
+    try {
+      for (String key : keys) {
+        underWay.remove(key);
+        if (pending.containsKey(key)) {
+          changed.signalAll();
+        }
+      }
     } finally {
       lock.unlock();
     }
@@ -203,7 +226,7 @@ final class RegistryWriter implements AutoCloseable {
       RegistryLog.LOG.debugf(problem, "%d entries are written one by one", batch.size());
       return Set.of();
     } finally {
-      underWay.removeAll(frames.keySet());
+      finished(frames.keySet());
     }
     GridView after = replicated.view();
     for (String key : written) {
@@ -249,7 +272,7 @@ final class RegistryWriter implements AutoCloseable {
       attempt = CompletableFuture.failedStage(problem);
     }
     var unused = attempt.thenAccept(Runnable::run).whenComplete((done, problem) -> {
-      underWay.remove(child);
+      finished(List.of(child));
       room.release();
       if (problem != null) {
         failed(child, entry, problem); // also if nobody could be told
@@ -297,8 +320,9 @@ final class RegistryWriter implements AutoCloseable {
     byte[] told = replicated.get(child);
     return told == null
         ? Optional.empty()
-        : EntryCodec.read(child, told)
-            .filter(now -> now.written().grant().compareTo(entry.written().grant()) > 0);
+        : EntryVersions.of(told)
+            .filter(now -> now.written().grant().compareTo(entry.written().grant()) > 0)
+            .flatMap(later -> EntryCodec.read(child, told));
   }
 
   private void failed(String child, ChildEntry entry, Throwable problem) {
