@@ -12,7 +12,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 100 to 127. */
+/** Ids 100 to 127, and 1800 to 1849. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface ExtensionLog extends BasicLogger {
 

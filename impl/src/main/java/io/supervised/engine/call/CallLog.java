@@ -21,7 +21,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 170 to 199. */
+/** Ids 170 to 199, and 1050, 1750 to 1799. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface CallLog extends BasicLogger {
 

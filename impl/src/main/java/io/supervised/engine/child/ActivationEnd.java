@@ -269,7 +269,7 @@ final class ActivationEnd {
     timedOut = true;
     interruptLoop();
     if (keeper != null) {
-      keeper.timeOut();
+      keeper.replication().timeOut();
     }
     calls.interrupt();
     if (worker != null && !isWaiting()) {

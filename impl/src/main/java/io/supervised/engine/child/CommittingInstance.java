@@ -171,7 +171,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
     if (keeper != null
         && keeper.rules().replicatesEachCall()
         && child.bean().type().isAnnotationPresent(Pipelined.class)) {
-      keeper.awaitEarlierWrites();
+      keeper.replication().awaitEarlierWrites();
     }
   }
 }

@@ -103,7 +103,7 @@ public final class CallCommit {
     }
     child.crash(thrown);
     if (keeper != null && mode.pipelined() && keeper.rules().replicatesEachCall()) {
-      keeper.awaitEarlierWrites(); // the exception may reveal their state
+      keeper.replication().awaitEarlierWrites(); // the exception may reveal their state
     }
   }
 
@@ -156,7 +156,7 @@ public final class CallCommit {
   private void finish(@Nullable Throwable thrown) {
     applyOutcome(thrown);
     if (keeper != null && keeper.rules().replicatesEachCall()) {
-      keeper.awaitReplication();
+      keeper.replication().writeAndAwait();
     }
   }
 
@@ -165,9 +165,9 @@ public final class CallCommit {
     if (keeper == null || !keeper.rules().replicatesEachCall()) {
       return result;
     }
-    CompletableFuture<WriteOutcome> write = keeper.write();
+    CompletableFuture<WriteOutcome> write = keeper.replication().write();
     if (write.isDone() || mode.concurrent() || !child.mayHoldReply()) {
-      keeper.await(write);
+      keeper.replication().await(write);
       return result;
     }
     return HeldReply.of(result, write, mode.pipelined(), keeper, child);

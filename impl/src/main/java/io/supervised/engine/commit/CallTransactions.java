@@ -90,8 +90,10 @@ public final class CallTransactions {
     } catch (Exception failed) {
       throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
     }
-    if (keeper.writer() instanceof TransactionalWriter row) {
-      keeper.awaitReplication(); // or a concurrent read would write the old state with a later
+    if (keeper.replication().writer() instanceof TransactionalWriter row) {
+      keeper
+          .replication()
+          .writeAndAwait(); // or a concurrent read would write the old state with a later
       // version
       row.writeInTransaction(state);
       prepared = state;
@@ -108,7 +110,7 @@ public final class CallTransactions {
     prepared = null;
     try {
       return reported == Transaction.Outcome.COMMITTED
-              || keeper.writer().open().hasSameContent(written)
+              || keeper.replication().writer().open().hasSameContent(written)
           ? Transaction.Outcome.COMMITTED
           : reported;
     } catch (RuntimeException unreadable) {
@@ -160,7 +162,7 @@ public final class CallTransactions {
     keeper.markStale();
     lastCommitted = keeper.savepoint();
     if (keeper.rules().replicatesEachCall()) {
-      var unused = keeper.write();
+      var unused = keeper.replication().write();
     }
   }
 

@@ -11,7 +11,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 1600 to 1649. */
+/** Ids 1600 to 1649, and 1051. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface CommitLog extends BasicLogger {
   CommitLog LOG =

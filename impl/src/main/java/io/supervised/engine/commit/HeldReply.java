@@ -41,7 +41,7 @@ public final class HeldReply extends CompletableFuture<@Nullable Object> {
           if (outcome.isSafe()) {
             reply.complete(result);
           } else {
-            reply.completeExceptionally(keeper.unacknowledged(outcome));
+            reply.completeExceptionally(keeper.replication().unacknowledged(outcome));
           }
         },
         replying);

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the checkpoint of one activation, which is its state after the last answered call, and passes it to the {@link StateWriter}.
+ * Holds the checkpoint of one activation, which is its state after the last answered call, and rolls the instance back to it.
  *
  * <p>Thread-safe. No code of the bean runs under this object's monitor, so an activation that hangs can still be closed.
  */
@@ -26,7 +25,7 @@ public final class StateKeeper {
   private final CommitContext child;
   private final StateRules rules;
   private final Codec codec;
-  private final StateWriter writer;
+  private final CheckpointReplication replication;
 
   /** Orders the snapshots of concurrent calls. */
   private final Object snapshots = new Object();
@@ -46,14 +45,6 @@ public final class StateKeeper {
   private volatile @Nullable SnapshotFailure failure;
   private boolean failureLogged;
 
-  /** The state as restored; null once another one was written. */
-  private @Nullable Snapshot restored;
-
-  private @Nullable Snapshot written;
-  private @Nullable CompletableFuture<WriteOutcome> lastWrite;
-  private boolean timedOut;
-  private boolean closed;
-
   /** Why the state cannot be saved, and since when. */
   public record SnapshotFailure(Throwable cause, Instant since) {}
 
@@ -61,7 +52,11 @@ public final class StateKeeper {
     this.child = child;
     this.rules = rules;
     this.codec = codec;
-    this.writer = writer;
+    this.replication = new CheckpointReplication(child, writer, () -> checkpoint);
+  }
+
+  public CheckpointReplication replication() {
+    return replication;
   }
 
   public StateRules rules() {
@@ -70,12 +65,10 @@ public final class StateKeeper {
 
   /** Restores a new instance; throws whatever its code throws. */
   public void open(Subject created) throws Exception {
-    checkpoint = writer.open();
+    checkpoint = replication.writer().open();
     restore(created);
     takeInitialCheckpoint();
-    synchronized (this) {
-      restored = checkpoint;
-    }
+    replication.restored(checkpoint);
     if (!rules.callbacks().afterRestore().isEmpty()) {
       StateRules.invoke(created, rules.callbacks().afterRestore());
       takeInitialCheckpoint();
@@ -177,9 +170,7 @@ public final class StateKeeper {
   /** Whether the instance still has the state that it restored. Called between calls. */
   public boolean isUnchanged() {
     Snapshot present = savepoint();
-    synchronized (this) {
-      return present != null && present.hasSameContent(restored);
-    }
+    return present != null && replication.isRestored(present);
   }
 
   // ---- rollback
@@ -240,81 +231,13 @@ public final class StateKeeper {
   /** Takes a checkpoint and replicates it; completes with false if either fails. */
   public CompletionStage<Boolean> save() {
     return tryCheckpoint()
-        ? write().thenApply(WriteOutcome::isSafe)
+        ? replication.write().thenApply(WriteOutcome::isSafe)
         : CompletableFuture.completedStage(false);
-  }
-
-  /**
-   * Replicates the checkpoint, unless this activation has done so. A restored state is written once too: its writer may have died when only
-   * some members had it.
-   */
-  synchronized CompletableFuture<WriteOutcome> write() {
-    if (closed) {
-      return WriteOutcome.ACTIVATION_ENDED.completed();
-    }
-    CompletableFuture<WriteOutcome> last = lastWrite;
-    if (last != null
-        && checkpoint.hasSameContent(written)
-        && (!last.isDone() || last.join().isSafe())) {
-      return last;
-    }
-    if (!checkpoint.hasSameContent(restored)) {
-      restored = null;
-    }
-    CompletableFuture<WriteOutcome> next =
-        writer.write(checkpoint, restored == null).toCompletableFuture();
-    written = checkpoint;
-    lastWrite = next;
-    if (timedOut) {
-      next.complete(WriteOutcome.TIMED_OUT);
-    }
-    return next;
-  }
-
-  /** Blocks until all members have the checkpoint, or throws {@link io.supervised.OutcomeUnknownException}. */
-  void awaitReplication() {
-    await(write());
-  }
-
-  /** As {@link #awaitReplication} for the writes so far; starts none unless the last one has failed. */
-  public void awaitEarlierWrites() {
-    CompletableFuture<WriteOutcome> last;
-    synchronized (this) {
-      last = lastWrite;
-    }
-    if (last != null) {
-      await(last.isDone() && !last.join().isSafe() ? write() : last);
-    }
-  }
-
-  void await(CompletableFuture<WriteOutcome> write) {
-    WriteOutcome outcome;
-    try {
-      outcome = write.get();
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      throw child.outcomeUnknown("the thread was interrupted during the write");
-    } catch (ExecutionException impossible) {
-      throw new IllegalStateException(impossible);
-    }
-    if (!outcome.isSafe()) {
-      throw unacknowledged(outcome);
-    }
-  }
-
-  RuntimeException unacknowledged(WriteOutcome outcome) {
-    return outcome == WriteOutcome.NOT_STORED
-        ? CommitLog.LOG.notStored(child.childName())
-        : child.outcomeUnknown(outcome.description());
   }
 
   @Nullable
   Object copyOf(@Nullable Object result) {
     return codec.isolated(result, "result");
-  }
-
-  StateWriter writer() {
-    return writer;
   }
 
   // ---- the end
@@ -326,18 +249,6 @@ public final class StateKeeper {
 
   boolean isFrozen() {
     return frozen;
-  }
-
-  /** Releases calls that wait for replication, because the shutdown timeout has expired. The write continues. */
-  public void timeOut() {
-    CompletableFuture<WriteOutcome> pending;
-    synchronized (this) {
-      timedOut = true;
-      pending = lastWrite;
-    }
-    if (pending != null) {
-      pending.complete(WriteOutcome.TIMED_OUT);
-    }
   }
 
   /** Runs the last callbacks of a graceful stop, then writes the state; throws what its snapshot throws. */
@@ -374,13 +285,13 @@ public final class StateKeeper {
   }
 
   private synchronized void closeAfterWrite() {
-    var unused = write(); // the segment waits for it before a handoff
+    var unused = replication.write(); // the segment waits for it before a handoff
     discard();
   }
 
   /** Writes nothing more. */
   public synchronized void discard() {
     frozen = true;
-    closed = true;
+    replication.close();
   }
 }

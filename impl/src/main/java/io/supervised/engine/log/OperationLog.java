@@ -13,7 +13,7 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 50 to 69. */
+/** Ids 50 to 69, and 1700 to 1749. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface OperationLog extends BasicLogger {
 
