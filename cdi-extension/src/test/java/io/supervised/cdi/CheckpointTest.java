@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.AfterRestore;
 import io.supervised.Atomic;
+import io.supervised.BeforeLastSnapshot;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.Concurrent;
@@ -21,8 +22,12 @@ import io.supervised.Token;
 import io.supervised.TransactionalState;
 import io.supervised.engine.TestPorts;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,6 +204,17 @@ class CheckpointTest {
   }
 
   @Test
+  void a_snapshot_that_races_with_other_code_of_the_child_is_no_reason_to_refuse_a_stop() {
+    Account account = child(Account.class, "racing");
+    account.race(new Racing());
+    account.add();
+
+    supervisor.restartChild("racing");
+
+    assertThat(account.add()).isEqualTo(2);
+  }
+
+  @Test
   void a_read_only_method_takes_no_snapshot() {
     Counted counted = child(Counted.class, "read");
     counted.add();
@@ -276,6 +292,18 @@ class CheckpointTest {
       fail();
     }
 
+    void race(Racing racing) {
+      racing.changing = true;
+      attachment = racing;
+    }
+
+    @BeforeLastSnapshot
+    void endRace() {
+      if (attachment instanceof Racing racing) {
+        racing.changing = false;
+      }
+    }
+
     void spoil(boolean spoilt) {
       attachment = spoilt ? new Line() : null;
     }
@@ -347,6 +375,19 @@ class CheckpointTest {
   }
 
   static class Line {}
+
+  /** Behaves like a collection that a work loop is changing. */
+  static class Racing implements Serializable {
+    private static final long serialVersionUID = 1L;
+    boolean changing;
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+      if (changing) {
+        throw new ConcurrentModificationException();
+      }
+      out.defaultWriteObject();
+    }
+  }
 
   record Order(String id, Line line) {}
 

@@ -1,15 +1,19 @@
 package io.supervised.cdi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.supervised.Atomic;
+import io.supervised.Child;
+import io.supervised.Concurrent;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
 import io.supervised.engine.TestPorts;
+import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
@@ -42,7 +46,8 @@ class TransactionsTest {
         Map.of(),
         List.of(new TransactionExtension()),
         Order.class,
-        Journal.class);
+        Journal.class,
+        Shared.class);
   }
 
   @BeforeEach
@@ -113,6 +118,36 @@ class TransactionsTest {
     journal.add("b", true);
 
     assertThat(journal.add("c", false)).containsExactly("a", "c");
+  }
+
+  @Test
+  void the_checkpoint_of_a_concurrent_reader_does_not_outlast_a_rollback() {
+    Shared shared = application.get(Shared.class);
+
+    assertThatThrownBy(shared::crashBesideReader).isInstanceOf(IllegalStateException.class);
+
+    assertThat(shared.paid()).isZero();
+  }
+
+  @Supervised(durability = Durability.EACH_CALL)
+  static class Shared {
+    @Inject
+    Child<Shared> self;
+
+    @Keep
+    private int paid;
+
+    @Concurrent
+    int paid() {
+      return paid;
+    }
+
+    @Transactional
+    void crashBesideReader() {
+      paid++;
+      self.callAsync(Shared::paid).toCompletableFuture().join();
+      throw new IllegalStateException();
+    }
   }
 
   private record Observer(boolean veto) implements Synchronization {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Codec {
 
+  private final Forms forms;
+  private final ClassLoader loader;
   private final Immutability immutability;
   private final ValueWriter valueWriter;
   private final ValueReader valueReader;
@@ -35,12 +37,18 @@ public final class Codec {
     if (maxBytes < 1) {
       throw new IllegalArgumentException("maxBytes must be positive, but is " + maxBytes);
     }
-    Forms forms = new Forms(allowed, new RecordTypes(), references);
+    this.loader = loader;
+    this.forms = new Forms(allowed, new RecordTypes(), references);
     this.immutability = new Immutability(forms, maxBytes / MOST_TEXTS_OF_ONE_CALL);
     this.valueWriter = new ValueWriter(forms, maxBytes);
     this.valueReader = new ValueReader(forms, loader);
     this.thrownWriter = new ThrownWriter(forms, maxBytes);
     this.thrownReader = new ThrownReader(forms, loader);
+  }
+
+  /** The same codec with another size limit. */
+  public Codec withMaxBytes(int maxBytes) {
+    return new Codec(forms.allowed(), loader, maxBytes, forms.references());
   }
 
   /**

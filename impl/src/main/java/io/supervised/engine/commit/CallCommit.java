@@ -96,8 +96,10 @@ public final class CallCommit {
       return;
     }
     if (keeper != null && transactions != null) {
-      var unused = transactions.rollbackTarget(thrown, true); // the checkpoint precedes it
-      if (keeper.rules().hasCheckpoints() || mode.atomic() || transactions.isUnsettled()) {
+      Snapshot target = transactions.rollbackTarget(thrown, true);
+      if (target != null) {
+        keeper.freezeAt(target);
+      } else if (keeper.rules().hasCheckpoints() || mode.atomic() || transactions.isUnsettled()) {
         keeper.freeze(); // an activation that is already stopping would save the half-changed state
       }
     }

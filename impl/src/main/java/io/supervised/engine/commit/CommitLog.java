@@ -22,7 +22,7 @@ interface CommitLog extends BasicLogger {
       id = 1600,
       value =
           "The state of child '%s' cannot be saved. Until it can, the child is not passivated, moved or restarted, and a crash or"
-              + " a shutdown loses its changes since the last good snapshot. Correct the cause below")
+              + " a shutdown can lose its changes since the last good snapshot. Correct the cause below")
   void unsaved(String child, @Cause Throwable cause);
 
   @Message(

@@ -2,6 +2,7 @@ package io.supervised.engine.commit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateRules;
@@ -10,6 +11,7 @@ import io.supervised.engine.state.Subject;
 import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.Method;
 import java.time.Instant;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. No code of the bean runs under this object's monitor, so an activation that hangs can still be closed.
  */
 public final class StateKeeper {
+  /** The upper bound of {@code supervised.state.max-size}. */
+  private static final int HARD_LIMIT = 256 << 20;
+
   private final CommitContext child;
   private final StateRules rules;
   private final Codec codec;
@@ -97,7 +102,11 @@ public final class StateKeeper {
 
   /** Serializes the present state; throws whatever the code of the instance throws. */
   Snapshot snapshot() throws Exception {
-    return rules.take(requireNonNull(subject), codec).begunIn(checkpoint.begun());
+    return snapshot(codec);
+  }
+
+  private Snapshot snapshot(Codec with) throws Exception {
+    return rules.take(requireNonNull(subject), with).begunIn(checkpoint.begun());
   }
 
   /** Makes the present state the checkpoint; false if the checkpoint is final. */
@@ -125,9 +134,17 @@ public final class StateKeeper {
     try {
       return takeCheckpoint();
     } catch (Exception | Error failed) {
-      report(failed);
+      if (!isRace(failed)) {
+        report(failed);
+      }
       return false;
     }
+  }
+
+  /** A work loop or concurrent call has changed a collection during the snapshot. The last snapshot runs after they have ended. */
+  private static boolean isRace(Throwable failure) {
+    return failure instanceof ConcurrentModificationException
+        || failure.getCause() instanceof ConcurrentModificationException;
   }
 
   private void report(Throwable cause) {
@@ -247,14 +264,31 @@ public final class StateKeeper {
     frozen = true;
   }
 
+  /** Makes a savepoint the final checkpoint: that of a concurrent call may include changes that were rolled back. */
+  synchronized void freezeAt(Snapshot savepoint) {
+    if (!savepoint.hasSameContent(checkpoint) && setCheckpoint(savepoint)) {
+      var unused = replication.write();
+    }
+    freeze();
+  }
+
   boolean isFrozen() {
     return frozen;
   }
 
   /** Runs the last callbacks of a graceful stop, then writes the state; throws what its snapshot throws. */
   public void saveLast() throws Exception {
-    if (!frozen && (!runLastCallbacks() || takeCheckpoint())) {
+    if (!frozen && (!runLastCallbacks() || takeLastCheckpoint())) {
       closeAfterWrite();
+    }
+  }
+
+  /** The stop cannot be refused, and a state beyond the size limit is better than a lost one. */
+  private boolean takeLastCheckpoint() throws Exception {
+    try {
+      return takeCheckpoint();
+    } catch (SerializationException perhapsTooLarge) {
+      return setCheckpoint(snapshot(codec.withMaxBytes(HARD_LIMIT)));
     }
   }
 

@@ -125,12 +125,12 @@ class StateTest {
   }
 
   @Test
-  void a_snapshot_that_is_too_large_is_not_kept() {
+  void a_stop_that_cannot_be_refused_saves_a_snapshot_that_is_too_large() {
     lab.start();
     lab.call("grow");
     lab.stop();
     lab.becomes("started", "grow: 10001", "kept", "destroyed", "ended as asked");
-    assertThat(lab.left.bytes()).hasSizeLessThan(10_000);
+    assertThat(lab.left.bytes()).hasSizeGreaterThan(10_000);
   }
 
   @Test
