@@ -21,7 +21,8 @@ public interface Stateful<S> {
   /**
    * The state at this moment. It must change nothing: it may be asked for at any time between calls, and more often than the durability
    * says. A child that is about to move may be asked twice, first while it goes on, so that little is left to be kept in its silence. A
-   * snapshot that throws, can't travel or is too large is logged, and prevents voluntary stops until one succeeds; after a call, with {@link Durability#EACH_CALL}, the child has crashed, and the caller gets an {@link
+   * snapshot that throws, cannot be serialized or is too large is logged, and prevents voluntary stops until one succeeds;
+   * after a call, with {@link Durability#EACH_CALL}, the child has crashed, and the caller gets an {@link
    * OutcomeUnknownException}.
    *
    * @return what {@link #restore} needs; null to keep nothing, so that the next instance begins without state

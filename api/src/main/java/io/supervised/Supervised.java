@@ -103,7 +103,7 @@ public @interface Supervised {
   /**
    * How long a child that started {@link #onDemand()} may be unused before it is passivated: its instance ends, and the next call by
    * its name starts another one with the same bean, specification and state. It needs {@link Keep} or {@link Stateful}. Meanwhile it takes the memory of its state
-   * alone, and is listed only by {@link Supervisor#passivatedChildren}; what is still due by the clock ends with the instance. Not together with {@link
+   * alone, and is listed only by {@link Supervisor#passivatedChildren}; scheduled tasks end with the instance. Not together with {@link
    * #expireAfter()}. Config, if there is a value here: {@code supervised.bean.<name>.passivate-after}. Default: never.
    *
    * @return a duration (as in {@code 5s}, or ISO-8601) of a second to 365 days, or the empty string for never

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How the journals of one life of a node are called, and which others are over. A running node rewrites the header of its journal every few seconds: locks would
+ * How the journals of one incarnation of a node are called, and which others are over. A running node rewrites the header of its journal every few seconds: locks would
  * not do, since a JVM loses them when somebody else in it reads the file.
  */
 final class JournalNames {
