@@ -11,6 +11,7 @@ import io.supervised.BeforeLastSnapshot;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.Concurrent;
+import io.supervised.Durability;
 import io.supervised.Every;
 import io.supervised.Keep;
 import io.supervised.OutcomeUnknownException;
@@ -59,6 +60,7 @@ class CheckpointTest {
         Map.of("supervised.bean.large.checkpoints", "false"),
         Account.class,
         Large.class,
+        Durable.class,
         Counted.class,
         Doubtful.class);
     log.close();
@@ -215,6 +217,16 @@ class CheckpointTest {
   }
 
   @Test
+  void a_durable_call_does_not_fail_because_its_own_stage_is_changing_the_state() {
+    CompletionStage<Integer> call = child(Durable.class, "durable").raceUntilGate();
+    assertThat(child(Durable.class, "durable").isBetweenCalls()).isTrue();
+
+    gate.complete(true);
+
+    assertThat(call).succeedsWithin(SOON).isEqualTo(1);
+  }
+
+  @Test
   void a_read_only_method_takes_no_snapshot() {
     Counted counted = child(Counted.class, "read");
     counted.add();
@@ -254,7 +266,7 @@ class CheckpointTest {
         .hasMessageNotContaining("read()");
   }
 
-  @Supervised(onDemand = true, names = "(?!.*[lL]arge).*", shutdownTimeout = "PT1M")
+  @Supervised(onDemand = true, names = "(?!.*[lL]arge|durable).*", shutdownTimeout = "PT1M")
   static class Account {
     @Inject
     ChildContext self;
@@ -335,6 +347,22 @@ class CheckpointTest {
 
   @Supervised(onDemand = true, names = ".*[lL]arge")
   static class Large extends Account {}
+
+  @Supervised(durability = Durability.EACH_CALL)
+  static class Durable extends Account {
+    CompletionStage<Integer> raceUntilGate() {
+      race(new Racing());
+      return gate.thenApply(open -> {
+        endRace();
+        return add();
+      });
+    }
+
+    @ReadOnly
+    boolean isBetweenCalls() {
+      return true;
+    }
+  }
 
   @Atomic
   @Supervised(onDemand = true)

@@ -135,8 +135,13 @@ public final class CallCommit {
     if (reversible && !mode.concurrent()) {
       return child.extendTurn();
     }
-    if (!reversible && keeper != null && keeper.rules().replicatesEachCall()) {
-      finish(null); // the next call can see what the method has changed so far
+    if (!reversible
+        && keeper != null
+        && keeper.rules().replicatesEachCall()
+        && keeper.tryCheckpoint()) {
+      // The next call can see what the method has changed so far. A failed snapshot is repeated
+      // when the stage, which may be changing the state right now, has completed.
+      keeper.replication().writeAndAwait();
     }
     return task -> child.complete(task, mode.concurrent());
   }

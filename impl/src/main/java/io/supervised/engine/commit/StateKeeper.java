@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. No code of the bean runs under this object's monitor, so an activation that hangs can still be closed.
  */
 public final class StateKeeper {
+  private static final int SNAPSHOT_ATTEMPTS = 3;
+
   /** The upper bound of {@code supervised.state.max-size}. */
   private static final int HARD_LIMIT = 256 << 20;
 
@@ -106,7 +108,15 @@ public final class StateKeeper {
   }
 
   private Snapshot snapshot(Codec with) throws Exception {
-    return rules.take(requireNonNull(subject), with).begunIn(checkpoint.begun());
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return rules.take(requireNonNull(subject), with).begunIn(checkpoint.begun());
+      } catch (RuntimeException failed) {
+        if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
+          throw failed;
+        }
+      }
+    }
   }
 
   /** Makes the present state the checkpoint; false if the checkpoint is final. */
