@@ -357,6 +357,7 @@ final class Activation {
   void endPause() {
     if (phase == Phase.PAUSED) {
       phase = Phase.IDLE;
+      decision.rests();
     }
   }
 }

@@ -16,12 +16,26 @@ import io.supervised.engine.segment.Registrar.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Children that end by themselves: what is counted, told, and given up. */
 @Tag("proves:crashes")
 class CrashingChildrenTest {
+
+  @Test
+  void the_termination_of_a_child_that_waits_for_its_restart_is_answered() {
+    Room crashed = Room.started("x");
+    crashed.exits("x", Exit.CRASHED_BY_CALL);
+
+    CompletionStage<Registrar.Reply> reply =
+        new SegmentRegistrar(crashed.segment).terminate("x", new UUID(0, 2), true);
+    crashed.replicate();
+
+    assertThat(reply).isCompletedWithValue(Registrar.Reply.of(Registrar.Kind.DONE));
+  }
 
   @Test
   void a_crash_is_told_with_its_cause_and_when_the_child_starts_again() {
