@@ -57,8 +57,8 @@ public interface ForwardingListener extends SupervisorListener {
   }
 
   @Override
-  default void leased(long end) {
-    next().leased(end);
+  default void leased(long since, long end) {
+    next().leased(since, end);
   }
 
   @Override

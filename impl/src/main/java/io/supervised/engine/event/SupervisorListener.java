@@ -52,9 +52,10 @@ public interface SupervisorListener {
   /**
    * This node may run children until then, unless it is told of a later end.
    *
+   * @param since when the lease came into force, by {@link System#nanoTime}; the listener may be called much later
    * @param end in milliseconds of {@link System#nanoTime}; the greatest number if it needs no lease
    */
-  default void leased(long end) {}
+  default void leased(long since, long end) {}
 
   /** A child of this node also ran elsewhere, and stays there. */
   default void duplicateResolved(DuplicateEvent event) {}

@@ -79,8 +79,9 @@ final class EffectPerformer implements Consumer<Effect> {
     if (effect instanceof Send send) {
       send(send);
     } else if (effect instanceof LeaseValid valid) {
+      long since = System.nanoTime();
       with.gate().validUntil(valid.until());
-      with.events().ofChild(listener -> listener.leased(valid.until().mono()));
+      with.events().ofChild(listener -> listener.leased(since, valid.until().mono()));
     } else if (effect instanceof OpenSegment open) {
       with.segments().open(open.segment(), open.token());
     } else if (effect instanceof CloseSegment close) {

@@ -14,24 +14,19 @@ final class LeaseTime {
   private LeaseTime() {}
 
   /**
-   * The time covered by the leases among the lines of one process. While it starts, a busy one may write of its first lease long after that came
-   * into force. All are of one length, so that its end tells when that was.
+   * The time covered by the leases among the lines of one process.
    */
   static Spans of(List<Event> lines, long lag) {
     List<Event> leases =
         lines.stream().filter(line -> line.kind() == EventKind.LEASE).toList();
-    long length = leases.stream()
-        .filter(lease -> lease.leaseUntil() != Long.MAX_VALUE) // that of a lone node
-        .mapToLong(lease -> lease.leaseUntil() - lease.mono())
-        .max()
-        .orElse(0);
+
     List<Span> spans = new ArrayList<>();
     for (int number = 0; number < leases.size(); number++) {
       Event lease = leases.get(number);
       boolean last = number == leases.size() - 1;
       long replaced = last ? Long.MAX_VALUE : leases.get(number + 1).mono();
-      long begun = number == 0 ? Math.min(lease.mono(), lease.leaseUntil() - length) : lease.mono();
-      spans.add(new Span(begun - lag, Math.min(lease.leaseUntil(), replaced)));
+
+      spans.add(new Span(lease.mono() - lag, Math.min(lease.leaseUntil(), replaced)));
     }
     return leases.isEmpty() ? Spans.ALWAYS : Spans.union(spans);
   }

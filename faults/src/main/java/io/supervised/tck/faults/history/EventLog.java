@@ -45,7 +45,15 @@ public final class EventLog implements AutoCloseable {
 
   /** Returns when it happened, by the monotonic clock. */
   public long write(EventKind kind, String child, @Nullable Token token, String detail) {
-    Event event = new Event(mono.getAsLong(), wall.getAsLong(), life, kind, child, token, detail);
+    return append(new Event(mono.getAsLong(), wall.getAsLong(), life, kind, child, token, detail));
+  }
+
+  /** Records an event that happened earlier, by the monotonic clock. */
+  public void writeAt(long time, EventKind kind, String detail) {
+    append(new Event(time, wall.getAsLong(), life, kind, "", null, detail));
+  }
+
+  private long append(Event event) {
     try {
       file.write((event + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException full) {

@@ -32,8 +32,8 @@ final class NodeEvents implements SupervisorListener {
   }
 
   @Override
-  public void leased(long end) {
-    log.write(EventKind.LEASE, Long.toString(TimeUnit.MILLISECONDS.toNanos(end)));
+  public void leased(long since, long end) {
+    log.writeAt(since, EventKind.LEASE, Long.toString(TimeUnit.MILLISECONDS.toNanos(end)));
   }
 
   @Override

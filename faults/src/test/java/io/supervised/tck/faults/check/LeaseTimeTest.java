@@ -10,15 +10,15 @@ class LeaseTimeTest {
   private static final long NO_LAG = 0;
 
   @Test
-  void begins_with_the_first_lease_however_late_that_is_written_down() {
+  void begins_when_the_first_lease_comes_into_force() {
     Spans leased = LeaseTime.of(
-        Story.of("c").lease("a", 950, 1000).lease("a", 1000, 1300).history().events(), NO_LAG);
+        Story.of("c").lease("a", 700, 1000).lease("a", 1000, 1300).history().events(), NO_LAG);
     assertThat(leased.contains(Story.millis(750))).isTrue();
     assertThat(leased.contains(Story.millis(650))).isFalse();
   }
 
   @Test
-  void does_not_begin_anew_before_a_later_lease_is_written_down() {
+  void has_a_gap_between_leases_that_do_not_overlap() {
     Spans leased = LeaseTime.of(
         Story.of("c").lease("a", 100, 400).lease("a", 950, 1000).history().events(), NO_LAG);
     assertThat(leased.contains(Story.millis(750))).isFalse();
