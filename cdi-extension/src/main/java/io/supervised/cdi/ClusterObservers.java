@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
 import io.supervised.ClusterNode;
+import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildEvent;

@@ -1,7 +1,9 @@
 package io.supervised.cdi;
 
+import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.ApplicationDataGrid;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
 import jakarta.enterprise.inject.spi.BeanManager;

@@ -4,10 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Supervised;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.cdi.definition.Alternatives;
+import io.supervised.cdi.definition.AnnotatedPolicy;
+import io.supervised.cdi.definition.AnnotatedState;
+import io.supervised.cdi.definition.CronMethods;
+import io.supervised.cdi.definition.SupervisedAnnotations;
+import io.supervised.cdi.inject.CreationContext;
+import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.TransactionalBeans;
-import io.supervised.engine.child.BeanPolicy;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.StateTypes;
 import io.supervised.engine.commit.CallMode;
@@ -47,7 +55,7 @@ final class Deployment {
     if (bean.isAnnotation()) {
       return; // a stereotype
     }
-    Supervision.of(type)
+    SupervisedAnnotations.of(type)
         .ifPresentOrElse(
             annotation -> types.put(bean, new Declaration(type, annotation)),
             () -> types.remove(bean));

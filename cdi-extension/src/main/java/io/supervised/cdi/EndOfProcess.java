@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.cdi.log.ExtensionLog;
 import org.jspecify.annotations.Nullable;
 
 /**

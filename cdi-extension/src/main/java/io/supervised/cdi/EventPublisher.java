@@ -2,6 +2,7 @@ package io.supervised.cdi;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.event.Arrival;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildCrashed;

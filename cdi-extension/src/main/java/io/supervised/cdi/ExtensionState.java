@@ -5,8 +5,21 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildContext;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
+import io.supervised.cdi.inject.ChildPoints;
+import io.supervised.cdi.inject.CreationContext;
+import io.supervised.cdi.inject.PassivatingTarget;
+import io.supervised.cdi.inject.StubUsers;
+import io.supervised.cdi.inject.StubbingTarget;
+import io.supervised.cdi.inject.SupervisedPoints;
+import io.supervised.cdi.inject.SupervisorPoints;
+import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.ApplicationContexts;
+import io.supervised.cdi.server.ApplicationDataSources;
+import io.supervised.cdi.server.ServerExecutors;
+import io.supervised.cdi.telemetry.HealthProbes;
+import io.supervised.cdi.telemetry.Telemetry;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.store.Store;
 import io.supervised.engine.stub.StubClass;
@@ -167,7 +180,7 @@ final class ExtensionState {
   private void publishTelemetry(AfterBeanDiscovery event) {
     try {
       Telemetry counting = new Telemetry();
-      counting.publish(event);
+      counting.publish(event, SupervisedExtension.class);
       telemetry = counting;
     } catch (LinkageError noTelemetry) {
       ExtensionLog.LOG.trace("nobody counts what the node does", noTelemetry);

@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.cdi.log.ExtensionLog;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;

@@ -3,6 +3,8 @@ package io.supervised.cdi;
 import io.supervised.ChildContext;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.cdi.definition.SupervisedAnnotations;
+import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.ClusterSupervisor;
@@ -44,7 +46,7 @@ public class SupervisedExtension implements Extension {
 
   /** Late, so that it sees the annotations that other extensions add. */
   public <T> void track(@Observes @Priority(Integer.MAX_VALUE) ProcessAnnotatedType<T> event) {
-    if (Supervision.of(event.getAnnotatedType()).isPresent()) {
+    if (SupervisedAnnotations.of(event.getAnnotatedType()).isPresent()) {
       TransactionalBeans.bind(event);
     }
   }

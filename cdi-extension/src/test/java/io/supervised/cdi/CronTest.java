@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Cron;
+import io.supervised.cdi.definition.CronMethods;
+import io.supervised.cdi.definition.CronTimetable;
 import io.supervised.engine.WithoutLibrary;
-import io.supervised.engine.child.CronMethod;
-import io.supervised.engine.child.Timetable;
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.Timetable;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -111,7 +113,7 @@ class CronTest {
       throws Exception {
     List<String> objections = new ArrayList<>();
     Consumer<String> told = objections::add;
-    ClassLoader without = new WithoutLibrary("com.cronutils.", "io.supervised.cdi.Cron");
+    ClassLoader without = new WithoutLibrary("com.cronutils.", "io.supervised.cdi.definition.Cron");
     Method of = without
         .loadClass(CronMethods.class.getName())
         .getDeclaredMethod("of", Class.class, Consumer.class);

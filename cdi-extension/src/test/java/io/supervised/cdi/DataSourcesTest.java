@@ -3,6 +3,8 @@ package io.supervised.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.cdi.server.ApplicationContexts;
+import io.supervised.cdi.server.ApplicationDataSources;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What a runtime with MicroProfile Health finds to ask. */
-class HealthTest {
+public class HealthTest {
 
   @Supervised
   static class Clerk {}
@@ -65,7 +65,7 @@ class HealthTest {
   }
 
   /** Settings of a node that starts although another listed host is missing. */
-  static Map<String, String> oneOfTwoHosts(int port) {
+  public static Map<String, String> oneOfTwoHosts(int port) {
     return Map.of(
         "supervised.transport.hosts",
         "127.0.0.1:" + port + ",127.0.0.1:" + (port + 1),

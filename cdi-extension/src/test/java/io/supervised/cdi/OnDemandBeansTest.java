@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Keep;
 import io.supervised.Supervised;
+import io.supervised.cdi.definition.AnnotatedPolicy;
 import io.supervised.engine.TestPorts;
 import java.util.ArrayList;
 import java.util.List;

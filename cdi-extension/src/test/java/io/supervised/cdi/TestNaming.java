@@ -15,15 +15,15 @@ public final class TestNaming implements InitialContextFactory {
 
   private static final Map<String, Object> BOUND = new ConcurrentHashMap<>();
 
-  static void begin() {
+  public static void begin() {
     System.setProperty(Context.INITIAL_CONTEXT_FACTORY, TestNaming.class.getName());
   }
 
-  static void bind(String name, Object object) {
+  public static void bind(String name, Object object) {
     BOUND.put(name, object);
   }
 
-  static void end() {
+  public static void end() {
     System.clearProperty(Context.INITIAL_CONTEXT_FACTORY);
     BOUND.clear();
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Child;
 import io.supervised.engine.TwoNodes.Way;
+import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.child.InstanceFactory;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;

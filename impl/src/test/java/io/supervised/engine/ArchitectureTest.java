@@ -59,7 +59,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule jgroups_and_infinispan_stay_in_cluster = noClasses()
       .that()
-      .resideOutsideOfPackage("io.supervised.engine.cluster")
+      .resideOutsideOfPackage("io.supervised.engine.cluster..")
       .should()
       .dependOnClassesThat()
       .resideInAnyPackage("org.jgroups..", "org.infinispan..");
@@ -98,14 +98,15 @@ class ArchitectureTest {
       .because("what waits, runs or reads a clock for them is in hosting");
 
   /**
-   * The rooms of the engine from the lowest to the highest, each with the rooms that it may use. A class is public so that these can see it, and
+   * The packages of the engine from the lowest to the highest, each with the packages that it may use. A class is public so that these can see it, and
    * for no one else.
    */
   @ArchTest
-  static void each_room_uses_the_rooms_that_are_listed(JavaClasses classes) {
+  static void each_package_uses_only_the_listed_packages(JavaClasses classes) {
     Map<String, String> uses = new LinkedHashMap<>();
     uses.put("problem", ""); // every package may report problems
     uses.put("text", ""); // and parse text
+
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
@@ -117,37 +118,42 @@ class ArchitectureTest {
     uses.put("log", "core peer");
     uses.put("registry", "core state");
     uses.put("commit", "codec state stub");
-    uses.put("child", "codec commit state stub");
-    uses.put("group", "child registry");
+    uses.put("executor", "log");
+    uses.put("bean", "log state stub");
+    uses.put("child", "bean codec commit executor log state stub");
+    uses.put("group", "bean registry");
     uses.put("event", "log registry");
-    uses.put("flight", "event");
-    uses.put("call", "child codec core flight stub");
+    uses.put("jfr", "event");
+    uses.put("call", "bean child codec core jfr stub");
     uses.put("store", "jdbc registry");
-    uses.put("cluster", "call core peer registry store tls");
+    uses.put("cluster.jgroups", "call core log peer tls");
+    uses.put("cluster", "call cluster.jgroups core log peer registry store tls");
     uses.put("placement", "core registry");
-    uses.put("segment", "child core group registry state");
-    uses.put("hosting", "child core group registry segment state store");
-    uses.put("options", "call child cluster peer placement segment tiebreak tls");
-    uses.put("directory", "child codec core group log placement registry segment");
+    uses.put("segment", "bean child core group registry state");
+    uses.put("hosting", "bean child core group registry segment state store");
+    uses.put("options", "call child cluster executor peer placement segment tiebreak tls");
+    uses.put("directory", "bean child codec core group log placement registry segment");
     uses.put("operation", "call core directory log placement registry segment stub");
-    uses.put("lock", "call child codec registry state");
+    uses.put("lock", "bean call child codec registry state");
     uses.put("backup", "core directory lock operation placement registry segment state");
+    uses.put("passivation", "bean call child codec hosting log operation registry segment state");
+    uses.put("recovery", "bean codec core event log registry state store");
     uses.put(
         "node",
-        "backup call child cluster codec core directory event group hosting lock log operation options peer placement registry segment state store tiebreak tls");
-    uses.put("admin", "admin.cli admin.http backup child event lock options tls");
-    uses.forEach((room, others) -> keepsTo(room, others).check(classes));
+        "backup bean call child cluster codec core directory event executor group hosting lock log operation options passivation peer placement recovery registry segment state store tiebreak tls");
+    uses.put("admin", "admin.cli admin.http backup bean child event lock options tls");
+    uses.forEach((user, others) -> keepsTo(user, others).check(classes));
   }
 
-  private static ArchRule keepsTo(String room, String others) {
+  private static ArchRule keepsTo(String user, String others) {
     String[] allowed = Stream.concat(
-            Stream.of(room, "problem", "text"), Stream.of(others.split(" ")))
+            Stream.of(user, "problem", "text"), Stream.of(others.split(" ")))
         .filter(name -> !name.isEmpty())
         .map(name -> ENGINE + "." + name)
         .toArray(String[]::new);
     return noClasses()
         .that()
-        .resideInAPackage(ENGINE + "." + room)
+        .resideInAPackage(ENGINE + "." + user)
         .should()
         .dependOnClassesThat(resideInAPackage(ENGINE + "..").and(not(resideInAnyPackage(allowed))));
   }

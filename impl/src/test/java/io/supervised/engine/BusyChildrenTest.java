@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.PlannedMove;
-import io.supervised.engine.child.BeanPolicy;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.RebalanceRule;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.RebalanceRule;
+import io.supervised.engine.bean.SupervisedBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static io.supervised.engine.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Concurrent;
-import io.supervised.engine.child.InstanceFactory;
+import io.supervised.engine.bean.InstanceFactory;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletionStage;

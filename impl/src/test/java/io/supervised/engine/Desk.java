@@ -1,9 +1,9 @@
 package io.supervised.engine;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.InstanceFactory.Instance;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.SupervisedBean;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -4,8 +4,8 @@ import static io.supervised.engine.Patience.PATIENT;
 import static io.supervised.engine.Patience.START;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;

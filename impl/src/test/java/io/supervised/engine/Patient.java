@@ -2,9 +2,9 @@ package io.supervised.engine;
 
 import io.supervised.ChildContext;
 import io.supervised.Run;
-import io.supervised.engine.child.BeanPolicy;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -15,11 +15,11 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.StartResult.Started;
 import io.supervised.Supervised;
-import io.supervised.engine.child.CallPatience;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
-import io.supervised.engine.child.ThreadKind;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.executor.ThreadKind;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
@@ -61,8 +61,8 @@ class PoisonTest {
             false,
             self -> InstanceFactory.of(() -> new Sick(self)).create(self))
         .under(TestNodes.GIVEN_UP_SOME_TIME);
-    CallPatience impatient =
-        new CallPatience(Optional.of(Duration.ofMillis(300)), Optional.of(Duration.ofMillis(600)));
+    StuckCallLimits impatient = new StuckCallLimits(
+        Optional.of(Duration.ofMillis(300)), Optional.of(Duration.ofMillis(600)));
     ClusterSupervisor made = new ClusterSupervisor(
         Configuration.defaults()
             .in(nodes.options())

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -5,9 +5,9 @@ import static io.supervised.engine.Patience.START;
 
 import io.supervised.ClusterNode;
 import io.supervised.RestartLimit;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.child.BeanPolicy;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.AdminOptions;

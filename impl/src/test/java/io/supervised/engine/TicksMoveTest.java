@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Cron.Missed;
-import io.supervised.engine.child.CronMethod;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

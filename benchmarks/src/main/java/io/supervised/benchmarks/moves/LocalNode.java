@@ -2,8 +2,8 @@ package io.supervised.benchmarks.moves;
 
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;

@@ -1,7 +1,7 @@
 package io.supervised.cdi.config;
 
 import io.supervised.Durability;
-import io.supervised.engine.child.BeanPolicy;
+import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.peer.Discovery;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.child.ServerExecutor;
+import io.supervised.engine.executor.ServerExecutor;
 
 /** Where an executor of the server is found. */
 @FunctionalInterface

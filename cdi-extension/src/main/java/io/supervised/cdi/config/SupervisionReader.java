@@ -3,11 +3,11 @@ package io.supervised.cdi.config;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Supervised;
-import io.supervised.engine.child.BeanPolicy;
-import io.supervised.engine.child.CallPatience;
-import io.supervised.engine.child.RebalanceRule;
-import io.supervised.engine.child.ServerExecutor;
-import io.supervised.engine.child.ThreadKind;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.RebalanceRule;
+import io.supervised.engine.child.StuckCallLimits;
+import io.supervised.engine.executor.ServerExecutor;
+import io.supervised.engine.executor.ThreadKind;
 import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
@@ -51,7 +51,7 @@ final class SupervisionReader {
     SupervisionOptions defaults = SupervisionOptions.defaults();
     return new SupervisionOptions(
         backoff(defaults.backoff()),
-        new CallPatience(
+        new StuckCallLimits(
             limit("supervised.call.stuck-after", defaults.patience().stuckAfter()),
             limit("supervised.call.abandon-after", defaults.patience().abandonAfter())),
         threads(defaults.threads()),

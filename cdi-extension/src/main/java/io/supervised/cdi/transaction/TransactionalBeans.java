@@ -1,8 +1,8 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.child.ForwardingInstance;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.ForwardingInstance;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.state.StateRules;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedType;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Supervised;
-import io.supervised.engine.child.BeanPolicy;
-import io.supervised.engine.child.CallPatience;
-import io.supervised.engine.child.RebalanceRule;
-import io.supervised.engine.child.ServerExecutor;
-import io.supervised.engine.child.ThreadKind;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.RebalanceRule;
+import io.supervised.engine.child.StuckCallLimits;
+import io.supervised.engine.executor.ServerExecutor;
+import io.supervised.engine.executor.ThreadKind;
 import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class SupervisionReaderTest {
     assertThat(reader.node().supervision())
         .isEqualTo(new SupervisionOptions(
             new Backoff(Duration.ofMillis(50), Duration.ofMinutes(1)),
-            new CallPatience(Optional.empty(), Optional.of(Duration.ofMinutes(2))),
+            new StuckCallLimits(Optional.empty(), Optional.of(Duration.ofMinutes(2))),
             ThreadKind.PLATFORM,
             Optional.empty(),
             SupervisionOptions.USUAL_STATE,

@@ -3,7 +3,7 @@ package io.supervised.cdi.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Durability;
-import io.supervised.engine.child.BeanPolicy;
+import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.peer.LocalDiscovery;
 import java.io.IOException;

@@ -31,7 +31,7 @@ public final class AdminRoutes {
     routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
-    Census census = new Census(node.supervisor(), System::nanoTime);
+    ChildCounts census = new ChildCounts(node.supervisor(), System::nanoTime);
     StatusReport status = new StatusReport(node, census);
     Reports reports = new Reports(node, census);
     routes.get("/api/status", READ, request -> Response.of(status.status()));

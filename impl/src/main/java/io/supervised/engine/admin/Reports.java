@@ -30,7 +30,7 @@ final class Reports {
   private final RecentEvents events;
   private final List<Setting> settings;
 
-  Reports(AdminContext node, Census census) {
+  Reports(AdminContext node, ChildCounts census) {
     this.supervisor = node.supervisor();
     this.traffic = new Traffic(supervisor, census, node.calls());
     this.events = node.events();
@@ -125,8 +125,8 @@ final class Reports {
     if (at != null) { // the unescaped plus sign of an offset arrives as a space
       answer.put(
           "then",
-          Retrospect.at(
-              Retrospect.moment(at.replace(' ', '+'), events.now()),
+          ChildHistory.at(
+              ChildHistory.moment(at.replace(' ', '+'), events.now()),
               events.about(name, RecentEvents.MOST)));
     }
     answer.put("events", told(events.about(name, LAST_EVENTS)));

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** How beans and children were called in the last minute, by the figures of all nodes. Thread-safe. */
-record Traffic(Supervisor supervisor, Census census, CallReports nodes) {
+record Traffic(Supervisor supervisor, ChildCounts census, CallReports nodes) {
 
   private static final double SLOWEST = 0.99;
 
@@ -60,14 +60,14 @@ record Traffic(Supervisor supervisor, Census census, CallReports nodes) {
             .map(ClusterNode::name)
             .filter(node -> !reports.containsKey(node) || !reports.get(node).counted())
             .toList());
-    Map<String, Census.Tally> present = census.take().beans();
+    Map<String, ChildCounts.Tally> present = census.take().beans();
     top.put(
         "beans",
         busiest(all.beans())
             .map(bean -> row(
                 "bean",
                 bean,
-                present.getOrDefault(bean.getKey(), new Census.Tally()).told()))
+                present.getOrDefault(bean.getKey(), new ChildCounts.Tally()).told()))
             .limit(most)
             .toList());
     top.put(

@@ -4,10 +4,10 @@ import io.supervised.engine.core.Holdings;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.RestoreOrder;
 import io.supervised.engine.state.Snapshot;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ final class ChildExporter {
 
   private final RegistryLookup lookup;
   private final Consumer<String> warnings;
-  private final Map<Integer, Horizon> horizons = new HashMap<>();
+  private final Map<Integer, TombstoneHorizon> horizons = new HashMap<>();
 
   ChildExporter(RegistryLookup lookup, Consumer<String> warnings) {
     this.lookup = lookup;
@@ -38,7 +38,7 @@ final class ChildExporter {
       int segment = lookup.segmentOf(name);
       String key = lookup.key(segment, name);
       // read before the entry: live entries are rewritten before a horizon passes them
-      Horizon horizon = horizons.computeIfAbsent(segment, lookup::horizon);
+      TombstoneHorizon horizon = horizons.computeIfAbsent(segment, lookup::horizon);
       ChildEntry entry = read(key, name).orElse(null);
       if (entry == null
           || horizon.hides(entry)

@@ -85,7 +85,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         incoming,
         endings,
         later,
-        new Sweep(later, this::sweep),
+        new CallSweeper(later, this::sweep),
         options.outstanding(),
         clock);
     this.deadlocks =

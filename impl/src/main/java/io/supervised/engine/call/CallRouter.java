@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.flight.CallTimer;
+import io.supervised.engine.jfr.CallTimer;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
-import io.supervised.engine.child.TimerRules;
+import io.supervised.engine.bean.TimerRules;
 import io.supervised.engine.stub.Declarations;
 import io.supervised.engine.text.Durations;
 import java.lang.reflect.AnnotatedElement;

@@ -2,10 +2,10 @@ package io.supervised.engine.call;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Delivery;
-import io.supervised.engine.child.InstanceFactory.Instance;
 import io.supervised.engine.child.Refusal;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

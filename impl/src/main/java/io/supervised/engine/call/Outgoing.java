@@ -26,7 +26,7 @@ final class Outgoing implements CallTransport {
   private final Incoming here;
   private final CallOutcomes endings;
   private final Later later;
-  private final Sweep sweep;
+  private final CallSweeper sweep;
   private final int capacity;
   private final LongSupplier clock;
   private final Map<String, Outbox> outboxes = new ConcurrentHashMap<>();
@@ -41,7 +41,7 @@ final class Outgoing implements CallTransport {
       Incoming here,
       CallOutcomes endings,
       Later later,
-      Sweep sweep,
+      CallSweeper sweep,
       int capacity,
       LongSupplier clock) {
     this.cluster = cluster;

@@ -1,7 +1,9 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.executor.InterruptibleTask;
+import io.supervised.engine.log.ChildLog;
 import io.supervised.engine.state.NewerStateException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

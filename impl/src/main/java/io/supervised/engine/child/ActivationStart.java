@@ -1,8 +1,11 @@
 package io.supervised.engine.child;
 
 import io.supervised.Durability;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.executor.InterruptibleTask;
+import io.supervised.engine.log.ChildLog;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;

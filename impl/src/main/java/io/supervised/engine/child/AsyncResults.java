@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.ForwardingInstance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.HeldReply;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,5 +1,7 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.bean.SupervisedBean;
+
 /** A running child as its callers see it. */
 public interface Callee {
 

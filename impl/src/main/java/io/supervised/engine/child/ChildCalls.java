@@ -1,7 +1,9 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.ObservedInstance;
 import io.supervised.engine.child.RunningCalls.Running;
+import io.supervised.engine.log.ChildLog;
 import io.supervised.engine.state.StateRules;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -188,7 +190,7 @@ final class ChildCalls {
   }
 
   /** Reports calls that take too long, each once, and replaces the child if one takes longer than that; whether any run. */
-  boolean lookForStuck(CallPatience patience) {
+  boolean lookForStuck(StuckCallLimits patience) {
     running.forEach(call -> {
       if (patience.isStuck(call.nanos()) && call.isNews()) {
         ChildLog.LOG.stuck(

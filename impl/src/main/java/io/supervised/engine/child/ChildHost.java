@@ -2,8 +2,11 @@ package io.supervised.engine.child;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.bean.TimedMethod;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.commit.CallModes;
+import io.supervised.engine.executor.ChildThreads;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -224,7 +227,7 @@ public final class ChildHost {
   }
 
   /** Reports calls that are stuck, and replaces children that have been for longer; to be called now and then. */
-  public void lookForStuckCalls(CallPatience patience) {
+  public void lookForStuckCalls(StuckCallLimits patience) {
     if (!called) {
       return; // a node with many idle children has nothing to do
     }

@@ -1,5 +1,7 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.state.StateWriter;
 import java.time.Duration;
 import java.time.Instant;

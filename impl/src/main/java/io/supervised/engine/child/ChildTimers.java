@@ -1,9 +1,13 @@
 package io.supervised.engine.child;
 
 import io.supervised.Scheduled;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.TimedMethod;
+import io.supervised.engine.bean.TimerRules;
 import io.supervised.engine.child.TimedRun.Work;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.log.ChildLog;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashSet;
@@ -22,7 +26,7 @@ final class ChildTimers {
   private final ChildHost host;
   private volatile List<CronTimer> ticking = List.of();
   private Set<Timed> due = Set.of(); // under the lock; most children never have any
-  private @Nullable ToldEvents told; // the same
+  private @Nullable ChildEventQueue told; // the same
   private volatile boolean over;
 
   ChildTimers(LiveChild child, ChildHost host) {
@@ -74,9 +78,9 @@ final class ChildTimers {
     told().tell(instance -> instance.invoke(method, new Object[] {event}));
   }
 
-  private synchronized ToldEvents told() {
+  private synchronized ChildEventQueue told() {
     if (told == null) {
-      told = new ToldEvents(work -> new Timed(work, null, Source.BEAN).after(Duration.ZERO));
+      told = new ChildEventQueue(work -> new Timed(work, null, Source.BEAN).after(Duration.ZERO));
     }
     return told;
   }

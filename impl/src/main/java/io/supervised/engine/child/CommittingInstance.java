@@ -3,12 +3,14 @@ package io.supervised.engine.child;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Pipelined;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.ForwardingInstance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.CallCommit;
 import io.supervised.engine.commit.CallMode;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.commit.CommitContext;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.log.ChildLog;
 import io.supervised.engine.state.Subject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

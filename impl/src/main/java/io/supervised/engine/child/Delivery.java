@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import java.lang.reflect.Method;
 import java.util.Optional;
 

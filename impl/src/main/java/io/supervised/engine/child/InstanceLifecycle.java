@@ -1,7 +1,8 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.log.ChildLog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

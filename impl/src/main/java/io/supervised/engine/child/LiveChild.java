@@ -6,7 +6,10 @@ import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Scheduled;
 import io.supervised.Token;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.bean.RebalanceRule;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.commit.StateKeeper;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -203,7 +206,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   }
 
   /** As {@link ChildCalls#lookForStuck}. */
-  boolean lookForStuckCalls(CallPatience patience) {
+  boolean lookForStuckCalls(StuckCallLimits patience) {
     return calls.lookForStuck(patience);
   }
 

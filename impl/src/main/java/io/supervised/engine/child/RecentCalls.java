@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.ObservedInstance.Run;
+import io.supervised.engine.bean.ObservedInstance;
+import io.supervised.engine.bean.ObservedInstance.Run;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.log.ChildLog;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.log.ClusterLog;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -138,7 +139,7 @@ final class Caches {
         .clustering()
         .partitionHandling()
         .whenSplit(PartitionHandling.ALLOW_READ_WRITES)
-        .mergePolicy(new NewestEntry());
+        .mergePolicy(new NewestWinsMergePolicy());
     cache
         .clustering()
         .remoteTimeout(ANSWER_MILLIS)
@@ -150,7 +151,7 @@ final class Caches {
         .ifPresent(store -> cache
             .persistence()
             .addStore(CustomStoreConfigurationBuilder.class)
-            .customStoreClass(StoredWrites.class)
+            .customStoreClass(WriteThroughStore.class)
             .shared(store.isShared())
             .segmented(false));
     return cache.build();

@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.log.ClusterLog;
+
 /** Closes one thing after the other, whatever each of them throws. */
 final class Closing {
 

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import io.supervised.StartupException;
 import io.supervised.engine.call.FrameChannel;
 import io.supervised.engine.core.Address;
+import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.tls.Sockets;
@@ -124,7 +125,7 @@ public final class Cluster {
     check(cache);
     ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store());
     options.store().ifPresent(store -> {
-      StoredWrites.of(cache).goTo(store, cache.getAdvancedCache().getDataContainer());
+      WriteThroughStore.of(cache).goTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRows(cache, map, store));
     });
     HashListener listener = new HashListener(cache, Caches.factory(options), events);

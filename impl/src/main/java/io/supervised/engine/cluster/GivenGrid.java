@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.log.ClusterLog;
 import org.infinispan.Cache;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.lifecycle.ComponentStatus;

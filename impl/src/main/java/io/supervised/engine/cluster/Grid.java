@@ -4,7 +4,7 @@ import io.supervised.StartupException;
 import org.infinispan.Cache;
 
 /** The data grid that a node takes part in: one of its own, or one that it was given. */
-interface Grid {
+public interface Grid {
 
   /**
    * Connects to the others; no cache of ours runs yet. May wait for long.

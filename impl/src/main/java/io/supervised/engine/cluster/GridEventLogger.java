@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.log.ClusterLog;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.util.logging.events.EventLogCategory;
 import org.infinispan.util.logging.events.EventLogLevel;

@@ -1,6 +1,12 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.call.FrameChannel;
+import io.supervised.engine.cluster.jgroups.ConnectionThreads;
+import io.supervised.engine.cluster.jgroups.FixedStack;
+import io.supervised.engine.cluster.jgroups.ForkedFrames;
+import io.supervised.engine.cluster.jgroups.GridSockets;
+import io.supervised.engine.cluster.jgroups.GridTransport;
+import io.supervised.engine.cluster.jgroups.MergeTrigger;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.tls.Sockets;
 import java.io.IOException;
@@ -20,7 +26,7 @@ import org.jgroups.stack.MembershipChangePolicy;
 import org.jspecify.annotations.Nullable;
 
 /** The JGroups channel of this node's Infinispan, and the way for frames over it. */
-final class GroupChannel {
+public final class GroupChannel {
 
   private static final String FORK = "supervised";
 
@@ -29,7 +35,7 @@ final class GroupChannel {
   private volatile @Nullable ForkedFrames frames;
 
   /** A channel of our own. */
-  GroupChannel(String stack, String name, Sockets sockets) throws Exception {
+  public GroupChannel(String stack, String name, Sockets sockets) throws Exception {
     this(new JChannel(protocols(stack, sockets)), FORK);
     this.channel.setName(name);
     TP transport = channel.getProtocolStack().getTransport();
@@ -52,7 +58,7 @@ final class GroupChannel {
     this.fork = fork;
   }
 
-  JChannel raw() {
+  public JChannel raw() {
     return channel;
   }
 
@@ -67,16 +73,16 @@ final class GroupChannel {
   }
 
   /** Who is in the view of this node. */
-  Set<UUID> members() {
+  public Set<UUID> members() {
     return channel.getView().getMembers().stream()
         .map(ForkedFrames::uuid)
         .collect(Collectors.toSet());
   }
 
   /** The control network has just connected to a node. A channel that was given looks after itself. */
-  void reached(NodePorts place) {
+  public void reached(NodePorts place) {
     if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
-      new Reunion(channel, transport).reached(place);
+      new MergeTrigger(channel, transport).reached(place);
     }
   }
 
@@ -109,7 +115,7 @@ final class GroupChannel {
     }
   }
 
-  void close() {
+  public void close() {
     closeFrames();
     channel.close();
   }

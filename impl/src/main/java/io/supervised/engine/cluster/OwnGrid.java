@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.jgroups.MergeOrder;
 import io.supervised.engine.tls.Sockets;
 import org.infinispan.Cache;
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.log.ClusterLog;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +64,7 @@ final class PartialWrites {
     LocalizedCacheTopology members = cache.getDistributionManager().getCacheTopology();
     Optional<byte[]> difference = refusing.are(members) || Arrays.equals(expected, next)
         ? Optional.empty()
-        : Difference.between(expected, next);
+        : BinaryDelta.between(expected, next);
     return difference.isEmpty()
         ? CompletableFuture.completedStage(false)
         : map.eval(key, applying(difference.get())).handle((done, refused) -> {
@@ -82,7 +83,7 @@ final class PartialWrites {
   static SerializableFunction<ReadWriteEntryView<String, byte[]>, Boolean> applying(
       byte[] difference) {
     return entry -> {
-      entry.set(Difference.apply(difference, entry.get()));
+      entry.set(BinaryDelta.apply(difference, entry.get()));
       return true;
     };
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The JGroups stack of a node. */
-final class Stack {
+public final class Stack {
 
   private static final String WAIT_FOR_NOBODY = "10ms";
   private static final String WAIT_FOR_COORDINATOR = "3s";
@@ -24,7 +24,7 @@ final class Stack {
    * nobody to wait for, and a busy neighbour is given the time it needs. Where a node may know a part of the others alone, these tell it of
    * all: among those that it knows there may be no coordinator.
    */
-  static String xml(Discovery discovery, NodePorts self, List<NodePorts> places) {
+  public static String xml(Discovery discovery, NodePorts self, List<NodePorts> places) {
     String hosts = places.stream()
         .map(place -> place.host() + "[" + place.port() + "]")
         .collect(Collectors.joining(","));

@@ -1,6 +1,6 @@
 package io.supervised.engine.directory;
 
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.core.Holdings;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.registry.StoredSpec;

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.supervised.engine.child.GroupPlace;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.GroupPlace;
+import io.supervised.engine.bean.SupervisedBean;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

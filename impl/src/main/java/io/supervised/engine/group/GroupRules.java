@@ -1,7 +1,7 @@
 package io.supervised.engine.group;
 
 import io.supervised.Strategy;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.SupervisedBean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

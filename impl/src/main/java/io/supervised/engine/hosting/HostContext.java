@@ -1,19 +1,19 @@
 package io.supervised.engine.hosting;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.StateFlush;
 import io.supervised.engine.child.StateOperations;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.group.GroupTies;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.SegmentContext;
@@ -73,7 +73,7 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public void forget(List<String> children, Horizon horizon) {
+  public void forget(List<String> children, TombstoneHorizon horizon) {
     host.reader().forget(number, children, horizon);
   }
 

@@ -1,11 +1,11 @@
 package io.supervised.engine.hosting;
 
 import io.supervised.Token;
+import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.OnDemand;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.State;
@@ -41,7 +41,7 @@ final class HostedSegment extends HostContext {
   private final PendingOperations operations = new PendingOperations();
   private final SegmentStates states;
   private final SegmentClosing closing;
-  private final IdleMoment idle;
+  private final IdleSegmentWaiter idle;
   private @Nullable Token order;
   private boolean again;
 
@@ -56,10 +56,10 @@ final class HostedSegment extends HostContext {
         states.kept(),
         this::isToStay,
         () -> host.events().closed(number, ordered()));
-    this.idle = new IdleMoment(
+    this.idle = new IdleSegmentWaiter(
         this::running,
         this::keptAhead,
-        new StatesAhead(host.threads()::execute, host.threads()::after),
+        new PreReplication(host.threads()::execute, host.threads()::after),
         host.threads()::after,
         System::nanoTime);
   }
@@ -134,7 +134,7 @@ final class HostedSegment extends HostContext {
 
   private List<CompletableFuture<Void>> keptAhead() {
     List<CompletableFuture<Void>> kept = new ArrayList<>();
-    if (mayWrite() && host.state().mayRunFor(StatesAhead.LIMIT_MILLIS)) {
+    if (mayWrite() && host.state().mayRunFor(PreReplication.LIMIT_MILLIS)) {
       supervisor.active(child -> kept.add(host.ahead().keep(child)));
     }
     return kept;

@@ -20,7 +20,7 @@ final class SegmentClosing {
   private final PendingStateWrites states;
   private final BooleanSupplier staysHere;
   private final Runnable letGo;
-  private final StatesAhead ahead;
+  private final PreReplication ahead;
   private long closings;
   private boolean leaving; // nothing runs any more, and the last writes are waited for
 
@@ -43,7 +43,7 @@ final class SegmentClosing {
     this.states = states;
     this.staysHere = staysHere;
     this.letGo = letGo;
-    this.ahead = new StatesAhead(threads::execute, threads::after);
+    this.ahead = new PreReplication(threads::execute, threads::after);
   }
 
   /** The segment is about to be opened again: what was closed before is let go of. */

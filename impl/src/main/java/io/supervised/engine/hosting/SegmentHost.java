@@ -49,10 +49,10 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentEvents events;
   private final SegmentThreads threads;
   private final HandoverSender handovers;
-  private final OrderLimit limit;
+  private final CommandLimit limit;
   private final GroupWatch groups;
   private final SegmentReader reader;
-  private final KeepAheadLimit ahead;
+  private final PreReplicationLimit ahead;
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final RestoredStates restored;
   private Set<UUID> met = Set.of();
@@ -73,11 +73,11 @@ public final class SegmentHost implements AutoCloseable {
     this.registry = registry;
     this.events = events;
     this.threads = threads;
-    this.limit = new OrderLimit(plan.mostOrders());
+    this.limit = new CommandLimit(plan.mostOrders());
     this.groups = new GroupWatch(plan.groups(), registry, threads, this::look);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
     this.handovers = new HandoverSender(orders, reader, threads);
-    this.ahead = new KeepAheadLimit(children);
+    this.ahead = new PreReplicationLimit(children);
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
   }
 
@@ -134,7 +134,7 @@ public final class SegmentHost implements AutoCloseable {
     return restored;
   }
 
-  KeepAheadLimit ahead() {
+  PreReplicationLimit ahead() {
     return ahead;
   }
 
@@ -249,7 +249,7 @@ public final class SegmentHost implements AutoCloseable {
     HostedSegment hosted = segments.get(number);
     return hosted == null || opened(number) == null
         ? null
-        : new RegistrarDesk(
+        : new RegistrarEndpoint(
             threads,
             limit,
             () -> opened(number),

@@ -2,8 +2,8 @@ package io.supervised.engine.hosting;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.ChildPlan;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.group.ChildGroups;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

@@ -4,8 +4,8 @@ import io.supervised.engine.core.Holdings;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.SegmentHint;
@@ -107,7 +107,7 @@ final class SegmentReader {
       }
       return known;
     }
-    Horizon horizon = registry.horizon(key(segment, Horizon.NAME));
+    TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
     List<String> forgotten = new ArrayList<>();
     registry.in(segment % plan.hashed()).forEach((key, entry) -> {
       String child = RegistryKey.name(key);
@@ -125,7 +125,7 @@ final class SegmentReader {
   }
 
   /** Removes names of a segment that were forgotten. */
-  void forget(int segment, List<String> children, Horizon horizon) {
+  void forget(int segment, List<String> children, TombstoneHorizon horizon) {
     List<String> keys = children.stream().map(child -> key(segment, child)).toList();
     if (!keys.isEmpty()) {
       threads.read(

@@ -1,6 +1,6 @@
 package io.supervised.engine.hosting;
 
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;

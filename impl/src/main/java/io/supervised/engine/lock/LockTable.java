@@ -1,8 +1,8 @@
 package io.supervised.engine.lock;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.call.CallRouter;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryLookup;

@@ -27,7 +27,11 @@ import java.util.function.Supplier;
  * @param departures what the network tells of how others go
  */
 record Connections(
-    NodePorts place, PeerNetwork network, Cluster cluster, Member self, Departures departures) {
+    NodePorts place,
+    PeerNetwork network,
+    Cluster cluster,
+    Member self,
+    DepartureTracker departures) {
 
   /** Opens all of it; when it throws, nothing is left open. */
   static Connections open(NodePlan plan, EventLoop loop, Supplier<Time> clock) {
@@ -67,7 +71,7 @@ record Connections(
         options.discovery().changes()
             ? Optional.of(options.discovery()::addresses)
             : Optional.empty());
-    Departures departures = new Departures();
+    DepartureTracker departures = new DepartureTracker();
     PeerNetwork network = listen(peers, place, id, new InputFeed(loop, cluster, departures));
     try {
       cluster.connect(place, places(options.discovery(), network), name, sockets);

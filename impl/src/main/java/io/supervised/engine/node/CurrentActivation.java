@@ -3,9 +3,9 @@ package io.supervised.engine.node;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.RestoreMarker;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.spi.ChildActivation;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class CurrentActivation implements ChildActivation {
   @Override
   public boolean mayHaveHadState() {
     return lookup.state(child()).isPresent()
-        || !lookup.horizon(lookup.segmentOf(child())).equals(Horizon.NONE);
+        || !lookup.horizon(lookup.segmentOf(child())).equals(TombstoneHorizon.NONE);
   }
 
   @Override

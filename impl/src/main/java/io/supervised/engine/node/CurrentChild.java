@@ -1,11 +1,11 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.child.ForwardingInstance;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.ForwardingInstance;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.SupervisedBean;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;

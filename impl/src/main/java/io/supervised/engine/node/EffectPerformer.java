@@ -25,6 +25,7 @@ import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.ProblemLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.peer.PeerNetwork;
+import io.supervised.engine.recovery.PartitionSnapshot;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
 import java.util.List;
@@ -56,8 +57,8 @@ final class EffectPerformer implements Consumer<Effect> {
       SegmentHost segments,
       Timer timer,
       EventDispatcher events,
-      Absence absence,
-      Departures departures,
+      PartitionSnapshot absence,
+      DepartureTracker departures,
       MembershipProblems problems,
       Consumer<MembersChanged> members) {}
 

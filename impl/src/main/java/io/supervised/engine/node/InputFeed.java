@@ -14,7 +14,8 @@ import io.supervised.engine.peer.PeerEvents;
 import java.util.List;
 
 /** Turns what the network tells into inputs of the core; the data grid is told who can be reached. */
-record InputFeed(EventLoop loop, Cluster cluster, Departures departures) implements PeerEvents {
+record InputFeed(EventLoop loop, Cluster cluster, DepartureTracker departures)
+    implements PeerEvents {
 
   @Override
   public void met(Address address, NodeId node) {

@@ -6,7 +6,7 @@ import io.supervised.ClusterNode;
 import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
-import io.supervised.engine.child.CallPatience;
+import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.core.Effect.MembersChanged;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
@@ -136,7 +136,7 @@ public final class Node {
 
   /** Becomes a member; when it throws, {@link #giveUp} is to be called. */
   public void join() {
-    OpeningData data = new OpeningData(parts, this::gridChanged);
+    RegistryStartup data = new RegistryStartup(parts, this::gridChanged);
     data.restore();
     CompletableFuture<Void> joined = new CompletableFuture<>();
     parts.loop.start(
@@ -169,7 +169,7 @@ public final class Node {
       if (parts.alarm.isNeeded()) {
         parts.timer.every(LOOK_AT_UNUSED, parts.alarm::look);
       }
-      CallPatience patience = parts.configuration.supervision().patience();
+      StuckCallLimits patience = parts.configuration.supervision().patience();
       patience
           .interval()
           .ifPresent(
@@ -247,7 +247,7 @@ public final class Node {
   }
 
   private void tick() {
-    parts.past.ifPresent(SharedPast::tick);
+    parts.past.ifPresent(EventHistorySync::tick);
     parts.open.network().search(!parts.loop.state().hasQuorum());
     parts.loop.post(new Tick());
   }

@@ -110,7 +110,7 @@ public final class NodeMonitor {
   public Set<String> drainedNodes() {
     State state = parts.loop.state();
     return state.members().stream()
-        .filter(member -> Departures.givesUpAll(state, member.id()))
+        .filter(member -> DepartureTracker.givesUpAll(state, member.id()))
         .map(Member::name)
         .collect(Collectors.toSet());
   }

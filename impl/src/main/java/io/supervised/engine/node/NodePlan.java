@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;

@@ -4,12 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Child;
 import io.supervised.ChildSpec;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.FrameChannel;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.ChildThreads;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.codec.References.Reference;
 import io.supervised.engine.core.Input.SegmentOpened;
 import io.supervised.engine.core.State;
@@ -24,6 +23,7 @@ import io.supervised.engine.directory.Specifications;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.ClusterWatch;
 import io.supervised.engine.event.EventDispatcher;
+import io.supervised.engine.executor.ChildThreads;
 import io.supervised.engine.group.ChildGroups;
 import io.supervised.engine.hosting.SegmentHost;
 import io.supervised.engine.hosting.SegmentPlan;
@@ -36,9 +36,14 @@ import io.supervised.engine.operation.RegistrarClient;
 import io.supervised.engine.operation.StrayChildren;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.SupervisionOptions;
+import io.supervised.engine.passivation.CronWakeup;
+import io.supervised.engine.passivation.OnDemandChildren;
 import io.supervised.engine.placement.PlacementFeed;
 import io.supervised.engine.placement.PlacementGroups;
 import io.supervised.engine.placement.PlacementOptions;
+import io.supervised.engine.recovery.DiscardedStates;
+import io.supervised.engine.recovery.KnownStates;
+import io.supervised.engine.recovery.PartitionSnapshot;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.PlacedNames;
@@ -76,7 +81,7 @@ final class NodeWiring {
   final ChildHost host;
   final ChildRegistry registry;
   final DiscardedStates discarded;
-  final Absence absence;
+  final PartitionSnapshot absence;
   final ChildNames names;
   final Specifications specifications;
   final CurrentChild current = new CurrentChild();
@@ -85,8 +90,8 @@ final class NodeWiring {
   final SegmentHost segments;
   final Directory directory;
   final RouteHistory history;
-  final HandoverReasons handoverReasons;
-  final Handovers handovers;
+  final HandoffReasons handoverReasons;
+  final HandoffLog handovers;
   final PlacementFeed placement;
   final PlacementExplainer explainer;
   final ClusterWatch watch;
@@ -97,13 +102,13 @@ final class NodeWiring {
   final OperationContext operations;
   final StrayChildren strays;
   final OnDemandChildren onDemand;
-  final AlarmClock alarm;
+  final CronWakeup alarm;
   final BeanComparison beans;
   final TieBreakerClient tieBreaker;
   final OpeningSegments opening;
   final NodeDrain drain;
   final RebalancePlanner planner;
-  final Optional<SharedPast> past;
+  final Optional<EventHistorySync> past;
 
   NodeWiring(NodePlan plan, Connections open, EventLoop loop, NodeClock clock) {
     this.plan = plan;
@@ -147,7 +152,7 @@ final class NodeWiring {
         plan.codec(supervision.maxState()),
         events,
         waiting);
-    this.absence = new Absence(
+    this.absence = new PartitionSnapshot(
         registry::states, !configuration.cluster().distributed(), discarded::lookFor, waiting);
     PlacedNames placed = new PlacedNames();
     this.names = new ChildNames(plan.beans(), open.cluster()::segmentOf, placed);
@@ -168,8 +173,8 @@ final class NodeWiring {
         new Directory(loop::state, names, number, host, registry, specifications, groups);
     this.membership = new Membership(loop::state, names, known);
     this.history = new RouteHistory(PlacementGroups.segments(number), Instant::now);
-    this.handoverReasons = new HandoverReasons(loop::state, history);
-    this.handovers = new Handovers(name, handoverReasons, timer::after);
+    this.handoverReasons = new HandoffReasons(loop::state, history);
+    this.handovers = new HandoffLog(name, handoverReasons, timer::after);
     this.placement = new PlacementFeed(number, configuration.placement(), loop::post);
     this.explainer =
         new PlacementExplainer(loop::state, names, directory, history, configuration.placement());
@@ -203,13 +208,13 @@ final class NodeWiring {
         plan.codec(supervision.maxState()),
         full -> scope(full).local(full),
         threads.endings());
-    this.alarm = new AlarmClock(
+    this.alarm = new CronWakeup(
         plan.beans(),
         Clock.systemUTC(),
         now -> segments.forEachPassivated((child, entry) -> onDemand.wakeIfDue(child, entry, now)));
     this.beans = new BeanComparison(configuration.cluster().name());
     this.past = configuration.admin().isOpen()
-        ? Optional.of(new SharedPast(
+        ? Optional.of(new EventHistorySync(
             events,
             open.departures(),
             calls,

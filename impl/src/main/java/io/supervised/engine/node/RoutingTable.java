@@ -2,14 +2,15 @@ package io.supervised.engine.node;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.call.ChildLocations;
 import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.directory.ChildNames;
 import io.supervised.engine.directory.KnownNodes;
+import io.supervised.engine.passivation.OnDemandChildren;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentHint;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.supervised.engine.options;
 
-import io.supervised.engine.child.CallPatience;
-import io.supervised.engine.child.ServerExecutor;
-import io.supervised.engine.child.ThreadKind;
+import io.supervised.engine.child.StuckCallLimits;
+import io.supervised.engine.executor.ServerExecutor;
+import io.supervised.engine.executor.ThreadKind;
 import io.supervised.engine.segment.Backoff;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record SupervisionOptions(
     Backoff backoff,
-    CallPatience patience,
+    StuckCallLimits patience,
     ThreadKind threads,
     Optional<ServerExecutor> serverExecutor,
     int maxState,
@@ -32,7 +32,7 @@ public record SupervisionOptions(
   public static final Duration USUAL_MEMORY = Duration.ofMinutes(10);
 
   /** Threads of the node alone, and states of the usual size. */
-  public SupervisionOptions(Backoff backoff, CallPatience patience, ThreadKind threads) {
+  public SupervisionOptions(Backoff backoff, StuckCallLimits patience, ThreadKind threads) {
     this(backoff, patience, threads, Optional.empty(), USUAL_STATE, USUAL_MEMORY);
   }
 
@@ -45,7 +45,7 @@ public record SupervisionOptions(
   public static SupervisionOptions defaults() {
     return new SupervisionOptions(
         Backoff.DEFAULT,
-        new CallPatience(Optional.of(Duration.ofSeconds(30)), Optional.empty()),
+        new StuckCallLimits(Optional.of(Duration.ofSeconds(30)), Optional.empty()),
         ThreadKind.AUTO);
   }
 }

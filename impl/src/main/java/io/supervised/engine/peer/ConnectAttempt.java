@@ -1,7 +1,7 @@
 package io.supervised.engine.peer;
 
 import io.supervised.engine.core.Address;
-import io.supervised.engine.tls.Distrust;
+import io.supervised.engine.tls.HandshakeFailure;
 import io.supervised.engine.tls.Sockets;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -74,11 +74,12 @@ record ConnectAttempt(
       return without(Outcome.FOREIGN);
     } catch (IOException failed) {
       close(socket);
-      Optional<String> distrust = Distrust.reason(failed);
+      Optional<String> distrust = HandshakeFailure.reason(failed);
       if (distrust.isPresent()) {
         return distrusted(distrust.get());
       }
-      boolean hangsUp = Distrust.isEnd(failed) && millisSince(connected) < patienceMillis / 2;
+      boolean hangsUp =
+          HandshakeFailure.isEnd(failed) && millisSince(connected) < patienceMillis / 2;
       return hangsUp ? hungUp(sockets) : SILENT;
     }
   }

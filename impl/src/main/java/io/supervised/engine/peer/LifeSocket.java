@@ -2,7 +2,7 @@ package io.supervised.engine.peer;
 
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
-import io.supervised.engine.tls.Distrust;
+import io.supervised.engine.tls.HandshakeFailure;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -45,7 +45,7 @@ final class LifeSocket {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final InboundConnections arrivals = new InboundConnections();
   private final Set<Address> notUnderstood = ConcurrentHashMap.newKeySet();
-  private final Strangers strangers = new Strangers();
+  private final RejectedConnectionLog strangers = new RejectedConnectionLog();
   private final Semaphore unknown;
   private final Thread door;
 
@@ -134,7 +134,7 @@ final class LifeSocket {
       end(socket);
     } catch (IOException strangerOrBroken) {
       PeerLog.LOG.trace("connection from " + socket.getRemoteSocketAddress(), strangerOrBroken);
-      Distrust.reason(strangerOrBroken)
+      HandshakeFailure.reason(strangerOrBroken)
           .ifPresent(reason -> strangers.refused(socket.getInetAddress(), reason));
       end(socket);
     } catch (RuntimeException | Error failed) {

@@ -35,8 +35,8 @@ final class Peer {
   private int distrusted;
   private long lastAttempt = System.nanoTime();
   private long lastConnected = System.nanoTime();
-  private final Doubt doubt;
-  private final Whereabouts whereabouts;
+  private final StaleConnectionDetector doubt;
+  private final AddressResolver whereabouts;
 
   Peer(
       Address address,
@@ -49,9 +49,9 @@ final class Peer {
     this.events = events;
     this.self = self;
     this.dialling = dialling;
-    this.whereabouts = new Whereabouts(address, options.self(), InetAddress::getAllByName);
-    this.doubt =
-        new Doubt(TimeUnit.MILLISECONDS.toNanos(options.patienceMillis()), System.nanoTime());
+    this.whereabouts = new AddressResolver(address, options.self(), InetAddress::getAllByName);
+    this.doubt = new StaleConnectionDetector(
+        TimeUnit.MILLISECONDS.toNanos(options.patienceMillis()), System.nanoTime());
   }
 
   /** Looks who is there; once more if that is being done already. */

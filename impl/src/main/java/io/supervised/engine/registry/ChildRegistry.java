@@ -92,14 +92,15 @@ public final class ChildRegistry implements AutoCloseable {
   /**
    * What the segment of a name has forgotten.
    *
-   * @param key of {@link Horizon#NAME} in that segment
+   * @param key of {@link TombstoneHorizon#NAME} in that segment
    */
-  public Horizon horizon(String key) {
-    return entry(RegistryKey.stateOf(key)).map(Horizon::of).orElse(Horizon.NONE);
+  public TombstoneHorizon horizon(String key) {
+    return entry(RegistryKey.stateOf(key)).map(TombstoneHorizon::of).orElse(TombstoneHorizon.NONE);
   }
 
   /** Removes names that a horizon hides, with their states. May wait for a short while; what fails stays hidden, and is removed another time. */
-  public void forget(Collection<String> keys, Horizon horizon) throws InterruptedException {
+  public void forget(Collection<String> keys, TombstoneHorizon horizon)
+      throws InterruptedException {
     ReplicatedMap replicated = map;
     if (replicated != null) {
       new Removal(replicated, horizon).remove(keys);

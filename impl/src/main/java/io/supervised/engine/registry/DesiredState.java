@@ -37,7 +37,7 @@ public sealed interface DesiredState {
    * It is over: a tombstone.
    *
    * @param operation by which it was terminated; known to whoever asked for it
-   * @param passing whether nobody starts it by itself, so that the name can be {@link Horizon forgotten}
+   * @param passing whether nobody starts it by itself, so that the name can be {@link TombstoneHorizon forgotten}
    */
   record Ended(UUID operation, boolean passing) implements DesiredState {
 

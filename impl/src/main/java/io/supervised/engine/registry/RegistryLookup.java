@@ -23,7 +23,9 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
     return registry.state(key(segmentOf(child), child));
   }
 
-  public Horizon horizon(int segment) {
-    return segment == Holdings.LOCAL ? Horizon.NONE : registry.horizon(key(segment, Horizon.NAME));
+  public TombstoneHorizon horizon(int segment) {
+    return segment == Holdings.LOCAL
+        ? TombstoneHorizon.NONE
+        : registry.horizon(key(segment, TombstoneHorizon.NAME));
   }
 }

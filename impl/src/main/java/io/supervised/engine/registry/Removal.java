@@ -7,8 +7,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Removes what a {@link Horizon} hides, many entries at a time. */
-record Removal(ReplicatedMap map, Horizon horizon) {
+/** Removes what a {@link TombstoneHorizon} hides, many entries at a time. */
+record Removal(ReplicatedMap map, TombstoneHorizon horizon) {
 
   private static final int MOST_UNDER_WAY = 256;
   private static final long PATIENCE_MILLIS = 1_000;

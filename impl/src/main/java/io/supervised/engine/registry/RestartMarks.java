@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RestartMarks {
 
-  /** Stored as the state of a child that cannot exist, like a {@link Horizon}, so that earlier versions carry it along. */
+  /** Stored as the state of a child that cannot exist, like a {@link TombstoneHorizon}, so that earlier versions carry it along. */
   private static final String KEY = RegistryKey.stateOf("\u0005restarts");
 
   private static final int FORMAT = 1;

@@ -21,13 +21,13 @@ public final class Restoration {
   }
 
   /**
-   * Returns once all members of the data grid have them. Each {@link Horizon} comes after all else: it hides what was not written since.
+   * Returns once all members of the data grid have them. Each {@link TombstoneHorizon} comes after all else: it hides what was not written since.
    *
    * @return those of which that is not known
    */
   public Map<String, byte[]> bring(Map<String, byte[]> entries) throws InterruptedException {
     Map<String, byte[]> horizons = new HashMap<>(entries);
-    horizons.keySet().removeIf(key -> !Horizon.isKey(key));
+    horizons.keySet().removeIf(key -> !TombstoneHorizon.isKey(key));
     Map<String, byte[]> others = new HashMap<>(entries);
     others.keySet().removeAll(horizons.keySet());
     Map<String, byte[]> failed = bringAtOnce(others);

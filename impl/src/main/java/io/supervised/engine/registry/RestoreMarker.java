@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Records the last restore of a backup into the cluster. Like a {@link Horizon}, it is stored as the state of a name that no child can
+ * Records the last restore of a backup into the cluster. Like a {@link TombstoneHorizon}, it is stored as the state of a name that no child can
  * have, so previous versions carry it along.
  *
  * @param id of the restore; the same when an interrupted restore is resumed

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.registry.Horizon;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forgets names that are over, or a segment in which children come and go would grow for ever.
  *
- * <p>Whoever was away may bring such a name back as it was when it ran. So the other names are written again first, and then a {@link Horizon}
+ * <p>Whoever was away may bring such a name back as it was when it ran. So the other names are written again first, and then a {@link TombstoneHorizon}
  * before which nothing counts. That takes a write for each of them: the more there are for each name that is over, the longer it waits. Not thread-safe.
  */
 final class Compaction {
@@ -28,7 +28,7 @@ final class Compaction {
   private long looks = 1;
 
   /** The next horizon, while names are written again; by name, what is awaited. */
-  private @Nullable Horizon next;
+  private @Nullable TombstoneHorizon next;
 
   private final Map<String, Version> awaited = new HashMap<>();
 
@@ -47,7 +47,7 @@ final class Compaction {
     } else if (next != null || context.now().isBefore(due)) {
       return false;
     }
-    Horizon possible = new Horizon(old);
+    TombstoneHorizon possible = new TombstoneHorizon(old);
     long over = names.over(possible).size();
     if (over > 0 && over * looks >= names.passing(possible).size()) {
       return true;
@@ -67,7 +67,7 @@ final class Compaction {
   /** Begins, with a segment that knows all that the registry has of it; unless it has done so since it was due. */
   void begin() {
     if (mark != null && next == null && !context.now().isBefore(due)) {
-      Horizon horizon = new Horizon(mark);
+      TombstoneHorizon horizon = new TombstoneHorizon(mark);
       next = horizon;
       looks = 1;
       mark();
@@ -96,15 +96,15 @@ final class Compaction {
   }
 
   private void goOn() {
-    Horizon horizon = next;
+    TombstoneHorizon horizon = next;
     if (horizon != null && awaited.isEmpty()) {
       var unused = context
-          .writeState(Horizon.NAME, horizon.entry(grant.nextWrite()))
+          .writeState(TombstoneHorizon.NAME, horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));
     }
   }
 
-  private void end(Horizon horizon, boolean known) {
+  private void end(TombstoneHorizon horizon, boolean known) {
     next = null;
     if (known) {
       List<String> over = names.over(horizon);

@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildInfo;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
-import io.supervised.engine.child.BeanPolicy;
+import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -83,7 +83,7 @@ final class KnownNames {
   }
 
   /** Names that are over and need not be known any more, of which nothing was written since. */
-  List<String> over(Horizon horizon) {
+  List<String> over(TombstoneHorizon horizon) {
     return resting.entrySet().stream()
         .filter(known -> known.getValue().isForgettable() && horizon.hides(known.getValue()))
         .map(Map.Entry::getKey)
@@ -92,7 +92,7 @@ final class KnownNames {
   }
 
   /** Other names that the horizon would hide. */
-  List<String> passing(Horizon horizon) {
+  List<String> passing(TombstoneHorizon horizon) {
     return Stream.concat(children.keySet().stream(), resting.keySet().stream())
         .distinct()
         .filter(name -> {

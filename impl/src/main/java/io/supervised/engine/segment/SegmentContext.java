@@ -2,15 +2,15 @@ package io.supervised.engine.segment;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.CallReport;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.group.GroupTies;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
@@ -71,7 +71,7 @@ public interface SegmentContext {
   Duration remembersEnded();
 
   /** Removes names that are over from the registry. */
-  void forget(List<String> children, Horizon horizon);
+  void forget(List<String> children, TombstoneHorizon horizon);
 
   /** What a child has left in another segment, as all members have it; completed on the thread of the segments. */
   CompletionStage<Optional<DesiredState.Kept>> stateIn(int segment, String child);

@@ -1,7 +1,7 @@
 package io.supervised.engine.store;
 
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.store.DirtyEntry.Waiter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class Backlog {
     String key = change.key();
     DirtyEntry entry = Objects.requireNonNullElseGet(find(key), () -> new DirtyEntry(change));
     entry.update(change);
-    if (Horizon.isKey(key) && !(behind.isEmpty() && isolated.isEmpty())) {
+    if (TombstoneHorizon.isKey(key) && !(behind.isEmpty() && isolated.isEmpty())) {
       remove(key);
       isolated.put(key, entry); // see isolated()
     } else if (!isolated.containsKey(key) && !awaited.containsKey(key)) {
@@ -113,7 +113,7 @@ final class Backlog {
           remove(change.key());
           if (!entry.written(
               change, callbacks)) { // to the tail, or busy keys would starve the others
-            boolean horizon = Horizon.isKey(change.key());
+            boolean horizon = TombstoneHorizon.isKey(change.key());
             (horizon ? isolated : hasWaiters ? awaited : behind).put(change.key(), entry);
           }
         }
@@ -130,7 +130,7 @@ final class Backlog {
     }
   }
 
-  /** The isolated changes that may be written now. A {@link Horizon} hides children that were not rewritten before it, so it waits for them. */
+  /** The isolated changes that may be written now. A {@link TombstoneHorizon} hides children that were not rewritten before it, so it waits for them. */
   synchronized List<Change> isolated() {
     boolean holdHorizons = !behind.isEmpty()
         || isolated.values().stream()
@@ -138,7 +138,7 @@ final class Backlog {
             .anyMatch(change -> !change.removal() && !RegistryKey.isState(change.key()));
     return isolated.values().stream()
         .map(DirtyEntry::change)
-        .filter(change -> !holdHorizons || !Horizon.isKey(change.key()))
+        .filter(change -> !holdHorizons || !TombstoneHorizon.isKey(change.key()))
         .toList();
   }
 
@@ -165,7 +165,8 @@ final class Backlog {
       suspended = true;
       awaited.values().forEach(entry -> entry.release(callbacks));
       isolated.values().forEach(entry -> entry.release(callbacks));
-      awaited.forEach((key, entry) -> (Horizon.isKey(key) ? isolated : behind).put(key, entry));
+      awaited.forEach(
+          (key, entry) -> (TombstoneHorizon.isKey(key) ? isolated : behind).put(key, entry));
       awaited.clear();
     });
   }

@@ -2,7 +2,7 @@ package io.supervised.engine.store;
 
 import io.supervised.StartupException;
 import io.supervised.engine.jdbc.Transactions;
-import io.supervised.engine.registry.Horizon;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.store.EntryTable.Row;
 import io.supervised.engine.store.JournalFormat.Origin;
 import io.supervised.engine.store.Store.Entries;
@@ -60,7 +60,7 @@ final class Database implements Place {
     return true;
   }
 
-  private final class Rows implements Medium {
+  private final class Rows implements StoreBackend {
 
     private final Duration limit;
     private final AtomicBoolean stale = new AtomicBoolean();
@@ -134,7 +134,7 @@ final class Database implements Place {
       });
       known = Map.of();
       // a horizon hides what was not rewritten before it, so it comes last
-      changes.sort(Comparator.comparing(change -> Horizon.isKey(change.key())));
+      changes.sort(Comparator.comparing(change -> TombstoneHorizon.isKey(change.key())));
       for (int from = 0; from < changes.size(); from += EntryTable.IDS_PER_QUERY) {
         int to = Math.min(changes.size(), from + EntryTable.IDS_PER_QUERY);
         List<Row> rows = changes.subList(from, to).stream().map(table::row).toList();

@@ -1,7 +1,7 @@
 package io.supervised.engine.store;
 
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.Horizon;
+import io.supervised.engine.registry.TombstoneHorizon;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,13 +19,13 @@ final class IsolatedWrites {
 
   private record Failed(Change change, Retries retries) {}
 
-  private final Medium medium;
+  private final StoreBackend medium;
   private final Backlog backlog;
   private final StoreStatus status;
   private final Store.Lookup registry;
   private final Map<String, Failed> failed = new HashMap<>();
 
-  IsolatedWrites(Medium medium, Backlog backlog, StoreStatus status, Store.Lookup registry) {
+  IsolatedWrites(StoreBackend medium, Backlog backlog, StoreStatus status, Store.Lookup registry) {
     this.medium = medium;
     this.backlog = backlog;
     this.status = status;
@@ -97,7 +97,7 @@ final class IsolatedWrites {
   void releaseOverdue(int limit, String reason) {
     synchronized (status) { // or an entry that is written just now would stay reported
       for (Change change : backlog.tick(limit)) {
-        if (!Horizon.isKey(change.key())) {
+        if (!TombstoneHorizon.isKey(change.key())) {
           status.rejected(change, reason);
         }
         backlog.release(change.key());

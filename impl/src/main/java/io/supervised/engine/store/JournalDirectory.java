@@ -13,7 +13,8 @@ import java.time.Clock;
  * @param origin whose journals are read
  * @param force whether to wait for the disk
  */
-record JournalDirectory(Path directory, Origin origin, boolean force, Clock clock, Disk disk)
+record JournalDirectory(
+    Path directory, Origin origin, boolean force, Clock clock, FileOperations disk)
     implements Place {
 
   @Override

@@ -15,7 +15,7 @@ final class JournalFile {
 
   private static final int BUFFER = 1 << 16;
 
-  private final Disk disk;
+  private final FileOperations disk;
   private final Origin origin;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
   private Path path;
@@ -24,7 +24,7 @@ final class JournalFile {
   private long committed;
 
   /** Creates the file. */
-  JournalFile(Path path, Origin origin, Disk disk) throws IOException {
+  JournalFile(Path path, Origin origin, FileOperations disk) throws IOException {
     this.disk = disk;
     this.origin = origin;
     this.path = path;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The journal of a running node. Compaction writes a snapshot to a temporary file while appends continue, and replaces the journal only once the
  * snapshot is durable. Thread-safe, with one compaction at a time.
  */
-final class Journals implements Medium {
+final class Journals implements StoreBackend {
 
   /** A journal is compacted when it exceeds both this size and {@link #GROWTH} times its snapshot. */
   private static final long SMALL = 16 << 20;

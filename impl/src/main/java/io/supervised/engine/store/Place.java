@@ -11,7 +11,7 @@ interface Place {
    *
    * @param entries of each key the newest
    */
-  record Opened(Map<String, byte[]> entries, Medium medium) {}
+  record Opened(Map<String, byte[]> entries, StoreBackend medium) {}
 
   /**
    * Reads what there is.

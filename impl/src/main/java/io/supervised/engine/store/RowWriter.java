@@ -35,7 +35,7 @@ final class RowWriter {
     this.rowsLost = rowsLost;
   }
 
-  /** As {@link Medium#write}. */
+  /** As {@link StoreBackend#write}. */
   Map<String, String> write(Connection connection, List<Change> changes) throws SQLException {
     // all nodes lock rows in the same order
     List<Row> rows =

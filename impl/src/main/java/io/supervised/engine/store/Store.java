@@ -27,7 +27,7 @@ public final class Store {
   private final FailurePolicy policy;
   private final Clock clock;
   private volatile String node = "";
-  private volatile @Nullable Medium medium;
+  private volatile @Nullable StoreBackend medium;
   private volatile @Nullable StoreWriter writer;
 
   Store(Place place, FailurePolicy policy, Clock clock) {
@@ -45,7 +45,7 @@ public final class Store {
   public static Store in(Path directory, String cluster, int segments, boolean force, Clock clock) {
     Origin origin = new Origin(cluster, segments);
     return new Store(
-        new JournalDirectory(directory, origin, force, clock, Disk.REAL),
+        new JournalDirectory(directory, origin, force, clock, FileOperations.REAL),
         FailurePolicy.DEFAULT,
         clock);
   }

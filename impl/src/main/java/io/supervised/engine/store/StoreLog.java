@@ -48,7 +48,7 @@ interface StoreLog extends BasicLogger {
       id = 424,
       value =
           "Cannot write to %s: %s. %s. The node retries until it has caught up. Make the store available again before you stop the nodes")
-  String notWritten(Medium medium, String reason, String consequence);
+  String notWritten(StoreBackend medium, String reason, String consequence);
 
   @Message(
       id = Message.NONE,
@@ -60,7 +60,7 @@ interface StoreLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 425, value = "Writes to %s succeed again, and the backlog is written")
-  void writesAgain(Medium medium);
+  void writesAgain(StoreBackend medium);
 
   @Message(
       id = 426,
@@ -71,13 +71,13 @@ interface StoreLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 1000, value = "Node '%s' stores children in %s (supervised.store.on-failure=%s)")
-  void opened(String node, Medium medium, String mode);
+  void opened(String node, StoreBackend medium, String mode);
 
   @Message(
       id = 1001,
       value =
           "The first write to %s failed: %s. Stored entries are unchanged. Remove the cause, and start the node again")
-  StartupException firstWriteFailed(Medium medium, String reason);
+  StartupException firstWriteFailed(StoreBackend medium, String reason);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -85,14 +85,15 @@ interface StoreLog extends BasicLogger {
       value =
           "The node stops with %d entries that could not be written to %s. These changes are lost unless another node stores them."
               + " Keep the remaining nodes running until the store works")
-  void notFlushed(int entries, Medium medium);
+  void notFlushed(int entries, StoreBackend medium);
 
   @Message(
       id = 1003,
       value =
           "A row cannot be written to %s, for child '%s' (%d bytes): %s. %s. Other rows are written, and this one is retried."
               + " Check the size limits, constraints and locks of the database")
-  String rowRejected(Medium medium, String child, int bytes, String reason, String consequence);
+  String rowRejected(
+      StoreBackend medium, String child, int bytes, String reason, String consequence);
 
   @Message(
       id = 1004,
@@ -100,14 +101,14 @@ interface StoreLog extends BasicLogger {
           "A second cluster with the same name has written to %s, or this node is partitioned from its cluster: the row of child '%s'"
               + " is newer than this node's entry, and is not overwritten. %s. Stop the other cluster and change its supervised.cluster.name, then follow"
               + " 'A second cluster' in the store manual before you restart any node")
-  String secondCluster(Medium medium, String child, String consequence);
+  String secondCluster(StoreBackend medium, String child, String consequence);
 
   @Message(
       id = 1005,
       value =
           "Cannot synchronize %s with the entries in memory: %s. Until that succeeds, journals are not compacted and rows that other"
               + " nodes left unwritten stay outdated. Check the store and its free space")
-  String notSynchronized(Medium medium, String reason);
+  String notSynchronized(StoreBackend medium, String reason);
 
   @Message(
       id = 1006,

@@ -17,7 +17,7 @@ final class StoreStatus {
 
   private record Fault(String message, Instant since) {}
 
-  private final Medium medium;
+  private final StoreBackend medium;
   private final Clock clock;
   private final String consequence;
   private final Map<String, Fault> rejected = new LinkedHashMap<>();
@@ -25,7 +25,7 @@ final class StoreStatus {
   private @Nullable Fault outage;
   private @Nullable Fault unsynchronized;
 
-  StoreStatus(Medium medium, boolean refuses, Clock clock) {
+  StoreStatus(StoreBackend medium, boolean refuses, Clock clock) {
     this.medium = medium;
     this.clock = clock;
     this.consequence = refuses ? StoreLog.LOG.refusing() : StoreLog.LOG.continuing();

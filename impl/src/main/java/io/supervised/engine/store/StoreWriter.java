@@ -28,7 +28,7 @@ final class StoreWriter {
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
 
-  private final Medium medium;
+  private final StoreBackend medium;
   private final FailurePolicy policy;
   private final Entries all;
   private final Backlog backlog = new Backlog();
@@ -52,7 +52,7 @@ final class StoreWriter {
 
   StoreWriter(
       String node,
-      Medium medium,
+      StoreBackend medium,
       FailurePolicy policy,
       Entries all,
       Store.Lookup registry,

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Runs {@link Medium#synchronize} when the medium or the node asks for it, and repeats it until it succeeds. Thread-safe. */
+/** Runs {@link StoreBackend#synchronize} when the medium or the node asks for it, and repeats it until it succeeds. Thread-safe. */
 final class Synchronizer {
 
-  private final Medium medium;
+  private final StoreBackend medium;
   private final Backlog backlog;
   private final StoreStatus status;
   private final Entries all;
   private final Set<Entries> requested = ConcurrentHashMap.newKeySet();
   private final Retries retries = new Retries(Duration.ofSeconds(10));
 
-  Synchronizer(Medium medium, Backlog backlog, StoreStatus status, Entries all) {
+  Synchronizer(StoreBackend medium, Backlog backlog, StoreStatus status, Entries all) {
     this.medium = medium;
     this.backlog = backlog;
     this.status = status;

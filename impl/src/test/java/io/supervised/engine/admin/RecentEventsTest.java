@@ -109,7 +109,7 @@ class RecentEventsTest {
           .isSortedAccordingTo(Comparator.comparing(Occurrence::at))
           .extracting(Occurrence::what)
           .containsExactly("started", "stopped", "crashed", "started");
-      assertThat(Retrospect.at(CLOCK.instant(), node.about("x", 10))).containsEntry("node", "a");
+      assertThat(ChildHistory.at(CLOCK.instant(), node.about("x", 10))).containsEntry("node", "a");
     }
   }
 

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Restart;
 import io.supervised.Token;
-import io.supervised.engine.child.BeanPolicy;
+import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.state.Snapshot;
@@ -44,8 +44,8 @@ class ChildExporterTest {
   void a_child_that_a_horizon_hides_is_left_out() {
     put(NAME, STARTED, 1);
     entries.put(
-        RegistryKey.stateOf(Horizon.NAME),
-        EntryCodec.of(new Horizon(version(2)).entry(version(3))));
+        RegistryKey.stateOf(TombstoneHorizon.NAME),
+        EntryCodec.of(new TombstoneHorizon(version(2)).entry(version(3))));
     assertThat(export()).isEmpty();
     put(NAME, STARTED, 4);
     assertThat(export()).isPresent();

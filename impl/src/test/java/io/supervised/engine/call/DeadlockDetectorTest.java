@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Concurrent;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;
-import io.supervised.engine.child.InstanceFactory;
-import io.supervised.engine.child.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;

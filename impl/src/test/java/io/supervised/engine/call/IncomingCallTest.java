@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Caller;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
-import io.supervised.engine.child.InstanceFactory.Instance;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,10 +8,15 @@ import io.supervised.ClusterNode;
 import io.supervised.Concurrent;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Token;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.executor.ServerExecutor;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
@@ -197,7 +202,7 @@ final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
   }
 
   /** As a node does it now and then. */
-  void lookForStuckCalls(CallPatience patience) {
+  void lookForStuckCalls(StuckCallLimits patience) {
     host.lookForStuckCalls(patience);
   }
 

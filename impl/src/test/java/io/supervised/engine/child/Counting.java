@@ -3,6 +3,8 @@ package io.supervised.engine.child;
 import io.supervised.Concurrent;
 import io.supervised.Durability;
 import io.supervised.Stateful;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.state.StateRules;
 import java.time.Duration;
 import java.util.ArrayList;

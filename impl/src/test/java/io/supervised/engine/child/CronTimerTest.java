@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Cron.Missed;
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.bean.Timetable;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.Stateful;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.state.StateRules;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

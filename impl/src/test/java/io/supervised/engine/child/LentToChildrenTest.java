@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Concurrent;
 import io.supervised.Run;
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.executor.FakeServer;
+import io.supervised.engine.executor.ThreadKind;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;

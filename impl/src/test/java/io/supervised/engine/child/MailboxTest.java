@@ -4,7 +4,7 @@ import static io.supervised.engine.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

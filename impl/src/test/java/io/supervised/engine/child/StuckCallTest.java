@@ -31,8 +31,8 @@ class StuckCallTest {
   void a_stuck_call_is_reported_once_with_the_stack_of_its_thread_and_goes_on() throws Exception {
     try (ChildLab lab = ChildLab.of(Deaf.class, Deaf::new)) {
       LiveChild child = calling(lab);
-      lab.lookForStuckCalls(new CallPatience(AT_ONCE, NEVER));
-      lab.lookForStuckCalls(new CallPatience(AT_ONCE, NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(AT_ONCE, NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(AT_ONCE, NEVER));
       assertThat(told("SUPV00156")).singleElement().asString().contains("child", "here");
       assertThat(child.isActive()).isTrue();
       lab.release.countDown();
@@ -45,8 +45,8 @@ class StuckCallTest {
     try (ChildLab lab = ChildLab.of(Deaf.class, Deaf::new)) {
       calling(lab);
       Optional<Duration> anHour = Optional.of(Duration.ofHours(1));
-      lab.lookForStuckCalls(new CallPatience(anHour, anHour));
-      lab.lookForStuckCalls(new CallPatience(NEVER, NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(anHour, anHour));
+      lab.lookForStuckCalls(new StuckCallLimits(NEVER, NEVER));
       assertThat(told("SUPV00156", "SUPV00157")).isEmpty();
     }
   }
@@ -54,11 +54,11 @@ class StuckCallTest {
   @Test
   void a_call_is_found_however_often_there_was_none() throws Exception {
     try (ChildLab lab = ChildLab.of(Deaf.class, Deaf::new)) {
-      lab.lookForStuckCalls(new CallPatience(AT_ONCE, NEVER));
-      lab.lookForStuckCalls(new CallPatience(AT_ONCE, NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(AT_ONCE, NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(AT_ONCE, NEVER));
       calling(lab);
-      lab.lookForStuckCalls(new CallPatience(Optional.of(Duration.ofHours(1)), NEVER));
-      lab.lookForStuckCalls(new CallPatience(AT_ONCE, NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(Optional.of(Duration.ofHours(1)), NEVER));
+      lab.lookForStuckCalls(new StuckCallLimits(AT_ONCE, NEVER));
       assertThat(told("SUPV00156")).hasSize(1);
     }
   }
@@ -69,7 +69,7 @@ class StuckCallTest {
     try (ChildLab lab = ChildLab.of(Patient.class, Patient::new)) {
       LiveChild child = calling(lab);
       child.take(lab.call("second", Patient.class.getDeclaredMethod("work")));
-      lab.lookForStuckCalls(new CallPatience(NEVER, AT_ONCE));
+      lab.lookForStuckCalls(new StuckCallLimits(NEVER, AT_ONCE));
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(lab.diary).contains("destroyed", "crashed"));
@@ -83,7 +83,7 @@ class StuckCallTest {
   void a_call_that_ignores_its_interrupt_is_left_to_itself() throws Exception {
     try (ChildLab lab = ChildLab.of(Deaf.class, Deaf::new)) {
       calling(lab);
-      lab.lookForStuckCalls(new CallPatience(NEVER, AT_ONCE));
+      lab.lookForStuckCalls(new StuckCallLimits(NEVER, AT_ONCE));
       lab.becomes("started", "begun", "crashed");
     }
   }
@@ -102,10 +102,10 @@ class StuckCallTest {
   void calls_are_looked_at_four_times_within_the_shorter_limit_but_not_too_often_nor_too_rarely() {
     Optional<Duration> aSecond = Optional.of(Duration.ofSeconds(1));
     Optional<Duration> anHour = Optional.of(Duration.ofHours(1));
-    assertThat(new CallPatience(NEVER, NEVER).interval()).isEmpty();
-    assertThat(new CallPatience(anHour, aSecond).interval()).contains(Duration.ofMillis(250));
-    assertThat(new CallPatience(AT_ONCE, anHour).interval()).contains(Duration.ofMillis(100));
-    assertThat(new CallPatience(anHour, NEVER).interval()).contains(Duration.ofSeconds(5));
+    assertThat(new StuckCallLimits(NEVER, NEVER).interval()).isEmpty();
+    assertThat(new StuckCallLimits(anHour, aSecond).interval()).contains(Duration.ofMillis(250));
+    assertThat(new StuckCallLimits(AT_ONCE, anHour).interval()).contains(Duration.ofMillis(100));
+    assertThat(new StuckCallLimits(anHour, NEVER).interval()).contains(Duration.ofSeconds(5));
   }
 
   @Test

@@ -4,7 +4,7 @@ import static io.supervised.engine.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.child.InstanceFactory.Instance;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

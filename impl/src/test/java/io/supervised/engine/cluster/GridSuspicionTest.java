@@ -4,6 +4,7 @@ import static io.supervised.engine.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.cluster.jgroups.GridTransport;
 import io.supervised.engine.peer.FreePlaces;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;

@@ -6,6 +6,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
+import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.tls.Sockets;
@@ -21,13 +22,13 @@ import java.util.concurrent.TimeoutException;
 import org.infinispan.Cache;
 
 /** One node's real data grid, and what it told. */
-final class TestGrid implements ClusterEvents, AutoCloseable {
+public final class TestGrid implements ClusterEvents, AutoCloseable {
 
   static final int SEGMENTS = 64;
   private static final long PATIENCE_MILLIS = 30_000;
 
   /** What was told at one moment. */
-  record News(Placement placement, GridView view) {}
+  public record News(Placement placement, GridView view) {}
 
   final List<News> told = new CopyOnWriteArrayList<>();
   private final ServerSocket life;
@@ -35,7 +36,7 @@ final class TestGrid implements ClusterEvents, AutoCloseable {
   private final Cache<String, byte[]> cache;
   private final Member member;
 
-  TestGrid(NodePorts place, List<NodePorts> places, boolean distributed) throws Exception {
+  public TestGrid(NodePorts place, List<NodePorts> places, boolean distributed) throws Exception {
     // by this the next one sees that there is somebody to join
     this.life = new ServerSocket(place.life().port(), 50, InetAddress.getByName(place.host()));
     HostsDiscovery discovery = new HostsDiscovery(place, places);
@@ -50,7 +51,7 @@ final class TestGrid implements ClusterEvents, AutoCloseable {
   }
 
   /** A node's grid that is not connected and knows of nobody. */
-  static Grid alone(NodePorts place) throws Exception {
+  public static Grid alone(NodePorts place) throws Exception {
     HostsDiscovery discovery = new HostsDiscovery(place, List.of(place));
     return own(options(discovery, false), place, "newcomer");
   }
@@ -94,16 +95,16 @@ final class TestGrid implements ClusterEvents, AutoCloseable {
     return member;
   }
 
-  GroupChannel channel() {
+  public GroupChannel channel() {
     return grid.channel();
   }
 
-  Cache<String, byte[]> cache() {
+  public Cache<String, byte[]> cache() {
     return cache;
   }
 
   /** Only for a grid that has told of something, which it does once it has started. */
-  News newest() {
+  public News newest() {
     return told.get(told.size() - 1);
   }
 

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TombstoneHorizon;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -15,7 +15,7 @@ public final class KnownEntries {
     Set<String> names = new TreeSet<>();
     node.parts.registry.forEach((key, entry) -> names.add(RegistryKey.name(key)));
     node.parts.registry.states().keySet().stream()
-        .filter(key -> !Horizon.isKey(key))
+        .filter(key -> !TombstoneHorizon.isKey(key))
         .forEach(key -> names.add(RegistryKey.name(RegistryKey.childOf(key))));
     return names;
   }

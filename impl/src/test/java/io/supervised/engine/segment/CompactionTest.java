@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.Horizon;
+import io.supervised.engine.registry.TombstoneHorizon;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ class CompactionTest {
     compactIfDue(room);
     room.replicateInDisorder();
     assertThat(room.registry).containsKey("x");
-    assertThat(horizon(room)).isEqualTo(Horizon.NONE);
+    assertThat(horizon(room)).isEqualTo(TombstoneHorizon.NONE);
     passTime(room);
     assertThat(room.registry).containsOnlyKeys("stays");
   }
@@ -148,7 +148,7 @@ class CompactionTest {
         room.replicate();
       }
       Map<String, ChildEntry> left = new HashMap<>(room.registry);
-      Horizon horizon = horizon(room);
+      TombstoneHorizon horizon = horizon(room);
       for (Map<String, ChildEntry> copy : copies) {
         copy.forEach(
             (name, old) -> left.merge(name, old, (one, two) -> two.isNewerThan(one) ? two : one));
@@ -198,10 +198,10 @@ class CompactionTest {
     }
   }
 
-  private static Horizon horizon(Room room) {
-    ChildEntry kept = room.states.get(Horizon.NAME);
+  private static TombstoneHorizon horizon(Room room) {
+    ChildEntry kept = room.states.get(TombstoneHorizon.NAME);
     return kept == null
-        ? Horizon.NONE
-        : new Horizon(Objects.requireNonNull(kept).decided());
+        ? TombstoneHorizon.NONE
+        : new TombstoneHorizon(Objects.requireNonNull(kept).decided());
   }
 }

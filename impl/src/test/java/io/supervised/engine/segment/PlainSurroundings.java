@@ -1,8 +1,8 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.child.CallReport;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,7 +63,7 @@ abstract class PlainSurroundings implements SegmentContext {
   }
 
   @Override
-  public void forget(List<String> children, Horizon horizon) {
+  public void forget(List<String> children, TombstoneHorizon horizon) {
     throw new AssertionError("time stands still");
   }
 

@@ -10,8 +10,8 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.group.GroupTies;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.state.Snapshot;
@@ -324,7 +324,7 @@ public final class Room implements SegmentContext {
   }
 
   @Override
-  public void forget(List<String> children, Horizon horizon) {
+  public void forget(List<String> children, TombstoneHorizon horizon) {
     children.forEach(registry::remove);
   }
 

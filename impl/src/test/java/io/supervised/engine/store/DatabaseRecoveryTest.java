@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.engine.LogBook;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
-import io.supervised.engine.registry.Horizon;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.store.JournalFormat.Origin;
 import io.supervised.engine.tiebreak.TestDatabase;
 import java.sql.SQLException;
@@ -120,7 +120,7 @@ class DatabaseRecoveryTest {
   @Test
   void a_horizon_waits_for_the_children_that_it_would_hide() throws Exception {
     Store store = start(source, PATIENT);
-    String horizon = RegistryKey.stateOf(Horizon.NAME);
+    String horizon = RegistryKey.stateOf(TombstoneHorizon.NAME);
     database.execute("ALTER TABLE supervised_entry ALTER content VARBINARY(1000)");
     write(store, "large", Arrays.copyOf(OLD, 5_000));
     CompletionStage<Void> written = store.write(horizon, OLD);
@@ -194,7 +194,7 @@ class DatabaseRecoveryTest {
       calls.add(operation.getName());
       return real.proceed();
     });
-    Medium table =
+    StoreBackend table =
         new Database(() -> counted, new Origin("shop", 64)).open("a", PATIENT).medium();
     table.write(List.of(Change.write("cart", OLD), Change.write("bill", OLD)));
     calls.clear();

@@ -36,7 +36,7 @@ class JournalRecoveryTest {
     byte[] whole = Files.readAllBytes(journal);
     for (int length = 0; length < whole.length; length++) {
       Files.write(journal, Arrays.copyOf(whole, length));
-      assertThat(open(Disk.REAL).medium().problems())
+      assertThat(open(FileOperations.REAL).medium().problems())
           .as("%d bytes", length)
           .extracting(Problem::kind)
           .containsExactly("store-damaged");
@@ -54,9 +54,9 @@ class JournalRecoveryTest {
       damaged[bit / 8] ^= (byte) (1 << (bit % 8));
       Files.write(journal, damaged);
       if (bit / 8 >= origin && bit / 8 < afterOrigin) {
-        assertThatThrownBy(() -> open(Disk.REAL)).hasMessageContaining("SUPV01006");
+        assertThatThrownBy(() -> open(FileOperations.REAL)).hasMessageContaining("SUPV01006");
       } else {
-        Place.Opened opened = open(Disk.REAL);
+        Place.Opened opened = open(FileOperations.REAL);
         assertThat(opened.entries()).as("bit %d", bit).containsOnlyKeys("cart", "bill");
         assertThat(opened.medium().problems()).as("bit %d", bit).hasSize(1);
       }
@@ -83,7 +83,7 @@ class JournalRecoveryTest {
     Store store = start();
     try {
       Files.delete(files().get(0));
-      await().atMost(SOON).until(() -> open(Disk.REAL).entries().containsKey("cart"));
+      await().atMost(SOON).until(() -> open(FileOperations.REAL).entries().containsKey("cart"));
     } finally {
       store.close();
     }
@@ -92,13 +92,14 @@ class JournalRecoveryTest {
   @Test
   void retries_on_a_full_disk_take_no_additional_space() throws Exception {
     AtomicBoolean full = new AtomicBoolean();
-    Medium medium = open(Intercepted.of(Disk.class, Disk.REAL, (operation, arguments, real) -> {
-          Object result = real.proceed();
-          if (full.get() && operation.getName().equals("write")) {
-            throw new IOException("No space left on device");
-          }
-          return result;
-        }))
+    StoreBackend medium = open(Intercepted.of(
+            FileOperations.class, FileOperations.REAL, (operation, arguments, real) -> {
+              Object result = real.proceed();
+              if (full.get() && operation.getName().equals("write")) {
+                throw new IOException("No space left on device");
+              }
+              return result;
+            }))
         .medium();
     compact(medium);
     Path journal = files().get(0);
@@ -118,20 +119,21 @@ class JournalRecoveryTest {
   void compaction_keeps_entries_that_are_not_in_memory_yet_and_deletes_only_after_syncing()
       throws Exception {
     List<String> operations = new ArrayList<>();
-    Medium medium = open(Intercepted.of(Disk.class, Disk.REAL, (operation, arguments, real) -> {
-          operations.add(operation.getName());
-          return real.proceed();
-        }))
+    StoreBackend medium = open(Intercepted.of(
+            FileOperations.class, FileOperations.REAL, (operation, arguments, real) -> {
+              operations.add(operation.getName());
+              return real.proceed();
+            }))
         .medium();
     compact(medium);
     medium.write(List.of(Change.write("bill", ENTRY)));
     compact(medium);
     assertThat(operations).endsWith("sync", "rename", "syncDirectory", "delete");
-    assertThat(open(Disk.REAL).entries()).containsOnlyKeys("cart", "bill");
+    assertThat(open(FileOperations.REAL).entries()).containsOnlyKeys("cart", "bill");
     medium.close();
   }
 
-  private static void compact(Medium medium) throws Exception {
+  private static void compact(StoreBackend medium) throws Exception {
     medium.synchronize(CART::forEach, missing -> {});
   }
 
@@ -149,7 +151,7 @@ class JournalRecoveryTest {
     return store;
   }
 
-  private Place.Opened open(Disk disk) {
+  private Place.Opened open(FileOperations disk) {
     return new JournalDirectory(directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
         .open("a", FailurePolicy.DEFAULT);
   }

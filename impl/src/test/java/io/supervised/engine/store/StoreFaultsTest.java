@@ -72,8 +72,8 @@ class StoreFaultsTest {
     forEachOperation(fault, run -> {
       Path directory = Files.createTempDirectory(folder, "store");
       run.execute(
-          directory(directory, Disk.REAL),
-          directory(directory, Intercepted.of(Disk.class, Disk.REAL, run)));
+          directory(directory, FileOperations.REAL),
+          directory(directory, Intercepted.of(FileOperations.class, FileOperations.REAL, run)));
     });
   }
 
@@ -88,7 +88,7 @@ class StoreFaultsTest {
     });
   }
 
-  private static Place directory(Path directory, Disk disk) {
+  private static Place directory(Path directory, FileOperations disk) {
     return new JournalDirectory(directory, ORIGIN, true, Clock.systemUTC(), disk);
   }
 
@@ -228,7 +228,7 @@ class StoreFaultsTest {
           opened.close();
         }
       }
-      throw operation.getDeclaringClass() == Disk.class
+      throw operation.getDeclaringClass() == FileOperations.class
           ? new IOException("injected")
           : new SQLException("injected", "08006");
     }

@@ -49,7 +49,7 @@ class StoredFormatsTest {
   void a_journal_with_its_committed_length_is_read_as_whole() throws Exception {
     copy("with-committed-length.journal");
     Place.Opened opened = new JournalDirectory(
-            directory, new Origin("shop", 64), false, Clock.systemUTC(), Disk.REAL)
+            directory, new Origin("shop", 64), false, Clock.systemUTC(), FileOperations.REAL)
         .open("a", FailurePolicy.DEFAULT);
     assertThat(opened.entries()).hasSize(6);
     assertThat(opened.medium().problems()).isEmpty();

@@ -51,7 +51,7 @@ record Talk(String caller, String called) {
     try {
       return new String(end.end(), StandardCharsets.US_ASCII);
     } catch (IOException failed) {
-      return Distrust.reason(failed).orElse("ended");
+      return HandshakeFailure.reason(failed).orElse("ended");
     }
   }
 

@@ -2,7 +2,7 @@ package io.supervised.tck.faults.node;
 
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.child.SupervisedBean;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.options.Configuration;

@@ -1,0 +1,47 @@
+package io.supervised.cdi.definition;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.Bean;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The enabled alternatives of the application. They are compared here, since the container resolves nothing before it has all beans,
+ * and those of this library depend on the answer.
+ */
+public final class Alternatives {
+
+  /** With their priorities; 0, the lowest, for those that {@code beans.xml} enables. */
+  private final Map<Bean<?>, Integer> priorities = new LinkedHashMap<>();
+
+  /** An enabled bean, which may be an alternative. */
+  public void see(Bean<?> bean, Annotated annotated) {
+    if (bean.isAlternative()) {
+      Priority priority = annotated.getAnnotation(Priority.class);
+      priorities.put(bean, priority == null ? 0 : priority.value());
+    }
+  }
+
+  /** The alternative that is injected wherever this bean would be. */
+  public Optional<Bean<?>> of(Bean<?> bean) {
+    int own = priorities.getOrDefault(bean, -1);
+    return priorities.entrySet().stream()
+        .filter(alternative -> alternative.getValue() > own)
+        .<Bean<?>>map(Map.Entry::getKey)
+        .filter(alternative -> standsFor(alternative, bean))
+        .findFirst();
+  }
+
+  private static boolean standsFor(Bean<?> alternative, Bean<?> bean) {
+    return alternative.getQualifiers().containsAll(bean.getQualifiers())
+        && alternative.getTypes().stream().anyMatch(type -> raw(type) == bean.getBeanClass());
+  }
+
+  private static Type raw(Type type) {
+    return type instanceof ParameterizedType parameterized ? parameterized.getRawType() : type;
+  }
+}

@@ -1,0 +1,155 @@
+package io.supervised.cdi.definition;
+
+import io.supervised.RestartLimit;
+import io.supervised.Strategy;
+import io.supervised.Supervised;
+import io.supervised.cdi.config.ConfigReader;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.GroupPlace;
+import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.bean.RebalanceRule;
+import io.supervised.engine.text.Durations;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** How children are supervised, by their bean's annotation. */
+public final class AnnotatedPolicy {
+
+  private static final Duration YEAR = Duration.ofDays(365);
+
+  private AnnotatedPolicy() {}
+
+  /** What cannot be is told, and what is usual stands in its place. */
+  public static BeanPolicy of(Supervised annotation, Consumer<String> objections) {
+    return new BeanPolicy(
+        annotation.restart(),
+        limit(annotation, objections),
+        shutdownTimeout(annotation.shutdownTimeout(), objections),
+        Set.of(annotation.keepOn()),
+        place(annotation, objections),
+        rebalance(annotation.rebalance(), objections),
+        onDemand(annotation, objections));
+  }
+
+  private static Optional<OnDemand> onDemand(Supervised annotation, Consumer<String> objections) {
+    if (!annotation.onDemand()) {
+      if (!(annotation.expireAfter() + annotation.passivateAfter()).isEmpty()
+          || isLimited(annotation)) {
+        objections.accept(
+            "has expireAfter, passivateAfter or maxActive, but not onDemand: add that, or remove it");
+      }
+      return Optional.empty();
+    }
+    if (annotation.everyNode() || annotation.instances() > 1) {
+      objections.accept("starts on demand, and says how many children it has: remove one");
+    }
+    try {
+      Pattern names = Pattern.compile(annotation.names());
+      Optional<Duration> expiry = unused("expireAfter", annotation.expireAfter(), objections);
+      Optional<Duration> sleep = unused("passivateAfter", annotation.passivateAfter(), objections);
+      if (expiry.isPresent() && sleep.isPresent()) {
+        objections.accept("has both expireAfter and passivateAfter: remove one");
+      } else if (expiry.isPresent() && isLimited(annotation)) {
+        objections.accept("has both expireAfter and maxActive: remove one");
+      }
+      if (annotation.maxActive() < 1) {
+        objections.accept("has maxActive = " + annotation.maxActive() + ": at least 1 is needed");
+      }
+      return Optional.of(
+          new OnDemand(names, expiry.or(() -> sleep), sleeps(annotation), annotation.maxActive()));
+    } catch (PatternSyntaxException malformed) {
+      objections.accept(
+          "its names '" + annotation.names() + "' are no regular expression; correct it");
+      return Optional.empty();
+    }
+  }
+
+  /** Whether children end for a while only, and need a state to wake with. */
+  public static boolean sleeps(Supervised annotation) {
+    return !annotation.passivateAfter().isEmpty() || isLimited(annotation);
+  }
+
+  private static boolean isLimited(Supervised annotation) {
+    return annotation.maxActive() < Integer.MAX_VALUE;
+  }
+
+  private static Optional<Duration> unused(
+      String member, String text, Consumer<String> objections) {
+    return duration(text, Duration.ofSeconds(1), member, "of a second to 365 days", objections);
+  }
+
+  private static RebalanceRule rebalance(String text, Consumer<String> objections) {
+    return RebalanceRule.parse(text).orElseGet(() -> {
+      objections.accept(
+          "its rebalance '" + text + "' is not " + RebalanceRule.FORMS + "; correct it");
+      return RebalanceRule.WHEN_IDLE;
+    });
+  }
+
+  /** Whether it says how often children may be started again; else the configuration does. */
+  public static boolean saysMostRestarts(Supervised annotation) {
+    return annotation.maxRestarts() != Supervised.AS_CONFIGURED;
+  }
+
+  private static Optional<GroupPlace> place(Supervised annotation, Consumer<String> objections) {
+    String group = annotation.group();
+    if (group.isEmpty()) {
+      if (annotation.strategy() != Strategy.ONE_FOR_ONE || annotation.order() != 0) {
+        objections.accept("has a strategy or an order, but no group: add one, or remove them");
+      }
+      return Optional.empty();
+    }
+    if (!ConfigReader.isName(group)) {
+      objections.accept(
+          "its group '" + group + "' is not made of " + ConfigReader.NAME_FORM + "; change it");
+    }
+    return Optional.of(new GroupPlace(group, annotation.strategy(), annotation.order()));
+  }
+
+  private static RestartLimit limit(Supervised annotation, Consumer<String> objections) {
+    int most = saysMostRestarts(annotation)
+        ? annotation.maxRestarts()
+        : BeanPolicy.DEFAULT.limit().maxRestarts();
+    try {
+      return new RestartLimit(most, Durations.parse(annotation.restartWindow()));
+    } catch (DateTimeParseException notADuration) {
+      objections.accept("its restartWindow '" + annotation.restartWindow()
+          + "' is not a duration, for instance 5s or PT5S; correct it");
+    } catch (IllegalArgumentException outOfBounds) {
+      objections.accept(String.valueOf(outOfBounds.getMessage()));
+    }
+    return BeanPolicy.DEFAULT.limit();
+  }
+
+  private static Optional<Duration> shutdownTimeout(String text, Consumer<String> objections) {
+    return duration(
+        text,
+        Duration.ofNanos(1),
+        "shutdownTimeout",
+        "longer than zero and up to 365 days",
+        objections);
+  }
+
+  private static Optional<Duration> duration(
+      String text, Duration least, String member, String form, Consumer<String> objections) {
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      Duration duration = Durations.parse(text);
+      if (duration.compareTo(least) >= 0 && duration.compareTo(YEAR) <= 0) {
+        return Optional.of(duration);
+      }
+    } catch (DateTimeParseException notADuration) {
+      // told below
+    }
+    objections.accept(
+        "its " + member + " '" + text + "' is not a duration " + form + "; correct it");
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,83 @@
+package io.supervised.cdi.definition;
+
+import io.supervised.Durability;
+import io.supervised.Supervised;
+import io.supervised.TransactionalState;
+import io.supervised.cdi.config.ConfigReader;
+import io.supervised.engine.commit.CallMode;
+import io.supervised.engine.commit.CallModes;
+import io.supervised.engine.state.StateRules;
+import io.supervised.engine.text.Durations;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What of a bean's children outlives their instances, by its class, its annotation and the configuration. */
+public record AnnotatedState(
+    Class<?> type, String name, Supervised annotation, ConfigReader config) {
+
+  private static final Duration USUAL = Duration.ofSeconds(1);
+  private static final Duration SHORTEST = Duration.ofMillis(10);
+  private static final Duration LONGEST = Duration.ofDays(1);
+
+  /** What cannot be is told, and what is usual stands in its place. */
+  public Optional<StateRules> rules(Consumer<String> objections) {
+    StateRules.objections(type).forEach(objections);
+    if (annotation.stateVersion() < 0) {
+      objections.accept(
+          "has the stateVersion " + annotation.stateVersion() + "; make it 0 or more");
+    }
+    Durability durability = config.durability(name, annotation.durability());
+    Optional<StateRules> rules = StateRules.of(
+        type,
+        isTransactional() ? Durability.EACH_CALL : durability,
+        config.saveEvery(name, interval(objections)),
+        annotation.stateVersion());
+    if (rules.isEmpty()) {
+      config.hasNoState(name);
+      if (isTransactional()) {
+        objections.accept(
+            "has @TransactionalState, but no state: put @Keep on fields, or remove it");
+      }
+      if (annotation.durability() != Durability.HANDOFF) {
+        objections.accept(
+            "has a durability, but no state: implement Stateful, put @Keep on fields, or remove it");
+      }
+    }
+    if (rules.isPresent()) {
+      checkConcurrency(objections);
+    }
+    return rules.map(present -> present.withCheckpoints(config.checkpoints(name)));
+  }
+
+  private boolean isTransactional() {
+    return type.isAnnotationPresent(TransactionalState.class);
+  }
+
+  private void checkConcurrency(Consumer<String> objections) {
+    CallModes modes = new CallModes(type);
+    if (isTransactional() || !modes.methods(CallMode::atomic).isEmpty()) {
+      modes
+          .methods(CallMode::writesConcurrently)
+          .forEach(
+              method -> objections.accept(
+                  "its method " + method
+                      + "() is @Concurrent, so the rollback of another call would discard its changes: add @ReadOnly, or remove @Concurrent"));
+    }
+  }
+
+  private Duration interval(Consumer<String> objections) {
+    try {
+      Duration interval = Durations.parse(annotation.saveEvery());
+      if (interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0) {
+        return interval;
+      }
+    } catch (DateTimeParseException notADuration) {
+      // told below
+    }
+    objections.accept("its saveEvery '" + annotation.saveEvery()
+        + "' is not a duration of 10ms to 24h; correct it");
+    return USUAL;
+  }
+}

@@ -1,0 +1,67 @@
+package io.supervised.cdi.definition;
+
+import com.cronutils.model.Cron;
+import com.cronutils.model.CronType;
+import com.cronutils.model.definition.CronDefinitionBuilder;
+import com.cronutils.model.field.CronFieldName;
+import com.cronutils.model.field.expression.Always;
+import com.cronutils.model.time.ExecutionTime;
+import com.cronutils.parser.CronParser;
+import io.supervised.engine.bean.Timetable;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.Optional;
+
+/**
+ * The times of a cron expression in a time zone; the one place that needs cron-utils. A time of day that is left out when clocks are put
+ * forward comes at the end of the gap, unless the expression has a time in each hour.
+ */
+public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) implements Timetable {
+
+  /**
+   * Reads an expression as crontabs have it.
+   *
+   * @throws IllegalArgumentException if it is none
+   * @throws NoClassDefFoundError if cron-utils is not there
+   */
+  public static Timetable of(String expression, ZoneId zone) {
+    CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+    Cron cron = parser.parse(expression);
+    boolean hourly = cron.retrieve(CronFieldName.HOUR).getExpression() instanceof Always;
+    return new CronTimetable(ExecutionTime.forCron(cron), hourly, zone);
+  }
+
+  @Override
+  public Optional<Instant> next(Instant after) {
+    Optional<Instant> next =
+        times.nextExecution(ZonedDateTime.ofInstant(after, zone)).map(ZonedDateTime::toInstant);
+    if (hourly) {
+      return next;
+    }
+    return next.flatMap(regular -> endOfGap(after, regular)).or(() -> next);
+  }
+
+  /** The end of the first gap between two moments that swallows a time of the expression. */
+  private Optional<Instant> endOfGap(Instant after, Instant before) {
+    ZoneOffsetTransition change = zone.getRules().nextTransition(after);
+    while (change != null && change.getInstant().isBefore(before)) {
+      if (change.isGap() && isTimeIn(change.getDateTimeBefore(), change.getDateTimeAfter())) {
+        return Optional.of(change.getInstant());
+      }
+      change = zone.getRules().nextTransition(change.getInstant());
+    }
+    return Optional.empty();
+  }
+
+  /** Whether clocks that are never changed would show a time of the expression. */
+  private boolean isTimeIn(LocalDateTime from, LocalDateTime to) {
+    return times
+        .nextExecution(from.minusSeconds(1).atZone(ZoneOffset.UTC))
+        .filter(time -> time.toLocalDateTime().isBefore(to))
+        .isPresent();
+  }
+}

@@ -1,0 +1,47 @@
+package io.supervised.cdi.inject;
+
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.InjectionTarget;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Stands before the injection target of a bean whose scope is written to disk, as sessions are. The container lets such a bean have
+ * serializable dependencies alone, and judges by the class; a stub is serializable whatever its class is.
+ *
+ * @param shown the injection points that the container is to validate
+ */
+public record PassivatingTarget<T>(InjectionTarget<T> real, Supplier<Set<InjectionPoint>> shown)
+    implements InjectionTarget<T> {
+
+  @Override
+  public T produce(CreationalContext<T> context) {
+    return real.produce(context);
+  }
+
+  @Override
+  public void inject(T instance, CreationalContext<T> context) {
+    real.inject(instance, context);
+  }
+
+  @Override
+  public void postConstruct(T instance) {
+    real.postConstruct(instance);
+  }
+
+  @Override
+  public void preDestroy(T instance) {
+    real.preDestroy(instance);
+  }
+
+  @Override
+  public void dispose(T instance) {
+    real.dispose(instance);
+  }
+
+  @Override
+  public Set<InjectionPoint> getInjectionPoints() {
+    return shown.get();
+  }
+}

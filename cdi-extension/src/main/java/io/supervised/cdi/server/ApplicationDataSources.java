@@ -1,0 +1,96 @@
+package io.supervised.cdi.server;
+
+import io.supervised.cdi.config.DataSourceLookup;
+import io.supervised.cdi.log.ExtensionLog;
+import jakarta.enterprise.inject.AmbiguousResolutionException;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.annotation.Annotation;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+/**
+ * The data sources of the application that are configured: in JNDI, or a CDI bean of that name, or the only one. Each is looked up once, in the
+ * contexts of the application, which alone know {@code java:comp}. Thread-safe.
+ */
+public final class ApplicationDataSources implements DataSourceLookup {
+
+  private final BeanManager container;
+  private final ApplicationContexts contexts;
+  private final Queue<ContainerObject<?>> held = new ConcurrentLinkedQueue<>();
+  private final Map<String, DataSource> found = new HashMap<>();
+  private volatile boolean over;
+
+  public ApplicationDataSources(BeanManager container, ApplicationContexts contexts) {
+    this.container = container;
+    this.contexts = contexts;
+  }
+
+  @Override
+  public synchronized DataSource find(String name) {
+    return found.computeIfAbsent(name, wanted -> inContexts(() -> lookUp(wanted)));
+  }
+
+  private DataSource lookUp(String name) {
+    Optional<DataSource> named = name.isEmpty() ? Optional.empty() : inNaming(name);
+    return named.or(() -> inContainer(name)).orElseThrow(() -> ExtensionLog.LOG.noDataSource(name));
+  }
+
+  /** Does not wait for a look-up that hangs. */
+  public void release() {
+    over = true;
+    for (ContainerObject<?> next = held.poll(); next != null; next = held.poll()) {
+      next.release();
+    }
+  }
+
+  private DataSource inContexts(Callable<DataSource> lookup) {
+    try {
+      return contexts.in(lookup);
+    } catch (RuntimeException failed) {
+      throw failed;
+    } catch (Exception impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  @SuppressWarnings("BanJNDI") // the name is the application's own configuration
+  private static Optional<DataSource> inNaming(String name) {
+    try {
+      return new InitialContext().lookup(name) instanceof DataSource source
+          ? Optional.of(source)
+          : Optional.empty();
+    } catch (NamingException notThere) {
+      ExtensionLog.LOG.debugf(notThere, "no data source '%s' in JNDI", name);
+      return Optional.empty();
+    }
+  }
+
+  private Optional<DataSource> inContainer(String name) {
+    Annotation meant = name.isEmpty() ? Any.Literal.INSTANCE : NamedLiteral.of(name);
+    try {
+      Bean<?> bean = container.resolve(container.getBeans(DataSource.class, meant));
+      if (bean == null) {
+        return Optional.empty();
+      }
+      ContainerObject<?> made = new ContainerObject<>(container, bean, DataSource.class);
+      held.add(made);
+      if (over) {
+        release();
+      }
+      return Optional.ofNullable((DataSource) made.get());
+    } catch (AmbiguousResolutionException several) {
+      ExtensionLog.LOG.debugf(several, "several data sources '%s'", name);
+      return Optional.empty();
+    }
+  }
+}

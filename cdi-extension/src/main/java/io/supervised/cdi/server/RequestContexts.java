@@ -1,0 +1,48 @@
+package io.supervised.cdi.server;
+
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives work a request context, unless its thread has one. The controllers for that are kept: to have the container make one takes longer
+ * than most calls. Thread-safe.
+ */
+public final class RequestContexts {
+
+  private final BeanManager container;
+  private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable Instance<RequestContextController> controllers;
+
+  public RequestContexts(BeanManager container) {
+    this.container = container;
+  }
+
+  public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {
+    RequestContextController kept = idle.poll();
+    RequestContextController request = kept == null ? controllers().get() : kept;
+    boolean activated = request.activate();
+    try {
+      return work.call();
+    } finally {
+      if (activated) {
+        request.deactivate();
+      }
+      idle.add(request);
+    }
+  }
+
+  /** Not before the first call: the container must have started. */
+  private Instance<RequestContextController> controllers() {
+    Instance<RequestContextController> known = controllers;
+    if (known == null) {
+      known = container.createInstance().select(RequestContextController.class);
+      controllers = known;
+    }
+    return known;
+  }
+}

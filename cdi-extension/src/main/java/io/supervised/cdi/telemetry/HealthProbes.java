@@ -1,0 +1,124 @@
+package io.supervised.cdi.telemetry;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.problem.ProblemList;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
+import org.eclipse.microprofile.health.Liveness;
+import org.eclipse.microprofile.health.Readiness;
+import org.eclipse.microprofile.health.Startup;
+import org.jspecify.annotations.Nullable;
+
+/** The only class that needs MicroProfile Health, which a runtime may lack. */
+public final class HealthProbes {
+
+  private static final String NAME = "supervised";
+
+  private HealthProbes() {}
+
+  /**
+   * Has the runtime ask for the health of the node as well.
+   *
+   * @param application a class of the application, in whose archive the checks are put
+   */
+  public static void publish(
+      AfterBeanDiscovery event, Class<?> application, Supplier<ClusterSupervisor> node) {
+    Supplier<NodeHealth> health = () -> node.get().health();
+    event.addBean(
+        new Probe(application, Startup.Literal.INSTANCE, check(health, NodeHealth::started)));
+    event.addBean(new Probe(application, Readiness.Literal.INSTANCE, () -> readiness(node.get())));
+    event.addBean(
+        new Probe(application, Liveness.Literal.INSTANCE, check(health, NodeHealth::live)));
+  }
+
+  /** Problems do not change the status: all nodes would leave the load balancer at once. Messages are omitted, since probes are public. */
+  private static HealthCheckResponse readiness(ClusterSupervisor node) {
+    ProblemList problems = node.problems();
+    HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME)
+        .status(node.health().ready())
+        .withData("problems", problems.all().size());
+    problems.affectedByKind().forEach((kind, count) -> response.withData(kind, count));
+    return response.build();
+  }
+
+  private static HealthCheck check(Supplier<NodeHealth> health, Predicate<NodeHealth> good) {
+    return () -> HealthCheckResponse.named(NAME).status(good.test(health.get())).build();
+  }
+
+  /**
+   * One check. WildFly looks for checks in archives of the application alone, and what the container's own builder makes is in that of this
+   * extension, whatever class it names.
+   */
+  private record Probe(Class<?> application, Annotation kind, HealthCheck check)
+      implements Bean<HealthCheck> {
+
+    @Override
+    public Class<?> getBeanClass() {
+      return application;
+    }
+
+    @Override
+    public HealthCheck create(CreationalContext<HealthCheck> context) {
+      return check;
+    }
+
+    @Override
+    public void destroy(HealthCheck instance, CreationalContext<HealthCheck> context) {
+      context.release();
+    }
+
+    @Override
+    public Set<Type> getTypes() {
+      return Set.of(HealthCheck.class, Object.class);
+    }
+
+    @Override
+    public Set<Annotation> getQualifiers() {
+      return Set.of(kind, Any.Literal.INSTANCE);
+    }
+
+    @Override
+    public Class<? extends Annotation> getScope() {
+      return Dependent.class;
+    }
+
+    @Override
+    public @Nullable String getName() {
+      return null;
+    }
+
+    @Override
+    public Set<Class<? extends Annotation>> getStereotypes() {
+      return Set.of();
+    }
+
+    @Override
+    public Set<InjectionPoint> getInjectionPoints() {
+      return Set.of();
+    }
+
+    @Override
+    public boolean isAlternative() {
+      return false;
+    }
+
+    /** An abstract method of CDI 3, which CDI 4 has no more. */
+    @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"})
+    public boolean isNullable() {
+      return false;
+    }
+  }
+}

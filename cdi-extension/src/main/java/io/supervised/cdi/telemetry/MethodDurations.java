@@ -1,0 +1,62 @@
+package io.supervised.cdi.telemetry;
+
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.Meter;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.bean.ObservedInstance;
+import io.supervised.engine.bean.SupervisedBean;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Measures how long methods of children take on this node, whether they are called or due by the clock. Thread-safe. */
+final class MethodDurations {
+
+  private static final double SECOND = 1e9;
+
+  /** In seconds: those that OpenTelemetry has for remote calls, and shorter ones, as many methods only change a field. */
+  private static final List<Double> BOUNDS = List.of(
+      0.00001, 0.0001, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1.0,
+      2.5, 5.0, 7.5, 10.0);
+
+  private volatile @Nullable DoubleHistogram histogram;
+
+  void begin(Meter meter) {
+    histogram = meter
+        .histogramBuilder("supervised.method.duration")
+        .setUnit("s")
+        .setDescription("How long methods of children take, on this node")
+        .setExplicitBucketBoundariesAdvice(BOUNDS)
+        .build();
+  }
+
+  /** The bean with instances whose methods are measured, if there is somebody to tell. */
+  SupervisedBean of(SupervisedBean bean) {
+    Map<Method, Attributes> methods = new ConcurrentHashMap<>();
+    InstanceFactory real = bean.factory();
+    return bean.made(child -> {
+      Instance instance = real.create(child);
+      DoubleHistogram present = histogram;
+      return present == null
+          ? instance
+          : new ObservedInstance(instance, method -> {
+            Attributes usual = methods.computeIfAbsent(
+                method,
+                each ->
+                    Attributes.of(Telemetry.BEAN, bean.name(), Telemetry.METHOD, each.getName()));
+            long begun = System.nanoTime();
+            return failure -> present.record(
+                (System.nanoTime() - begun) / SECOND,
+                failure == null ? usual : with(failure, usual));
+          });
+    });
+  }
+
+  private static Attributes with(Throwable failure, Attributes usual) {
+    return usual.toBuilder().put(Telemetry.ERROR, failure.getClass().getName()).build();
+  }
+}

@@ -1,0 +1,192 @@
+package io.supervised.cdi.telemetry;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.TracerProvider;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.propagation.TextMapGetter;
+import io.opentelemetry.context.propagation.TextMapPropagator;
+import io.supervised.Caller;
+import io.supervised.ChildContext;
+import io.supervised.Cron;
+import io.supervised.Every;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.ObservedInstance;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.call.ContextPropagation;
+import jakarta.inject.Scope;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a span of each call that comes to a child from another node, if its caller is in a trace, and of each run by the clock, which begins a
+ * trace. All else that a child does belongs to the trace that its thread is in, as with any other bean. Thread-safe.
+ */
+final class MethodTraces implements ContextPropagation {
+
+  private static final AttributeKey<String> CHILD = AttributeKey.stringKey("supervised.child");
+  private static final ObservedInstance.Run UNTOLD = failure -> {};
+  private static final TextMapGetter<List<String>> NAMES_AND_VALUES = new NamesAndValues();
+
+  private volatile @Nullable Tracing tracing;
+
+  /** Where spans go, and how the trace that a thread is in is written for another node. */
+  private record Tracing(Tracer tracer, TextMapPropagator propagator) {}
+
+  void begin(OpenTelemetry telemetry) {
+    TracerProvider provider = telemetry.getTracerProvider();
+    if (provider != TracerProvider.noop()) {
+      tracing = new Tracing(
+          provider.get(Telemetry.SCOPE), telemetry.getPropagators().getTextMapPropagator());
+    }
+  }
+
+  /** Where spans go, if there is somebody to tell. */
+  @Nullable
+  Tracer tracer() {
+    Tracing present = tracing;
+    return present == null ? null : present.tracer();
+  }
+
+  /** The bean with instances whose methods are traced, if there is somebody to tell. */
+  SupervisedBean of(SupervisedBean bean) {
+    Map<Method, Traced> methods = new ConcurrentHashMap<>();
+    InstanceFactory real = bean.factory();
+    return bean.made(child -> {
+      InstanceFactory.Instance instance = real.create(child);
+      Tracing present = tracing;
+      return present == null
+          ? instance
+          : new ObservedInstance(instance, method -> {
+            Caller caller = child.caller().orElse(null);
+            if (caller != null && !isTracedFromAfar(caller, child)) {
+              return UNTOLD; // before all else, as most calls are of this kind
+            }
+            Traced traced = methods.computeIfAbsent(method, each -> Traced.of(bean, each));
+            if (caller == null && !traced.byTheClock()) {
+              return UNTOLD;
+            }
+            SpanKind kind = caller == null ? SpanKind.INTERNAL : SpanKind.SERVER;
+            return new MethodSpan(traced.span(present.tracer(), kind, child.name()));
+          });
+    });
+  }
+
+  private static boolean isTracedFromAfar(Caller caller, ChildContext child) {
+    return !caller.node().equals(child.node())
+        && Span.current().getSpanContext().isValid();
+  }
+
+  /**
+   * What all spans of a method have in common.
+   *
+   * @param byTheClock whether it also runs when it is due
+   */
+  private record Traced(String name, Attributes attributes, boolean byTheClock) {
+
+    static Traced of(SupervisedBean bean, Method method) {
+      return new Traced(
+          bean.name() + "/" + method.getName(),
+          Attributes.of(Telemetry.BEAN, bean.name(), Telemetry.METHOD, method.getName()),
+          method.isAnnotationPresent(Every.class) || method.isAnnotationPresent(Cron.class));
+    }
+
+    Span span(Tracer tracer, SpanKind kind, String child) {
+      return tracer
+          .spanBuilder(name)
+          .setSpanKind(kind)
+          .setAllAttributes(attributes)
+          .setAttribute(CHILD, child)
+          .startSpan();
+    }
+  }
+
+  /** A method that runs. */
+  private static final class MethodSpan implements ObservedInstance.Run {
+
+    private final Span span;
+    private final io.opentelemetry.context.Scope scope;
+
+    @SuppressWarnings("MustBeClosedChecker") // left() closes it
+    MethodSpan(Span span) {
+      this.span = span;
+      this.scope = span.makeCurrent();
+    }
+
+    @Override
+    public void left() {
+      scope.close();
+    }
+
+    @Override
+    public void ended(@Nullable Throwable failure) {
+      if (failure != null) {
+        span.recordException(failure);
+        span.setStatus(StatusCode.ERROR, Objects.toString(failure.getMessage(), ""));
+        span.setAttribute(Telemetry.ERROR, failure.getClass().getName());
+      }
+      span.end();
+    }
+  }
+
+  @Override
+  public List<String> context() {
+    Tracing present = tracing;
+    Context current = Context.current();
+    if (present == null || current == Context.root()) {
+      return List.of();
+    }
+    List<String> written = new ArrayList<>();
+    present.propagator().inject(current, written, (carrier, name, value) -> {
+      written.add(name);
+      written.add(value);
+    });
+    return written;
+  }
+
+  @Override
+  @SuppressWarnings("MustBeClosedChecker") // by whoever closes what this returns
+  public Scope enter(List<String> context) {
+    Tracing present = tracing;
+    if (present == null || context.isEmpty()) {
+      return () -> {};
+    }
+    return present
+        .propagator()
+        .extract(Context.root(), context, NAMES_AND_VALUES)
+        .makeCurrent()::close;
+  }
+
+  /** Reads what {@link #context} has written. */
+  private static final class NamesAndValues implements TextMapGetter<List<String>> {
+
+    @Override
+    public Iterable<String> keys(List<String> carrier) {
+      List<String> names = new ArrayList<>();
+      for (int i = 0; i + 1 < carrier.size(); i += 2) {
+        names.add(carrier.get(i));
+      }
+      return names;
+    }
+
+    @Override
+    public @Nullable String get(@Nullable List<String> carrier, String name) {
+      for (int i = 0; carrier != null && i + 1 < carrier.size(); i += 2) {
+        if (carrier.get(i).equalsIgnoreCase(name)) {
+          return carrier.get(i + 1);
+        }
+      }
+      return null;
+    }
+  }
+}

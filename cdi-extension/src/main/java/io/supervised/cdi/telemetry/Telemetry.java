@@ -1,0 +1,196 @@
+package io.supervised.cdi.telemetry;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.LongCounter;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import io.supervised.ChildInfo;
+import io.supervised.Supervisor;
+import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.options.Configuration;
+import io.supervised.engine.problem.ProblemList;
+import io.supervised.event.ChildCrashed;
+import io.supervised.event.CrashEvent;
+import io.supervised.event.QuorumEvent;
+import io.supervised.event.QuorumLost;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the application's {@link OpenTelemetry} what this node does. Only this class and those behind it need that library, which a
+ * runtime may lack. The global instance is left alone: to ask for it is to settle what it is.
+ */
+public final class Telemetry {
+
+  static final String SCOPE = "io.supervised";
+  static final AttributeKey<String> BEAN = AttributeKey.stringKey("supervised.bean");
+  static final AttributeKey<String> METHOD = AttributeKey.stringKey("supervised.method");
+  static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
+  private static final AttributeKey<String> STATE =
+      AttributeKey.stringKey("supervised.child.state");
+  private static final AttributeKey<String> KIND =
+      AttributeKey.stringKey("supervised.problem.kind");
+
+  private final MethodDurations durations = new MethodDurations();
+  private final MethodTraces traces = new MethodTraces();
+  private @Nullable LongCounter crashes;
+  private @Nullable LongCounter losses;
+  private List<AutoCloseable> observed = List.of();
+
+  /** The beans with methods that are measured and traced. */
+  public List<SupervisedBean> observed(List<SupervisedBean> beans) {
+    return beans.stream().map(durations::of).map(traces::of).toList();
+  }
+
+  /** The settings of a node whose calls belong to the traces of their callers. */
+  public Configuration traced(Configuration node) {
+    return node.with(node.calls().with(traces));
+  }
+
+  /** The listener of a node whose moves are traced. */
+  public SupervisorListener traced(SupervisorListener listener) {
+    return new MoveTraces(traces::tracer, listener);
+  }
+
+  /** Has the node's events counted, once there is somewhere to count. */
+  public void publish(AfterBeanDiscovery event, Class<?> extension) {
+    event
+        .addObserverMethod()
+        .beanClass(extension)
+        .observedType(CrashEvent.class)
+        .addQualifier(ChildCrashed.Literal.INSTANCE)
+        .notifyWith(context -> count(
+            crashes,
+            Attributes.of(BEAN, ((CrashEvent) context.getEvent()).child().bean())));
+    event
+        .addObserverMethod()
+        .beanClass(extension)
+        .observedType(QuorumEvent.class)
+        .addQualifier(QuorumLost.Literal.INSTANCE)
+        .notifyWith(context -> count(losses, Attributes.empty()));
+  }
+
+  private static void count(@Nullable LongCounter counter, Attributes attributes) {
+    if (counter != null) {
+      counter.add(1, attributes);
+    }
+  }
+
+  /** Begins to tell, if the application or its server has somebody to tell; the node goes on without that. */
+  public void begin(BeanManager container, ClusterSupervisor supervisor) {
+    try {
+      observe(container, supervisor);
+    } catch (RuntimeException | LinkageError refused) {
+      ExtensionLog.LOG.noMetrics(String.valueOf(refused.getMessage()), refused);
+    }
+  }
+
+  private void observe(BeanManager container, ClusterSupervisor supervisor) {
+    Instance<OpenTelemetry> given = container.createInstance().select(OpenTelemetry.class);
+    if (!given.isResolvable()) {
+      return;
+    }
+    traces.begin(given.get());
+    Meter meter = given.get().getMeter(SCOPE);
+    durations.begin(meter);
+    crashes = meter
+        .counterBuilder("supervised.child.crashes")
+        .setUnit("{crash}")
+        .setDescription("Ends of children by failures, on this node")
+        .build();
+    losses = meter
+        .counterBuilder("supervised.quorum.losses")
+        .setUnit("{loss}")
+        .setDescription("How often this node has lost the quorum")
+        .build();
+    observed = List.of(
+        observeProblems(meter, supervisor),
+        meter
+            .upDownCounterBuilder("supervised.child.count")
+            .setUnit("{child}")
+            .setDescription("Children of this node")
+            .buildWithCallback(onceJoined(supervisor, Telemetry::children)),
+        meter
+            .gaugeBuilder("supervised.node.count")
+            .ofLongs()
+            .setUnit("{node}")
+            .setDescription("Members of the cluster, as this node knows them")
+            .buildWithCallback(onceJoined(
+                supervisor,
+                (measurement, node) -> measurement.record(node.nodes().size()))));
+  }
+
+  private static AutoCloseable observeProblems(Meter meter, ClusterSupervisor supervisor) {
+    ObservableLongMeasurement count = meter
+        .gaugeBuilder("supervised.problem.count")
+        .ofLongs()
+        .setUnit("{problem}")
+        .setDescription("Entries in the cluster's problem list")
+        .buildObserver();
+    ObservableLongMeasurement affected = meter
+        .gaugeBuilder("supervised.problem.affected")
+        .ofLongs()
+        .setUnit("{item}")
+        .setDescription("Children, store entries, nodes or certificates that have a problem")
+        .buildObserver();
+    return meter.batchCallback(
+        () -> {
+          if (supervisor.hasJoined()) {
+            ProblemList problems = supervisor.problems();
+            count.record(problems.all().size());
+            problems
+                .affectedByKind()
+                .forEach((kind, items) -> affected.record(items, Attributes.of(KIND, kind)));
+          }
+        },
+        count,
+        affected);
+  }
+
+  /** Who reads the metrics while the application prepares what its children need must not start these. */
+  private static Consumer<ObservableLongMeasurement> onceJoined(
+      ClusterSupervisor supervisor, BiConsumer<ObservableLongMeasurement, Supervisor> measure) {
+    return measurement -> {
+      if (supervisor.hasJoined()) {
+        measure.accept(measurement, supervisor);
+      }
+    };
+  }
+
+  private static void children(ObservableLongMeasurement measurement, Supervisor supervisor) {
+    Map<Attributes, Long> counts = new HashMap<>();
+    for (String name : supervisor.localChildren()) {
+      supervisor.find(name).ifPresent(child -> counts.merge(attributes(child), 1L, Long::sum));
+    }
+    counts.forEach((attributes, count) -> measurement.record(count, attributes));
+  }
+
+  private static Attributes attributes(ChildInfo child) {
+    return Attributes.of(BEAN, child.bean(), STATE, child.state().name().toLowerCase(Locale.ROOT));
+  }
+
+  /** Tells no more. */
+  public void end() {
+    for (AutoCloseable each : observed) {
+      try {
+        each.close();
+      } catch (Exception failed) {
+        ExtensionLog.LOG.debug("a metric goes on", failed);
+      }
+    }
+    observed = List.of();
+  }
+}

@@ -1,0 +1,5 @@
+/** Optional OpenTelemetry and MicroProfile Health integration. */
+@NullMarked
+package io.supervised.cdi.telemetry;
+
+import org.jspecify.annotations.NullMarked;

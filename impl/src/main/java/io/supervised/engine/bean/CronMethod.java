@@ -1,0 +1,55 @@
+package io.supervised.engine.bean;
+
+import io.supervised.Cron;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A method that runs on a cron schedule. Its last tick is stored under its name, and again under its name and expression, so that a changed
+ * expression is noticed.
+ *
+ * @param method accessible
+ * @param expression identifies the schedule
+ */
+public record CronMethod(Method method, Timetable times, Cron.Missed missed, String expression) {
+  private static final char SEPARATOR = ' ';
+
+  /** A method whose schedule never changes. */
+  public CronMethod(Method method, Timetable times, Cron.Missed missed) {
+    this(method, times, missed, "");
+  }
+
+  /** Whether a missed tick must be run. */
+  public boolean isDue(Map<String, Instant> ticks, Instant deployed, Instant now) {
+    return missed == Cron.Missed.RUN_ONCE
+        && lastTick(ticks, deployed)
+            .flatMap(times::next)
+            .filter(tick -> !tick.isAfter(now))
+            .isPresent();
+  }
+
+  /** Up to when ticks have run. A changed expression has missed none before it was deployed. */
+  public Optional<Instant> lastTick(Map<String, Instant> ticks, Instant deployed) {
+    boolean changed = ticks.keySet().stream()
+        .anyMatch(key -> key.startsWith(name() + SEPARATOR) && !key.equals(tickKey()));
+    return Optional.ofNullable(ticks.get(name()))
+        .map(last -> changed && last.isBefore(deployed) ? deployed : last);
+  }
+
+  /** A method without parameters has no overloads. */
+  public String name() {
+    return method.getName();
+  }
+
+  public String tickKey() {
+    return expression.isEmpty() ? name() : name() + SEPARATOR + expression;
+  }
+
+  /** The name of the method in the key of a tick. */
+  public static String nameIn(String tickKey) {
+    int end = tickKey.indexOf(SEPARATOR);
+    return end < 0 ? tickKey : tickKey.substring(0, end);
+  }
+}

@@ -1,0 +1,158 @@
+package io.supervised.engine.cluster;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes a byte array as ranges copied from another array and the new bytes between them. Efficient for a few
+ * insertions, deletions and replacements, but not for reordered content.
+ */
+final class BinaryDelta {
+
+  /** So many bytes that are the same again are no chance. */
+  private static final int ANCHOR = 16;
+
+  /** How far from a change the same is looked for. */
+  private static final int NEAR = 128;
+
+  private static final int MOST_CHANGES = 64;
+
+  private final byte[] from;
+  private final byte[] to;
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+  private final DataOutputStream out = new DataOutputStream(bytes);
+
+  private BinaryDelta(byte[] from, byte[] to) {
+    this.from = from;
+    this.to = to;
+  }
+
+  /** What makes one from the other; empty if that is not much shorter than the whole. */
+  static Optional<byte[]> between(byte[] from, byte[] to) {
+    try {
+      return new BinaryDelta(from, to).found();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  /**
+   * What the difference makes.
+   *
+   * @param from may be what the difference makes
+   * @throws IllegalStateException if it was made from something else
+   */
+  static byte[] apply(byte[] difference, byte[] from) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(difference))) {
+      long before = in.readLong();
+      long after = in.readLong();
+      long present = checksum(from);
+      if (present == after) {
+        return from;
+      } else if (present != before) {
+        throw new IllegalStateException("made from another entry than the present one");
+      }
+      byte[] to = new byte[in.readInt()];
+      for (int at = 0; at < to.length; ) {
+        int start = in.readInt();
+        int same = in.readInt();
+        System.arraycopy(from, start, to, at, same);
+        int fresh = in.readInt();
+        in.readFully(to, at + same, fresh);
+        at += same + fresh;
+      }
+      return to;
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+  }
+
+  /** Two sums of 32 bits, since what one of them takes for the same would be written into a state. */
+  private static long checksum(byte[] whole) {
+    return sum(new CRC32C(), whole) << Integer.SIZE | sum(new CRC32(), whole);
+  }
+
+  private static long sum(Checksum sum, byte[] whole) {
+    sum.update(whole);
+    return sum.getValue();
+  }
+
+  private Optional<byte[]> found() throws IOException {
+    out.writeLong(checksum(from));
+    out.writeLong(checksum(to));
+    out.writeInt(to.length);
+    int start = 0;
+    int next = 0;
+    for (int changes = 0; next < to.length; changes++) {
+      int same = same(start, next);
+      int @Nullable [] gap = changes < MOST_CHANGES ? gap(start + same, next + same) : null;
+      if (gap == null) {
+        end(start, next, same);
+        break;
+      }
+      write(start, same, next + same, gap[1]);
+      start += same + gap[0];
+      next += same + gap[1];
+    }
+    return bytes.size() < to.length / 2 ? Optional.of(bytes.toByteArray()) : Optional.empty();
+  }
+
+  /** How many bytes are the same from there on. */
+  private int same(int start, int next) {
+    int differs = Arrays.mismatch(from, start, from.length, to, next, to.length);
+    return differs < 0 ? to.length - next : differs;
+  }
+
+  /** How much of both is to be left out until they go on alike; null if they don't soon. */
+  private int @Nullable [] gap(int start, int next) {
+    if (next == to.length) {
+      return new int[] {0, 0};
+    }
+    for (int distance = 1; distance <= 2 * NEAR; distance++) {
+      for (int old = Math.max(0, distance - NEAR); old <= Math.min(distance, NEAR); old++) {
+        if (isSame(start + old, next + distance - old)) {
+          return new int[] {old, distance - old};
+        }
+      }
+    }
+    return null;
+  }
+
+  private boolean isSame(int start, int next) {
+    return start + ANCHOR <= from.length
+        && next + ANCHOR <= to.length
+        && from[start] == to[next]
+        && Arrays.equals(from, start, start + ANCHOR, to, next, next + ANCHOR);
+  }
+
+  /** All that is left is one change, but for what both end with. */
+  private void end(int start, int next, int same) throws IOException {
+    int oldest = start + same;
+    int newest = next + same;
+    int ending = 0;
+    while (ending < from.length - oldest
+        && ending < to.length - newest
+        && from[from.length - 1 - ending] == to[to.length - 1 - ending]) {
+      ending++;
+    }
+    write(start, same, newest, to.length - newest - ending);
+    write(from.length - ending, ending, to.length, 0);
+  }
+
+  private void write(int start, int same, int next, int fresh) throws IOException {
+    out.writeInt(start);
+    out.writeInt(same);
+    out.writeInt(fresh);
+    out.write(to, next, fresh);
+  }
+}

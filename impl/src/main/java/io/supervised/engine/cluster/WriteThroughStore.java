@@ -1,0 +1,102 @@
+package io.supervised.engine.cluster;
+
+import io.supervised.engine.store.Store;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.infinispan.Cache;
+import org.infinispan.commons.marshall.WrappedByteArray;
+import org.infinispan.container.DataContainer;
+import org.infinispan.container.entries.CacheEntry;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.persistence.manager.PersistenceManager;
+import org.infinispan.persistence.spi.InitializationContext;
+import org.infinispan.persistence.spi.MarshallableEntry;
+import org.infinispan.persistence.spi.NonBlockingStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes every entry that this node receives to a {@link Store}; the writer waits until the store has the entry
+ * or is failing. Infinispan instantiates this class but never reads from it: stored and replicated entries must
+ * be compared by version, and Infinispan would just pick one.
+ */
+public final class WriteThroughStore implements NonBlockingStore<Object, Object> {
+
+  private volatile @Nullable Store store;
+  private volatile @Nullable Executor executor;
+  private volatile @Nullable DataContainer<?, ?> memory;
+
+  /** That of a cache that was configured to have one. */
+  static WriteThroughStore of(Cache<?, ?> cache) {
+    return ComponentRegistry.componentOf(cache, PersistenceManager.class)
+        .getStores(WriteThroughStore.class)
+        .iterator()
+        .next();
+  }
+
+  /** From now on entries are handed on. */
+  void goTo(Store target, DataContainer<?, ?> entries) {
+    memory = entries;
+    store = target;
+  }
+
+  @Override
+  public CompletionStage<Void> start(InitializationContext context) {
+    executor = context.getNonBlockingExecutor();
+    return CompletableFuture.completedStage(null);
+  }
+
+  @Override
+  public CompletionStage<Void> stop() {
+    store = null;
+    return CompletableFuture.completedStage(null);
+  }
+
+  @Override
+  public Set<Characteristic> characteristics() {
+    return EnumSet.of(Characteristic.WRITE_ONLY, Characteristic.SHAREABLE); // Infinispan changes it
+  }
+
+  @Override
+  public CompletionStage<Void> write(int segment, MarshallableEntry<?, ?> entry) {
+    Store target = store;
+    Executor next = executor;
+    if (target == null || next == null) {
+      return CompletableFuture.completedStage(null);
+    }
+
+    return target
+        .write(String.valueOf(entry.getKey()), frame(entry.getValue()))
+        .thenRunAsync(() -> {}, next); // the thread of the store has others to write
+  }
+
+  @Override
+  public CompletionStage<Boolean> delete(int segment, Object key) {
+    Store target = store;
+    Executor next = executor;
+    DataContainer<?, ?> entries = memory;
+    // Infinispan removes the entry from memory after this call
+    CacheEntry<?, ?> removed = entries == null ? null : entries.peek(key);
+    return target == null || next == null || removed == null
+        ? CompletableFuture.completedStage(null)
+        : target
+            .remove(String.valueOf(key), frame(removed.getValue()))
+            .thenApplyAsync(done -> true, next);
+  }
+
+  private static byte[] frame(Object value) {
+    return value instanceof WrappedByteArray wrapped ? wrapped.getBytes() : (byte[]) value;
+  }
+
+  @Override
+  public CompletionStage<MarshallableEntry<Object, Object>> load(int segment, Object key) {
+    return CompletableFuture.completedStage(null);
+  }
+
+  @Override
+  public CompletionStage<Void> clear() {
+    return CompletableFuture.completedStage(null);
+  }
+}

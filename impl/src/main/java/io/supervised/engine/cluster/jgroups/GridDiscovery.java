@@ -1,0 +1,53 @@
+package io.supervised.engine.cluster.jgroups;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jgroups.Address;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.util.Responses;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks who is in the data grid, as JGroups does, and stops once nobody new answers. Nodes that start together must all have
+ * heard of each other, or they begin several grids and take long to become one; on a busy machine that takes its time. Public for JGroups,
+ * which makes it.
+ */
+public final class GridDiscovery extends TCPPING {
+
+  private static final long QUIET_MILLIS = 700;
+
+  public GridDiscovery() {
+    setId(ClassConfigurator.getProtocolId(TCPPING.class)); // by this others know its messages
+  }
+
+  @Override
+  public void addResponse(Responses answers) {
+    super.addResponse(answers);
+    Quiet quiet = new Quiet(answers);
+    answers.callback(answer -> quiet.heard(answer.getAddress()));
+  }
+
+  /** Ends the wait for answers. Its methods run under the lock of these. */
+  private final class Quiet {
+
+    private final Responses answers;
+    private final Set<Address> known = new HashSet<>();
+    private @Nullable Future<?> end;
+
+    Quiet(Responses answers) {
+      this.answers = answers;
+    }
+
+    void heard(Address member) {
+      if (known.add(member)) {
+        if (end != null) {
+          end.cancel(false);
+        }
+        end = timer.schedule(answers::done, QUIET_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.supervised.engine.cluster.jgroups;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jgroups.Address;
+import org.jgroups.BytesMessage;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.Merger;
+import org.jgroups.util.MergeId;
+
+/**
+ * Makes one data grid of several parts, as JGroups does, without its waits. While a merge is under way there is no other, and JGroups alone
+ * would wait for whoever can't answer: the leader of a part that is still cut off, and a node that is busy with another merge.
+ */
+final class GridMerger extends Merger {
+
+  /** So long a part waits for its leader, so that it comes as a whole. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /** Leaders that did not answer the last time. */
+  private final Map<Address, Long> silentSince = new HashMap<>();
+
+  GridMerger(GMS membership) {
+    super(membership);
+  }
+
+  /**
+   * Parts have met.
+   *
+   * @param views what each member that was asked and has answered takes for the grid
+   */
+  @Override
+  public void merge(Map<Address, View> views) {
+    Map<Address, View> ready = ready(views, System.nanoTime());
+    if (ready.size() > 1) {
+      super.merge(ready);
+    }
+  }
+
+  /** Without members whose leader has not answered, or, after a while, with these as parts of their own. */
+  synchronized Map<Address, View> ready(Map<Address, View> views, long now) {
+    Set<Address> silent = views.values().stream()
+        .map(View::getCreator)
+        .filter(leader -> !views.containsKey(leader))
+        .collect(Collectors.toSet());
+    silentSince.keySet().retainAll(silent);
+    silent.forEach(leader -> silentSince.putIfAbsent(leader, now));
+    Map<Address, View> ready = new HashMap<>();
+    views.forEach((member, view) -> {
+      Long since = silentSince.get(view.getCreator());
+      if (since == null) {
+        ready.put(member, view);
+      } else if (now - since > PATIENCE_NANOS) {
+        ready.put(member, new View(member, view.getViewId().getId(), List.of(member)));
+      }
+    });
+    return ready;
+  }
+
+  @Override
+  public void handleMergeRequest(
+      Address leader, MergeId merge, Collection<? extends Address> members) {
+    if (isMergeInProgress() && !matchMergeId(merge)) {
+      sendMergeRejectedResponse(leader, merge);
+    } else {
+      super.handleMergeRequest(leader, merge, members);
+    }
+  }
+
+  /** JGroups alone says so without a view, and then does not read it. */
+  @Override
+  protected void sendMergeRejectedResponse(Address leader, MergeId merge) {
+    gms.getDownProtocol()
+        .down(new BytesMessage(leader)
+            .setArray(GridMembership.bytes(gms.view()))
+            .setFlag(Message.Flag.OOB)
+            .putHeader(
+                gms.getId(),
+                new GMS.GmsHeader(GMS.GmsHeader.MERGE_RSP).mergeId(merge).mergeRejected(true)));
+  }
+}

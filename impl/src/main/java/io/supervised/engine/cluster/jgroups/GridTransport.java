@@ -1,0 +1,150 @@
+package io.supervised.engine.cluster.jgroups;
+
+import io.supervised.engine.log.ClusterLog;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jgroups.Address;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.blocks.cs.Connection;
+import org.jgroups.protocols.TCP;
+import org.jgroups.stack.IpAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transport of the data grid: that of JGroups, which can also be told to connect anew. After a cut, TCP can take as long again as the
+ * cut lasted before it sends by an old connection. Public for JGroups, which makes it.
+ */
+public final class GridTransport extends TCP {
+
+  /** Members say something more often, but for a short while. */
+  private static final long SILENT_MILLIS = 1_000;
+
+  /** By then a connection is broken, for members say something every two seconds at the latest. */
+  private static final long BROKEN_MILLIS = 5_000;
+
+  private static final long LOOK_MILLIS = 1_000;
+
+  private @Nullable ExecutorService connecting;
+  private @Nullable PendingConnections first;
+  private @Nullable Future<?> looking;
+  private long looked;
+
+  @Override
+  public void start() throws Exception {
+    ExecutorService threads =
+        Executors.newCachedThreadPool(task -> getThreadFactory().newThread(task, "connecting"));
+    first = new PendingConnections(
+        threads, (to, message) -> super.send(to, message, 0, message.length));
+    connecting = threads;
+    super.start();
+    srv.connExpireTimeout(
+        SILENT_MILLIS); // without a reaper: connections only note when something came
+    looked = System.nanoTime();
+    looking = getTimer()
+        .scheduleWithFixedDelay(this::closeBroken, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void stop() {
+    if (looking != null) {
+      looking.cancel(false);
+    }
+    super.stop();
+    if (connecting != null) {
+      connecting.shutdownNow();
+    }
+  }
+
+  @Override
+  public void send(Address to, byte[] data, int offset, int length) throws Exception {
+    PendingConnections messages = first;
+    if (messages == null || to.equals(srv.localAddress()) || srv.connectionEstablishedTo(to)) {
+      super.send(to, data, offset, length);
+    } else {
+      messages.send(to, Arrays.copyOfRange(data, offset, offset + length));
+    }
+  }
+
+  /**
+   * Whether a member has died is asked of its node: of two that call each other at once one end closes a connection too many, and that is no
+   * death. A process that has ended refuses the next connection.
+   */
+  @Override
+  public void connectionClosed(Connection closed) {
+    ExecutorService threads = connecting;
+    if (enable_suspect_events
+        && connected
+        && threads != null
+        && !threads.isShutdown()
+        && !isBroken(closed)
+        && is_member.test((PhysicalAddress) closed.peerAddress())) {
+      threads.execute(() -> {
+        if (!answers(closed.peerAddress())) {
+          super.connectionClosed(closed);
+        }
+      });
+    }
+  }
+
+  /** After a pause of this process, what has come in the meantime is read first. */
+  private void closeBroken() {
+    long now = System.nanoTime();
+    boolean paused = now - looked > TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS);
+    looked = now;
+    if (!paused) {
+      srv.forAllConnections((peer, connection) -> {
+        if (isBroken(connection)) {
+          srv.closeConnection(connection);
+        }
+      });
+    }
+  }
+
+  private static boolean isBroken(Connection connection) {
+    return connection.isExpired(
+        System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(BROKEN_MILLIS - SILENT_MILLIS));
+  }
+
+  private boolean answers(Address peer) {
+    try {
+      srv.getConnection(peer);
+      return true;
+    } catch (Exception refused) {
+      ClusterLog.LOG.tracef(refused, "%s", peer);
+      return srv.connectionEstablishedTo(
+          peer); // it may have called in the meantime, and so ended this attempt
+    }
+  }
+
+  /**
+   * Closes the connections to nodes that are no members any more. By itself JGroups also forgets one, without closing it, if it learns the
+   * address of its node just then; and the other end, which has it still, would turn away any new one.
+   */
+  @Override
+  public void retainAll(Collection<Address> members) {
+    srv.forAllConnections((peer, connection) -> {
+      if (!members.contains(peer) && !is_member.test((PhysicalAddress) peer)) {
+        srv.closeConnection(connection);
+      }
+    });
+  }
+
+  /**
+   * Closes the connection to an address if nothing has come by it for a while; the next message makes another, and what is lost is
+   * sent again.
+   */
+  boolean closeSilent(IpAddress address) {
+    boolean[] closed = {false};
+    srv.forAllConnections((peer, connection) -> {
+      if (peer.equals(address) && connection.isExpired(System.nanoTime())) {
+        srv.closeConnection(connection);
+        closed[0] = true;
+      }
+    });
+    return closed[0];
+  }
+}

@@ -1,0 +1,95 @@
+package io.supervised.engine.cluster.jgroups;
+
+import io.supervised.engine.peer.NodePorts;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
+import org.jgroups.JChannel;
+import org.jgroups.Message;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.protocols.pbcast.NakAckHeader2;
+import org.jgroups.stack.IpAddress;
+
+/**
+ * Starts a merge of the data grid as soon as a node is reachable again. JGroups alone would wait for TCP
+ * retransmission, for the next broadcast or gossip round, and for the next comparison of views.
+ */
+public record MergeTrigger(JChannel channel, GridTransport transport) {
+
+  /** By then the others have answered; later again, for new connections may cross, and then one is closed. */
+  private static final long ANSWERED_MILLIS = 100;
+
+  private static final long AGAIN_MILLIS = 400;
+
+  /** The control network has just connected to a node; returns at once. */
+  public void reached(NodePorts place) {
+    after(0, () -> reunite(place));
+  }
+
+  private void reunite(NodePorts place) {
+    IpAddress address = address(place);
+    channel
+        .getProtocolStack()
+        .<TCPPING>findProtocol(TCPPING.class)
+        .discoveryRequestReceived(null, null, address); // it may be where nobody was before
+    if (transport.closeSilent(address) || !isMember(address)) {
+      compareViews(address);
+    }
+    tellLastMessage(); // whoever closed the connection, what was under way in it is lost
+    after(ANSWERED_MILLIS, this::tellLastMessage);
+    after(AGAIN_MILLIS, this::tellLastMessage);
+  }
+
+  private void compareViews(IpAddress address) {
+    MERGE3 views = channel.getProtocolStack().findProtocol(MERGE3.class);
+    views.sendInfo();
+    after(ANSWERED_MILLIS, views::checkInconsistencies);
+    after(AGAIN_MILLIS, () -> {
+      if (!isMember(address)) { // else a merge that is just ending would begin anew
+        views.checkInconsistencies();
+      }
+    });
+  }
+
+  /** Unless the channel is closed by then. */
+  private void after(long millis, Runnable task) {
+    Runnable ifOpen = () -> {
+      if (channel.isConnected()) {
+        task.run();
+      }
+    };
+    Future<?> unused = transport.getTimer().schedule(ifOpen, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private static IpAddress address(NodePorts place) {
+    try {
+      return new IpAddress(InetAddress.getByName(place.host()), place.port());
+    } catch (UnknownHostException gone) {
+      throw new IllegalStateException(gone);
+    }
+  }
+
+  private boolean isMember(IpAddress address) {
+    return channel.getView().getMembers().stream()
+        .anyMatch(
+            member -> address.equals(channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, member))));
+  }
+
+  /** Whoever lacks the last message to all, or one before it, asks for it now. */
+  private void tellLastMessage() {
+    NAKACK2 messages = channel.getProtocolStack().findProtocol(NAKACK2.class);
+    messages
+        .getDownProtocol()
+        .down(new EmptyMessage(null)
+            .putHeader(
+                messages.getId(),
+                NakAckHeader2.createHighestSeqnoHeader(messages.getCurrentSeqno()))
+            .setFlag(Message.Flag.OOB, Message.Flag.NO_FC)
+            .setFlag(Message.TransientFlag.DONT_LOOPBACK, Message.TransientFlag.DONT_BLOCK));
+  }
+}

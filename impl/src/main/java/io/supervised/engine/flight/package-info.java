@@ -1,9 +1,0 @@
-/**
- * What the JDK's Flight Recorder is told, if it records.
- *
- * <p>{@link io.supervised.engine.flight.FlightEvents} has all events, as a recording shows them.
- */
-@NullMarked
-package io.supervised.engine.flight;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.State;
+import io.supervised.engine.event.Departure;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Classifies how members leave, for reporting only: the protocol uses its own evidence. Thread-safe. */
+final class DepartureTracker {
+
+  private final Map<Address, NodeId> met = new ConcurrentHashMap<>();
+  private final Set<Address> refusing = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> leaving = ConcurrentHashMap.newKeySet();
+
+  void met(Address address, NodeId node) {
+    met.put(address, node);
+    refusing.remove(address);
+  }
+
+  void refused(Address address) {
+    refusing.add(address);
+  }
+
+  /** Those who have begun to leave, or to be drained, since it last looked. */
+  List<Member> begun(State state) {
+    leaving.removeIf(node -> state.member(node).isPresent() && !givesUpAll(state, node));
+    return state.members().stream()
+        .filter(member -> givesUpAll(state, member.id()) && leaving.add(member.id()))
+        .toList();
+  }
+
+  static boolean givesUpAll(State state, NodeId node) {
+    return state.isLeaving(node) || state.isDraining(node);
+  }
+
+  /** How a member went that is one no more. */
+  Departure of(Member gone) {
+    if (leaving.remove(gone.id())) {
+      return Departure.LEFT;
+    }
+    NodeId there = met.get(gone.address());
+    boolean replaced = there != null && !isSameProcess(there, gone.id());
+    met.remove(gone.address(), gone.id()); // where nodes come and go, addresses do, too
+    return replaced || refusing.contains(gone.address()) ? Departure.DIED : Departure.SILENT;
+  }
+
+  /** The lives of a process differ in the last part of their number alone. */
+  private static boolean isSameProcess(NodeId one, NodeId other) {
+    return one.incarnation().getMostSignificantBits()
+        == other.incarnation().getMostSignificantBits();
+  }
+}

@@ -1,0 +1,68 @@
+package io.supervised.engine.node;
+
+import io.supervised.ClusterNode;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.State;
+import io.supervised.engine.directory.RouteHistory;
+import io.supervised.engine.event.Arrival.Reason;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Describes the source, destination and cause of a handoff, as far as this node knows them. */
+record HandoffReasons(Supplier<State> state, RouteHistory history) implements HandoffLog.Origins {
+
+  @Override
+  public String from(int segment) {
+    State now = state.get();
+    Optional<ClusterNode> holder = history.before(segment, now.self().asNode());
+    if (holder.isEmpty()) {
+      return "that ran nowhere before";
+    }
+    if (holder.get().equals(now.self().asNode())) {
+      return "that it had stopped";
+    }
+    return "from node '" + holder.get().name() + "', " + words(of(holder.get()));
+  }
+
+  private static String words(Reason reason) {
+    return switch (reason) {
+      case FAILOVER -> "which has died or was left out";
+      case DRAIN -> "which is drained or leaves";
+      case REBALANCE, REQUEST -> "as its share";
+    };
+  }
+
+  /** Why children come from that node, unless a user has moved them. */
+  Reason of(ClusterNode other) {
+    State now = state.get();
+    return now.members().stream()
+        .filter(member -> member.asNode().equals(other))
+        .findFirst()
+        .map(member -> givesUpAll(now, member) ? Reason.DRAIN : Reason.REBALANCE)
+        .orElse(Reason.FAILOVER);
+  }
+
+  private static boolean givesUpAll(State now, Member member) {
+    return now.isDraining(member.id()) || now.isLeaving(member.id());
+  }
+
+  @Override
+  public String whyGone() {
+    State now = state.get();
+    if (!now.hasQuorum()) {
+      return ", since its lease is over";
+    }
+    return givesUpAll(now, now.self()) ? ", since it is drained or leaves" : ", as their share";
+  }
+
+  @Override
+  public String to(int segment) {
+    State now = state.get();
+    return now.routes()
+        .holder(segment)
+        .flatMap(now::member)
+        .filter(member -> !member.equals(now.self()))
+        .map(member -> "now on node '" + member.name() + "'")
+        .orElse("now on no node that it knows of");
+  }
+}

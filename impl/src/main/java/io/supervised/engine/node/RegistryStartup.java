@@ -1,0 +1,84 @@
+package io.supervised.engine.node;
+
+import io.supervised.StartupException;
+import io.supervised.engine.cluster.ClusterEvents;
+import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.log.JoinLog;
+import io.supervised.engine.recovery.StoredChildren;
+import io.supervised.engine.recovery.StoredChildren.Restored;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.RestartMarks;
+import io.supervised.engine.store.Store;
+import java.util.Optional;
+
+/**
+ * Opens the registry after the node is admitted, so that a refused node never changes it. A node with a store
+ * opens and loads the registry first, so that no cluster bootstraps without the stored entries.
+ */
+final class RegistryStartup {
+
+  /** A host that starts late may have stored later rounds than this node. The wall clock exceeds those, unless it was set back. */
+  private static final long ROUNDS_OF_LATE_HOSTS = 10_000;
+
+  private final NodeWiring parts;
+  private final ClusterEvents events;
+  private Optional<RestartMarks> marks = Optional.empty();
+
+  RegistryStartup(NodeWiring parts, ClusterEvents events) {
+    this.parts = parts;
+    this.events = events;
+  }
+
+  /** To be called before the others hear of this node. */
+  void restore() {
+    Optional<Store> store = parts.configuration.cluster().store();
+    if (store.isPresent()) {
+      try {
+        restore(store.get());
+      } catch (InterruptedException stop) {
+        Thread.currentThread().interrupt();
+        throw EngineLog.LOG.interrupted();
+      }
+    }
+  }
+
+  private void restore(Store store) throws InterruptedException {
+    Restored restored = new StoredChildren(
+            store,
+            parts.name,
+            parts.configuration.cluster().startTimeout(),
+            parts.open.cluster()::segmentOf)
+        .restore(this::start);
+    parts.discarded.report(restored.discarded());
+    marks = restored.marks();
+    if (restored.lastRound() > 0) {
+      long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
+      parts.loop.begin(parts.loop.state().remembering(restored.lastRound() + margin));
+    }
+  }
+
+  /** To be called by a member; opens the data unless {@link #restore} has. */
+  void open() {
+    if (!parts.registry.isOpen()) {
+      start();
+    }
+    try {
+      marks.ifPresent(restored -> restored.publish(parts.loop.state().foundingRound()));
+    } catch (RuntimeException gridBusy) {
+      JoinLog.LOG.marksNotPublished(parts.name, gridBusy);
+    }
+  }
+
+  private ReplicatedMap start() {
+    try {
+      ReplicatedMap data = parts.open.cluster().startData(events);
+      parts.events.release(); // before a child can start, so that its node is heard of first
+      parts.registry.open(data, parts.segments.writes());
+      return data;
+    } catch (StartupException clear) {
+      throw clear;
+    } catch (RuntimeException failed) {
+      throw EngineLog.LOG.noData(parts.name, String.valueOf(failed.getMessage()), failed);
+    }
+  }
+}

@@ -1,0 +1,233 @@
+package io.supervised.engine.passivation;
+
+import io.supervised.ChildSpec;
+import io.supervised.StartResult;
+import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.hosting.SegmentHost;
+import io.supervised.engine.log.OperationLog;
+import io.supervised.engine.operation.ChildOperations;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.StartCause;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Starts children that are called and are not there, if their beans say so, and ends them when nobody has used them for long. The holder of
+ * a name starts it, which is asked first in any case: so callers know nothing of it, and it happens once. Thread-safe.
+ */
+public final class OnDemandChildren {
+
+  private final List<SupervisedBean> beans;
+  private final ChildOperations operations;
+  private final ChildHost host;
+  private final SegmentHost segments;
+  private final LegacyPassivation legacy;
+  private final UnaryOperator<String> shown;
+  private final Executor waiting;
+  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+
+  /**
+   * For the beans of a node.
+   *
+   * @param shown what users of its supervisor call a child
+   * @param waiting runs what may wait
+   */
+  public OnDemandChildren(
+      List<SupervisedBean> beans,
+      ChildOperations operations,
+      ChildHost host,
+      SegmentHost segments,
+      ChildRegistry registry,
+      Codec states,
+      UnaryOperator<String> shown,
+      Executor waiting) {
+    this.beans = beans;
+    this.operations = operations;
+    this.host = host;
+    this.segments = segments;
+    this.legacy = new LegacyPassivation(registry, beans, this::candidates, operations, states);
+    this.shown = shown;
+    this.waiting = waiting;
+  }
+
+  /**
+   * Whether the child begins to start, or does so already; returns at once.
+   *
+   * @param called whether a bean of that class has what is called
+   */
+  public boolean begin(String child, Predicate<Class<?>> called) {
+    if (passivatedSpec(child).isPresent()) {
+      if (mayTry(child)) {
+        var unused = segments
+            .passivation(child, segment -> segment.wake(child))
+            .thenRun(() -> underWay.remove(child));
+      }
+      return true;
+    }
+    List<SupervisedBean> fitting =
+        candidates(child).filter(bean -> called.test(bean.type())).toList();
+    if (fitting.size() == 1 && mayTry(child)) {
+      waiting.execute(() -> start(child, fitting.get(0)));
+    }
+    return fitting.size() == 1
+        || segments
+            .entry(child)
+            .filter(ChildEntry::runs)
+            .isPresent(); // another call may have activated it
+  }
+
+  private boolean mayTry(String child) {
+    return !host.isStoreRefusing() && !host.problems().hasJustFailed(child) && underWay.add(child);
+  }
+
+  private Optional<StoredSpec> passivatedSpec(String child) {
+    return segments.entry(child).filter(ChildEntry::isPassivated).flatMap(ChildEntry::storedSpec);
+  }
+
+  /** The bean of a passivated child of this node's segments. */
+  public Optional<SupervisedBean> passivatedBean(String child) {
+    return passivatedSpec(child)
+        .flatMap(spec ->
+            beans.stream().filter(bean -> bean.name().equals(spec.bean())).findFirst());
+  }
+
+  private Stream<SupervisedBean> candidates(String child) {
+    String name = shown.apply(child);
+    return beans.stream().filter(bean -> mayHave(name, bean));
+  }
+
+  public LegacyPassivation legacy() {
+    return legacy;
+  }
+
+  /** Activates a passivated child if one of its ticks is due. */
+  public void wakeIfDue(String child, ChildEntry entry, Instant now) {
+    (entry.isLegacyPassivation() ? candidates(child) : passivatedBean(child).stream())
+        .filter(bean -> bean.crons().stream()
+            .anyMatch(cron -> cron.isDue(entry.history().ticks(), host.since(), now)))
+        .findFirst()
+        .ifPresent(bean -> begin(child, bean.type()::equals));
+  }
+
+  private void start(String child, SupervisedBean bean) {
+    try {
+      // A holder of release d8b219a finds the state only if the request names its life.
+      UUID life = legacy
+          .state(child)
+          .map(DesiredState.Kept::life)
+          .orElseGet(() -> StartCause.firstCall(UUID.randomUUID()));
+      var unused = operations
+          .startWhereItBelongs(ChildSpec.of(bean.type()).named(child).build(), life)
+          .whenComplete((result, failure) -> {
+            if (failure != null) {
+              OperationLog.LOG.notStartedOnDemand(
+                  child, String.valueOf(ChildOperations.reason(failure).getMessage()));
+            } else if (result instanceof StartResult.Rejected rejected
+                && segments.entry(child).filter(ChildEntry::isLegacyPassivation).isPresent()) {
+              host.problems().startFailed(child, bean, rejected.why());
+            }
+            underWay.remove(child);
+          });
+    } catch (RuntimeException refused) {
+      underWay.remove(child);
+      OperationLog.LOG.notStartedOnDemand(child, String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private static boolean mayHave(String name, SupervisedBean bean) {
+    return bean.policy()
+        .onDemand()
+        .filter(demand -> demand.names().matcher(name).matches())
+        .isPresent();
+  }
+
+  /** Whether a child of this node may be unused for too long. */
+  public boolean mayEnd() {
+    return beans.stream()
+        .flatMap(bean -> bean.policy().onDemand().stream())
+        .anyMatch(demand -> demand.unused().isPresent() || demand.isLimited());
+  }
+
+  /** Ends children that nobody has used for too long, or that are too many; to be called now and then. */
+  public void endUnused() {
+    host.unused().forEach(child -> endIf(child, LiveChild::isUnused));
+    for (SupervisedBean bean : beans) {
+      bean.policy()
+          .onDemand()
+          .filter(OnDemand::isLimited)
+          .ifPresent(demand -> endSurplus(host.running(bean), demand.mostAwake()));
+    }
+  }
+
+  private void endSurplus(List<LiveChild> awake, int most) {
+    if (awake.size() <= most) {
+      return;
+    }
+    long now = System.nanoTime();
+    awake.stream()
+        .flatMap(Unused::of)
+        .sorted(Comparator.comparingLong(unused -> unused.since() - now))
+        .limit((long) awake.size() - most)
+        .forEach(unused -> endIf(unused.child(), unused::isStill));
+  }
+
+  /** A child that was not used since then. */
+  private record Unused(LiveChild child, long since) {
+
+    static Stream<Unused> of(LiveChild child) {
+      return child.unusedSince().stream().mapToObj(since -> new Unused(child, since));
+    }
+
+    boolean isStill(LiveChild same) {
+      return same.unusedSince().equals(OptionalLong.of(since));
+    }
+  }
+
+  /** Many may end at once, so no thread waits for that. */
+  private void endIf(LiveChild child, Predicate<LiveChild> unused) {
+    String name = child.plan().name();
+    if (underWay.add(name)) {
+      // what comes from now on waits, and meets the next one
+      var unusedStage = child
+          .holdForEnd()
+          .thenComposeAsync(kept -> end(child, unused, kept), waiting)
+          .whenCompleteAsync(
+              (ended, failure) -> {
+                if (failure != null) {
+                  OperationLog.LOG.debugf(failure, "child '%s' is unused, and ends later", name);
+                }
+                underWay.remove(name);
+                child.goOnInstead();
+              },
+              waiting);
+    }
+  }
+
+  private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
+    String name = child.plan().name();
+    boolean passivate =
+        child.bean().policy().onDemand().filter(OnDemand::sleeps).isPresent();
+    return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
+        ? segments.passivation(name, segment -> segment.stopUnused(name, child.token(), passivate))
+        : CompletableFuture.completedStage(null);
+  }
+}

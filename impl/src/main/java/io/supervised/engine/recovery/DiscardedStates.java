@@ -1,0 +1,172 @@
+package io.supervised.engine.recovery;
+
+import io.supervised.ChildInfo;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.event.EventDispatcher;
+import io.supervised.engine.log.OperationLog;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.event.StateEvent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the states that the cluster discards since it began anew while this node, which has them, was cut off; and hands them to the
+ * application, which may know how to join them with those that stay.
+ *
+ * <p>It looks at each state that the node brings back, again and again, until the cluster has a newer one: that goes on from this one, or was
+ * begun without it. Thread-safe; waits for the data grid.
+ */
+public final class DiscardedStates {
+
+  private static final long FIRST_LOOK_MILLIS = 1_000;
+  private static final long MOST_BETWEEN_LOOKS_MILLIS = 600_000;
+  private static final int MOST_NAMED = 10;
+
+  private final Grid grid;
+  private final Map<String, SupervisedBean> beans;
+  private final Codec codec;
+  private final EventDispatcher events;
+  private final BiConsumer<Long, Runnable> timer;
+  private final Map<String, byte[]> doubtful = new HashMap<>();
+  private final Map<String, byte[]> lost = new HashMap<>();
+  private boolean looking;
+
+  /** What is known of children. May wait for the data grid. */
+  interface Grid {
+
+    /** The state that is kept under a {@link RegistryKey}; null if none is. */
+    byte @Nullable [] state(String key);
+
+    Optional<ChildInfo> child(String name);
+  }
+
+  /**
+   * Nothing is discarded yet.
+   *
+   * @param timer runs something after a number of milliseconds, where it may wait
+   */
+  public DiscardedStates(
+      Grid grid,
+      Map<String, SupervisedBean> beans,
+      Codec codec,
+      EventDispatcher events,
+      BiConsumer<Long, Runnable> timer) {
+    this.grid = grid;
+    this.beans = beans;
+    this.codec = codec;
+    this.events = events;
+    this.timer = timer;
+  }
+
+  /** The node is back with these states, by their {@link RegistryKey}s. */
+  public synchronized void lookFor(Map<String, byte[]> states) {
+    doubtful.putAll(states);
+    if (!looking) {
+      lookAfter(FIRST_LOOK_MILLIS);
+    }
+  }
+
+  /** Reports states, by their {@link RegistryKey}s, that are known to be discarded. Returns at once. */
+  public void report(Map<String, byte[]> states) {
+    synchronized (lost) {
+      if (lost.isEmpty() && !states.isEmpty()) { // one log line for all that come meanwhile
+        timer.accept(FIRST_LOOK_MILLIS, this::fireLost);
+      }
+      lost.putAll(states);
+    }
+  }
+
+  private void fireLost() {
+    List<String> children = new ArrayList<>();
+    synchronized (lost) {
+      lost.forEach((key, frame) -> EntryCodec.read(key, frame).ifPresent(entry -> {
+        if (entry.desired() instanceof DesiredState.Kept kept && !kept.state().isNone()) {
+          children.add(fire(key, kept.state()));
+        }
+      }));
+      lost.clear();
+    }
+    log(children);
+  }
+
+  /** Returns the name of the child. */
+  private String fire(String key, Snapshot state) {
+    String child = RegistryKey.name(RegistryKey.childOf(key));
+    events.ofNode(listener -> event(child, state).ifPresent(listener::stateDiscarded));
+    return child;
+  }
+
+  private void lookAfter(long millis) {
+    looking = !doubtful.isEmpty();
+    if (looking) {
+      timer.accept(millis, () -> look(millis));
+    }
+  }
+
+  private synchronized void look(long waited) {
+    List<String> discarded = new ArrayList<>();
+    doubtful.entrySet().removeIf(state -> isOver(state, discarded));
+    log(discarded);
+    lookAfter(Math.min(2 * waited, MOST_BETWEEN_LOOKS_MILLIS));
+  }
+
+  private static void log(List<String> discarded) {
+    if (!discarded.isEmpty()) {
+      List<String> some = discarded.subList(0, Math.min(MOST_NAMED, discarded.size()));
+      OperationLog.LOG.statesDiscarded(discarded.size(), some);
+    }
+  }
+
+  /** Whether the cluster has another state by now; if that was begun without this one, the child is added to the discarded. */
+  private boolean isOver(Map.Entry<String, byte[]> doubted, List<String> discarded) {
+    String key = doubted.getKey();
+    byte[] state = doubted.getValue();
+    byte[] present = present(key);
+    if (present == null || Arrays.equals(present, state)) {
+      return false;
+    }
+    if (EntryCodec.areOfOneGrant(key, present, state)) {
+      doubted.setValue(present); // what this node still wrote while it was being cut off
+      return false;
+    }
+    EntryCodec.discardedBy(present, key, state).ifPresent(older -> discarded.add(fire(key, older)));
+    return true;
+  }
+
+  private byte @Nullable [] present(String key) {
+    try {
+      return grid.state(key);
+    } catch (RuntimeException unreachable) { // until the next look
+      OperationLog.LOG.debugf(unreachable, "state of '%s' not read", key);
+      return null;
+    }
+  }
+
+  /** Reads the state; on the thread of the events, since it makes objects of the application. */
+  private Optional<StateEvent> event(String child, Snapshot state) {
+    String bean = grid.child(child).map(ChildInfo::bean).orElse("");
+    SupervisedBean known = beans.get(bean);
+    if (known == null || known.state().isEmpty()) {
+      String why = "this node has no bean '" + bean + "' with a state";
+      OperationLog.LOG.discardedStateUnread(child, why, null);
+      return Optional.empty();
+    }
+    try {
+      Object value = known.state().get().value(state, codec);
+      return Optional.of(new StateEvent(child, bean, value, state.version()));
+    } catch (Exception failed) {
+      OperationLog.LOG.discardedStateUnread(child, String.valueOf(failed.getMessage()), failed);
+      return Optional.empty();
+    }
+  }
+}

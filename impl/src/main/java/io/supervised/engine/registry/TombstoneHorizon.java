@@ -1,0 +1,43 @@
+package io.supervised.engine.registry;
+
+import io.supervised.engine.state.Snapshot;
+
+/**
+ * The version below which a segment has purged its tombstones. All live entries are rewritten before the horizon
+ * advances, so an older entry from a stale replica is ignored and cannot revive a terminated child.
+ *
+ * @param until the first valid version
+ */
+public record TombstoneHorizon(Version until) {
+
+  /** The name under which a segment keeps its horizon, as if it were the state of a child: former builds keep that, and never look at it. */
+  public static final String NAME = "\u0005horizon";
+
+  /** Nothing was forgotten. */
+  public static final TombstoneHorizon NONE = new TombstoneHorizon(Version.NONE);
+
+  /** Whether a horizon is kept under a key. */
+  public static boolean isKey(String key) {
+    return RegistryKey.name(RegistryKey.childOf(key)).equals(NAME);
+  }
+
+  /** What is kept under the name. */
+  public ChildEntry entry(Version now) {
+    return new ChildEntry(
+        new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.NONE), until, now, null);
+  }
+
+  static TombstoneHorizon of(ChildEntry entry) {
+    return new TombstoneHorizon(entry.decided());
+  }
+
+  /** Whether an entry is of a name that was forgotten. */
+  public boolean hides(ChildEntry entry) {
+    return entry.isPassing() && isBeyond(entry);
+  }
+
+  /** Whether an entry was written too early to count. */
+  boolean isBeyond(ChildEntry entry) {
+    return entry.written().compareTo(until) < 0;
+  }
+}

@@ -1,0 +1,44 @@
+package io.supervised.engine.store;
+
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.store.Store.Entries;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The journals or the table that a node writes to. Any operation may fail or hang, and can be repeated. Thread-safe. */
+interface StoreBackend {
+
+  /**
+   * Returns once the changes survive this process. Without changes, checks that the medium can be written.
+   *
+   * @param changes at most one for each key
+   * @return by key, the {@link EntryCodec#newness} of stored entries that a later holder has written, and that were therefore not replaced
+   */
+  Map<String, String> write(List<Change> changes) throws Exception;
+
+  /**
+   * Brings the medium up to date with the entries in memory, concurrently with {@link #write}.
+   *
+   * @param missing receives the entries that the caller still has to write
+   */
+  void synchronize(Entries entries, Consumer<Change> missing) throws Exception;
+
+  /** Whether the medium needs to be synchronized with all entries. Polled several times a second. */
+  boolean isStale();
+
+  /** Called after a failed write: whether the medium itself works, so that one of the entries must be the cause. */
+  boolean rejectsSingleEntries();
+
+  /** Never blocks. */
+  default List<Problem> problems() {
+    return List.of();
+  }
+
+  default void close() {}
+
+  /** The location, for messages. */
+  @Override
+  String toString();
+}

@@ -1,0 +1,57 @@
+package io.supervised.engine.tls;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+
+/** Explains why a TLS handshake failed. */
+public final class HandshakeFailure {
+
+  private static final String ALERT = "Received fatal alert: ";
+
+  private HandshakeFailure() {}
+
+  /** Why this end or the other one has refused; empty if none has, but the connection ended, or took too long. */
+  public static Optional<String> reason(IOException failed) {
+    if (!(failed instanceof SSLException)
+        || causes(failed).anyMatch(cause -> cause instanceof SocketTimeoutException)) {
+      return Optional.empty();
+    }
+    Optional<String> certificate = causes(failed)
+        .filter(CertificateException.class::isInstance)
+        .map(cause -> String.valueOf(cause.getMessage()))
+        .reduce((outer, inner) -> inner);
+    if (certificate.isPresent()) {
+      return certificate;
+    }
+    String message = String.valueOf(failed.getMessage());
+    if (message.startsWith(ALERT)) {
+      return Optional.of("it refuses this node, with '" + message.substring(ALERT.length())
+          + "'; its log says why");
+    }
+    if (isEnd(failed)) {
+      return Optional.empty();
+    }
+    return Optional.of(isNoise(message) ? "it does not encrypt" : message);
+  }
+
+  /** Whether the other end has hung up. */
+  public static boolean isEnd(IOException failed) {
+    return causes(failed)
+        .anyMatch(cause -> cause instanceof EOFException || cause instanceof SocketException);
+  }
+
+  /** What the JDK says of bytes that are not TLS, some of which look like its oldest forms. */
+  private static boolean isNoise(String message) {
+    return message.contains("Unsupported or unrecognized") || message.contains("SSL V2.0");
+  }
+
+  private static Stream<Throwable> causes(Throwable failed) {
+    return Stream.iterate(failed, cause -> cause != null, Throwable::getCause);
+  }
+}

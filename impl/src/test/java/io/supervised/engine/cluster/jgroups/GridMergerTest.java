@@ -1,0 +1,99 @@
+package io.supervised.engine.cluster.jgroups;
+
+import static io.supervised.engine.Patience.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jgroups.Address;
+import org.jgroups.JChannel;
+import org.jgroups.MergeView;
+import org.jgroups.View;
+import org.jgroups.protocols.SHARED_LOOPBACK;
+import org.jgroups.protocols.SHARED_LOOPBACK_PING;
+import org.jgroups.protocols.UNICAST3;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.util.MergeId;
+import org.jgroups.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Parts of a data grid that have met. */
+class GridMergerTest {
+
+  private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+  private final Address ann = UUID.randomUUID();
+  private final Address bob = UUID.randomUUID();
+  private final Address cleo = UUID.randomUUID();
+  private final View anns = new View(ann, 4, List.of(ann));
+  private final View bobs = new View(bob, 6, List.of(bob, cleo));
+  private final GridMerger merger = new GridMerger(new GridMembership());
+
+  @Test
+  void are_made_one_at_once_if_their_leaders_answer() {
+    Map<Address, View> views = Map.of(ann, anns, bob, bobs, cleo, bobs);
+    assertThat(merger.ready(views, 0)).isEqualTo(views);
+  }
+
+  @Test
+  void wait_for_a_leader_that_does_not_answer() {
+    assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 0)).containsOnlyKeys(ann);
+    assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 3 * SECOND)).containsOnlyKeys(ann);
+  }
+
+  @Test
+  void come_without_a_leader_that_stays_silent() {
+    merger.ready(Map.of(ann, anns, cleo, bobs), 0);
+    Map<Address, View> ready = merger.ready(Map.of(ann, anns, cleo, bobs), 4 * SECOND);
+    assertThat(ready).containsOnlyKeys(ann, cleo);
+    assertThat(ready.get(cleo).getCreator()).isEqualTo(cleo);
+    assertThat(ready.get(cleo).getMembers()).containsExactly(cleo);
+  }
+
+  @Test
+  void wait_anew_for_a_leader_that_has_answered_in_between() {
+    merger.ready(Map.of(ann, anns, cleo, bobs), 0);
+    merger.ready(Map.of(ann, anns, bob, bobs), 2 * SECOND);
+    assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 4 * SECOND)).containsOnlyKeys(ann);
+  }
+
+  @Test
+  void do_not_wait_for_a_node_that_takes_part_in_another_merge() throws Exception {
+    try (JChannel one = channel();
+        JChannel other = channel()) {
+      one.connect("shop");
+      other.connect("shop");
+      List<JChannel> byAddress = Stream.of(one, other)
+          .sorted((a, b) -> a.getAddress().compareTo(b.getAddress()))
+          .toList();
+      JChannel leader = byAddress.get(0);
+      JChannel busy = byAddress.get(1);
+      membership(busy).getMerger().setMergeId(null, MergeId.create(busy.getAddress()));
+      membership(leader)
+          .getMerger()
+          .merge(Map.of(leader.getAddress(), alone(leader), busy.getAddress(), alone(busy)));
+      await().atMost(SOON).until(() -> leader.getView() instanceof MergeView);
+    }
+  }
+
+  private static JChannel channel() throws Exception {
+    return new JChannel(
+        new SHARED_LOOPBACK(),
+        new SHARED_LOOPBACK_PING(),
+        new NAKACK2(),
+        new UNICAST3(),
+        new GridMembership().setMergeTimeout(Duration.ofHours(1).toMillis()));
+  }
+
+  private static GMS membership(JChannel channel) {
+    return channel.getProtocolStack().findProtocol(GMS.class);
+  }
+
+  private static View alone(JChannel channel) {
+    return new View(channel.getAddress(), 7, List.of(channel.getAddress()));
+  }
+}

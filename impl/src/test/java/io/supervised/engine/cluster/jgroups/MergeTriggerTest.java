@@ -1,0 +1,153 @@
+package io.supervised.engine.cluster.jgroups;
+
+import static io.supervised.engine.Patience.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.cluster.Grid;
+import io.supervised.engine.cluster.TestGrid;
+import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.registry.TestFrames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.infinispan.distribution.LocalizedCacheTopology;
+import org.jgroups.JChannel;
+import org.jgroups.View;
+import org.jgroups.ViewId;
+import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.TP;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.ProtocolStack;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two parts of a data grid write for themselves and meet again. */
+class MergeTriggerTest {
+
+  private static final long NEVER = Duration.ofHours(1).toMillis();
+
+  private final List<NodePorts> places = FreePlaces.draw(3);
+  private final List<TestGrid> grids = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    grids.forEach(TestGrid::close);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_newest_states_survive_on_whichever_side_they_were_written(boolean distributed)
+      throws Exception {
+    TestGrid left = start(places.get(0), distributed);
+    TestGrid right = start(places.get(1), distributed);
+    together();
+    left.cache().put("both", TestFrames.running(1));
+    split();
+    left.cache().put("both", TestFrames.running(2));
+    right.cache().put("both", TestFrames.running(3));
+    left.cache().put("ended on the left", TestFrames.stopped(5));
+    right.cache().put("ended on the left", TestFrames.running(5));
+    right.cache().put("only on the right", TestFrames.running(4));
+    heal();
+    together();
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(grids).allSatisfy(grid -> {
+          assertThat(grid.cache().get("both")).isEqualTo(TestFrames.running(3));
+          assertThat(grid.cache().get("ended on the left")).isEqualTo(TestFrames.stopped(5));
+          assertThat(grid.cache().get("only on the right")).isEqualTo(TestFrames.running(4));
+        }));
+  }
+
+  /** Where the one with the lowest address leads, that is the newcomer about every other time. */
+  @RepeatedTest(2)
+  void they_survive_also_when_a_node_without_data_meets_both_parts() throws Exception {
+    TestGrid left = start(places.get(0), false);
+    TestGrid right = start(places.get(1), false);
+    together();
+    split();
+    left.cache().put("on the left", TestFrames.running(2));
+    right.cache().put("on the right", TestFrames.running(2));
+    Grid newcomer = TestGrid.alone(places.get(2));
+    newcomer.connect();
+    try {
+      heal();
+      await().atMost(SOON).until(() -> newcomer.channel().members().size() == 3);
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(grids)
+              .allSatisfy(grid ->
+                  assertThat(grid.cache()).containsOnlyKeys("on the left", "on the right")));
+    } finally {
+      newcomer.stop();
+      newcomer.close();
+    }
+  }
+
+  @Test
+  void they_are_one_again_as_soon_as_they_can_reach_each_other() throws Exception {
+    for (NodePorts place : places.subList(0, 2)) {
+      TestGrid grid = start(place, false);
+      MERGE3 views = stack(grid).findProtocol(MERGE3.class);
+      views.setMaxInterval(NEVER).setMinInterval(NEVER - 1); // from the next view on
+    }
+    together();
+    split();
+    heal();
+    grids.get(0).channel().reached(places.get(1));
+    grids.get(1).channel().reached(places.get(0));
+    together();
+  }
+
+  private TestGrid start(NodePorts place, boolean distributed) throws Exception {
+    TestGrid grid = new TestGrid(place, places, distributed);
+    grids.add(grid);
+    return grid;
+  }
+
+  private void split() throws Exception {
+    for (TestGrid grid : grids) {
+      stack(grid)
+          .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
+    }
+    for (TestGrid grid : grids) {
+      JChannel channel = grid.channel().raw();
+      ViewId next =
+          new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
+      GMS membership = stack(grid).findProtocol(GMS.class);
+      membership.installView(new View(next, List.of(channel.getAddress())));
+    }
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(grids)
+            .allSatisfy(grid -> assertThat(grid.newest().view().members()).hasSize(1)));
+  }
+
+  private void heal() {
+    grids.forEach(grid -> stack(grid).removeProtocol(DISCARD.class));
+  }
+
+  /** Until both have the same topology, and nothing is under way to another. */
+  private void together() {
+    await().atMost(SOON).untilAsserted(() -> {
+      assertThat(grids).allSatisfy(grid -> {
+        LocalizedCacheTopology topology =
+            grid.cache().getAdvancedCache().getDistributionManager().getCacheTopology();
+        assertThat(topology.getActualMembers()).hasSize(2);
+        assertThat(topology.getPendingCH()).isNull();
+      });
+      assertThat(grids.stream().map(grid -> grid.newest().view().topology()).distinct())
+          .hasSize(1);
+    });
+  }
+
+  private static ProtocolStack stack(TestGrid grid) {
+    return grid.channel().raw().getProtocolStack();
+  }
+}
