@@ -107,6 +107,7 @@ class ArchitectureTest {
     uses.put("problem", ""); // every package may report problems
     uses.put("text", ""); // and parse text
 
+    uses.put("format", ""); // and ask for the format level
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
@@ -147,7 +148,7 @@ class ArchitectureTest {
 
   private static ArchRule keepsTo(String user, String others) {
     String[] allowed = Stream.concat(
-            Stream.of(user, "problem", "text"), Stream.of(others.split(" ")))
+            Stream.of(user, "problem", "text", "format"), Stream.of(others.split(" ")))
         .filter(name -> !name.isEmpty())
         .map(name -> ENGINE + "." + name)
         .toArray(String[]::new);

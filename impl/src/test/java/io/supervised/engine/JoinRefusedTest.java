@@ -9,6 +9,8 @@ import io.supervised.StartupException;
 import io.supervised.engine.TestNodes.Diary;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.options.Configuration;
+import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.LocalDiscovery;
 import io.supervised.engine.placement.PlacementOptions;
 import io.supervised.engine.store.Store;
@@ -102,6 +104,18 @@ class JoinRefusedTest {
             () -> nodes.start("second", new PlacementOptions(Set.of(), Set.of("second"))))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("supervised.nodes.eligible is second here and all there");
+    theFirstNodeIsUndisturbed();
+  }
+
+  @Test
+  void a_peer_below_the_format_level_of_the_cluster_is_refused() {
+    Configuration older = nodes
+        .configuration()
+        .with(OwnershipOptions.defaults().withFormatLevel(1))
+        .named("second");
+    assertThatThrownBy(() -> nodes.start(older))
+        .isInstanceOf(StartupException.class)
+        .hasMessageContainingAll("SUPV00020", "supervised.cluster.format-level");
     theFirstNodeIsUndisturbed();
   }
 

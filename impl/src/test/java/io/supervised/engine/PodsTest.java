@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ClusterNode;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.DnsDiscovery;
@@ -80,7 +81,8 @@ class PodsTest {
             usual.trustsRefusals(),
             usual.available(),
             usual.tieBreaker(),
-            usual.patience()))
+            usual.patience(),
+            FormatGate.CURRENT))
         .named("pod-" + number);
     ClusterSupervisor node = new ClusterSupervisor(
         configuration, List.of(), SupervisorListener.NONE, PodsTest.class.getClassLoader());

@@ -14,6 +14,7 @@ import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.HostsDiscovery;
@@ -51,7 +52,8 @@ final class StoredProcess {
       true,
       false,
       Optional.empty(),
-      Duration.ofMinutes(1));
+      Duration.ofMinutes(1),
+      FormatGate.CURRENT);
 
   private StoredProcess() {}
 

@@ -1,5 +1,6 @@
 package io.supervised.cdi.config;
 
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.LocalDiscovery;
@@ -51,7 +52,17 @@ final class OwnershipReader {
             + startTimeout,
         startTimeout.dividedBy(2));
     return new OwnershipOptions(
-        lease, quorum, !strict, available, tieBreaker(cluster, lease), patience);
+        lease,
+        quorum,
+        !strict,
+        available,
+        tieBreaker(cluster, lease),
+        patience,
+        keys.number(
+            "supervised.cluster.format-level",
+            FormatGate.BASELINE,
+            FormatGate.CURRENT,
+            FormatGate.CURRENT));
   }
 
   /** How many pods there are can't be seen. So it must be said how many are too many for a second cluster. */

@@ -129,6 +129,7 @@ final class ClusterBootstrap {
                 && !MembershipWatcher.isSuspect(state, member.id()))
         .toList();
     return NextEpoch.objection(newcomer, staying)
+        .or(() -> FormatLevels.objection(newcomer, epoch))
         .or(() -> isCrowded(state, newcomer, staying))
         .map(reason -> Step.of(state, new Send(newcomer.id(), new Refuse(reason))))
         .orElseGet(() -> MembershipWatcher.tick(state));

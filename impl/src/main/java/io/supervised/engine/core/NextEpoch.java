@@ -84,7 +84,9 @@ final class NextEpoch {
 
   /** Whether these members can take in another one now. */
   static boolean canJoin(State state, Member candidate, List<Member> members) {
-    return objection(candidate, members).isEmpty() && hasRoom(state, candidate, members);
+    return objection(candidate, members).isEmpty()
+        && FormatLevels.objection(candidate, state.epoch()).isEmpty()
+        && hasRoom(state, candidate, members);
   }
 
   /** Whether there are fewer nodes than there can be; a node takes the place of its own former life. */

@@ -139,8 +139,7 @@ public final class State {
   }
 
   /** The present epoch, or null before the first. */
-  @Nullable
-  EpochRecord epoch() {
+  public @Nullable EpochRecord epoch() {
     return epoch;
   }
 

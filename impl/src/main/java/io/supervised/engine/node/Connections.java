@@ -3,6 +3,7 @@ package io.supervised.engine.node;
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
@@ -85,7 +86,8 @@ record Connections(
         place.life(),
         cluster.data(),
         ProtocolSetup.settings(configuration, cluster.registry()),
-        plan.placement().labels());
+        FormatLevels.announce(
+            plan.placement().labels(), configuration.ownership().formatLevel()));
     return new Connections(place, network, cluster, self, departures);
   }
 

@@ -24,6 +24,7 @@ import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.ClusterWatch;
 import io.supervised.engine.event.EventDispatcher;
 import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.group.ChildGroups;
 import io.supervised.engine.hosting.SegmentHost;
 import io.supervised.engine.hosting.SegmentPlan;
@@ -78,6 +79,7 @@ final class NodeWiring {
   final EventDispatcher events;
   final ChildThreads threads;
   final LeaseGate gate;
+  final FormatGate formats;
   final ChildHost host;
   final ChildRegistry registry;
   final DiscardedStates discarded;
@@ -117,6 +119,7 @@ final class NodeWiring {
     this.clock = clock;
     this.name = open.self().name();
     this.loop = loop;
+    this.formats = new EpochFormatGate(loop::state);
     String prefix = "supervised-" + name + "-";
     this.timer = new Timer(prefix + "timer");
     this.events =

@@ -1,5 +1,6 @@
 package io.supervised.engine.options;
 
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.tiebreak.TieBreaker;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.OptionalInt;
  * @param available whether each part of a divided cluster runs everything, instead of the part with the quorum alone
  * @param tieBreaker who decides between two equal halves
  * @param patience how long a new cluster waits for listed hosts that are silent, and may know what it would forget
+ * @param formatLevel the highest {@linkplain FormatGate format level} that this node announces
  */
 public record OwnershipOptions(
     Duration lease,
@@ -21,7 +23,8 @@ public record OwnershipOptions(
     boolean trustsRefusals,
     boolean available,
     Optional<TieBreaker> tieBreaker,
-    Duration patience) {
+    Duration patience,
+    int formatLevel) {
 
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
@@ -32,12 +35,17 @@ public record OwnershipOptions(
       boolean trustsRefusals,
       boolean available,
       Optional<TieBreaker> tieBreaker) {
-    this(lease, quorum, trustsRefusals, available, tieBreaker, PATIENCE);
+    this(lease, quorum, trustsRefusals, available, tieBreaker, PATIENCE, FormatGate.CURRENT);
   }
 
   /** As a node with no configuration at all has it. */
   public static OwnershipOptions defaults() {
     return new OwnershipOptions(
         Duration.ofSeconds(3), OptionalInt.empty(), true, false, Optional.empty());
+  }
+
+  public OwnershipOptions withFormatLevel(int level) {
+    return new OwnershipOptions(
+        lease, quorum, trustsRefusals, available, tieBreaker, patience, level);
   }
 }

@@ -25,12 +25,14 @@ final class BuildProcess implements AutoCloseable {
   private final PrintWriter orders;
   private final BufferedReader answers;
 
-  private BuildProcess(String node, String classPath, Path log) throws IOException {
+  private BuildProcess(String node, String classPath, Path log, int formatLevel)
+      throws IOException {
     process = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx128m",
             "-Dsupervised.node.name=" + node,
             "-Dsupervised.cluster.name=upgrade-test",
+            "-Dsupervised.cluster.format-level=" + formatLevel,
             "-Dsupervised.transport.port=" + PORT,
             "-Dsupervised.transport.port-range=" + TestPorts.NODES,
             // the machine may be busy with other things
@@ -48,13 +50,14 @@ final class BuildProcess implements AutoCloseable {
   }
 
   /** A node of the present build; returns when it has joined. */
-  static BuildProcess ofThisBuild(String node, Path log) throws IOException {
-    return joined(new BuildProcess(node, System.getProperty("java.class.path"), log), log);
+  static BuildProcess ofThisBuild(String node, Path log, int formatLevel) throws IOException {
+    return joined(
+        new BuildProcess(node, System.getProperty("java.class.path"), log, formatLevel), log);
   }
 
   /** A node of the previous build. */
   static BuildProcess ofThePreviousBuild(String node, Path log) throws IOException {
-    return joined(new BuildProcess(node, previousClassPath(), log), log);
+    return joined(new BuildProcess(node, previousClassPath(), log, 1), log);
   }
 
   private static BuildProcess joined(BuildProcess started, Path log) throws IOException {

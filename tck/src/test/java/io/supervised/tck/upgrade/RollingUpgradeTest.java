@@ -1,8 +1,10 @@
 package io.supervised.tck.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.format.FormatGate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,11 +56,17 @@ class RollingUpgradeTest {
     second.close();
     areSpreadOver(Set.of("third"), third);
     addsUpTo(6, third);
+
+    assertThatThrownBy(() -> previous("late")).isInstanceOf(IllegalStateException.class);
+    assertThat(logs.resolve("late.log"))
+        .content()
+        .contains("SUPV00020", "supervised.cluster.format-level");
+    addsUpTo(7, third);
   }
 
   @Test
   void an_upgrade_can_be_taken_back() throws IOException {
-    BuildProcess present = present("new");
+    BuildProcess present = reversible("new");
     start(CHILDREN, present);
     BuildProcess previous = previous("old");
     areSpreadOver(Set.of("new", "old"), present, previous);
@@ -71,7 +79,7 @@ class RollingUpgradeTest {
   @Test
   void the_death_of_a_node_of_one_build_loses_nothing_of_what_nodes_of_the_other_have_heard()
       throws IOException {
-    BuildProcess present = present("new");
+    BuildProcess present = reversible("new");
     BuildProcess previous = previous("old");
     start(CHILDREN, present);
     areSpreadOver(Set.of("new", "old"), present, previous);
@@ -88,7 +96,7 @@ class RollingUpgradeTest {
 
   @Test
   void many_children_start_together_on_nodes_of_both_builds() throws IOException {
-    BuildProcess present = present("new");
+    BuildProcess present = reversible("new");
     BuildProcess previous = previous("old");
     assertThat(present.ask("crowd 500")).isEqualTo("500");
     for (BuildProcess process : List.of(present, previous)) {
@@ -106,7 +114,7 @@ class RollingUpgradeTest {
     allAnswer(old, "lock stock-", "1");
     awaitPassivation(old);
 
-    BuildProcess present = present("new");
+    BuildProcess present = reversible("new");
     await()
         .atMost(SOON)
         .untilAsserted(() ->
@@ -149,7 +157,12 @@ class RollingUpgradeTest {
   }
 
   private BuildProcess present(String name) throws IOException {
-    return kept(BuildProcess.ofThisBuild(name, logs));
+    return kept(BuildProcess.ofThisBuild(name, logs, FormatGate.CURRENT));
+  }
+
+  /** A node of this release that keeps the cluster open to the previous one. */
+  private BuildProcess reversible(String name) throws IOException {
+    return kept(BuildProcess.ofThisBuild(name, logs, FormatGate.BASELINE));
   }
 
   private BuildProcess kept(BuildProcess process) {

@@ -1,0 +1,32 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.core.Epoch;
+import io.supervised.engine.core.EpochRecord;
+import io.supervised.engine.core.FormatLevels;
+import io.supervised.engine.core.State;
+import io.supervised.engine.format.FormatGate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the format level from the current epoch. An evicted node keeps its last level until it is admitted again. */
+final class EpochFormatGate implements FormatGate {
+  private record Cached(@Nullable Epoch epoch, int level) {}
+
+  private final Supplier<State> state;
+  private volatile Cached cached = new Cached(null, BASELINE);
+
+  EpochFormatGate(Supplier<State> state) {
+    this.state = state;
+  }
+
+  @Override
+  public int level() {
+    EpochRecord current = state.get().epoch();
+    Cached known = cached;
+    if (current != null && !current.epoch().equals(known.epoch())) {
+      known = new Cached(current.epoch(), FormatLevels.of(current));
+      cached = known;
+    }
+    return known.level();
+  }
+}
