@@ -108,6 +108,7 @@ class ArchitectureTest {
     uses.put("text", ""); // and parse text
 
     uses.put("format", ""); // and ask for the format level
+    uses.put("thread", ""); // and create threads
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
@@ -126,7 +127,7 @@ class ArchitectureTest {
     uses.put("event", "log registry");
     uses.put("jfr", "event");
     uses.put("call", "bean child codec core jfr stub");
-    uses.put("store", "jdbc registry");
+    uses.put("store", "core jdbc registry");
     uses.put("cluster.jgroups", "call core log peer tls");
     uses.put("cluster", "call cluster.jgroups core log peer registry store tls");
     uses.put("placement", "core registry");
@@ -148,7 +149,7 @@ class ArchitectureTest {
 
   private static ArchRule keepsTo(String user, String others) {
     String[] allowed = Stream.concat(
-            Stream.of(user, "problem", "text", "format"), Stream.of(others.split(" ")))
+            Stream.of(user, "problem", "text", "format", "thread"), Stream.of(others.split(" ")))
         .filter(name -> !name.isEmpty())
         .map(name -> ENGINE + "." + name)
         .toArray(String[]::new);

@@ -2,6 +2,7 @@ package io.supervised.engine.event;
 
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
+import io.supervised.engine.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -48,13 +49,13 @@ public final class EventDispatcher implements AutoCloseable {
       SupervisorListener listener, String threadName, ClassLoader loader, LongSupplier clock) {
     this.listener = listener;
     this.clock = clock;
-    this.thread =
-        new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-          Thread created = new Thread(task, threadName);
-          created.setDaemon(true);
-          created.setContextClassLoader(loader);
-          return created;
-        });
+    this.thread = new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        DaemonThreads.factory(threadName, loader));
   }
 
   /** Keeps events of nodes back until {@link #release}. If that never comes, nobody hears of them: the start has failed. */

@@ -11,6 +11,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.State;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Handover;
@@ -37,7 +38,7 @@ final class HostedSegment extends HostContext {
   private static final long LOAD_AGAIN_MILLIS = 10;
 
   private final SegmentSupervisor supervisor;
-  private final LastWrites writes = new LastWrites();
+  private final InFlightWrites writes = new InFlightWrites();
   private final PendingOperations operations = new PendingOperations();
   private final SegmentStates states;
   private final SegmentClosing closing;

@@ -2,6 +2,7 @@ package io.supervised.engine.hosting;
 
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The states that the holder of a segment has written and that not all members may have yet, and who waits for that. Not thread-safe, but
@@ -38,7 +38,7 @@ public final class PendingStateWrites {
   }
 
   private final Desk around;
-  private final Map<String, ChildEntry> underWay = new ConcurrentHashMap<>();
+  private final InFlightWrites writes = new InFlightWrites();
   private final Map<String, List<Waiting>> waiting = new HashMap<>();
 
   private record Waiting(Version version, CompletableFuture<WriteOutcome> outcome) {}
@@ -49,11 +49,11 @@ public final class PendingStateWrites {
 
   /** The state of a child that was begun to be written last, if it may not be in the grid yet. For any thread. */
   public Optional<ChildEntry> inFlight(String child) {
-    return Optional.ofNullable(underWay.get(child));
+    return writes.of(child);
   }
 
   public boolean areDone() {
-    return underWay.isEmpty();
+    return writes.areDone();
   }
 
   /**
@@ -61,7 +61,7 @@ public final class PendingStateWrites {
    * to wait for them.
    */
   public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
-    underWay.put(child, state);
+    writes.begun(child, state);
     if (!around.mayWait()) {
       around.put(child, state);
       return WriteOutcome.LEASE_LOST.completed();
@@ -85,30 +85,26 @@ public final class PendingStateWrites {
   }
 
   private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
-    ChildEntry last = underWay.get(child);
     if (toAll) {
       answer(child, version, outcome);
-      done(child, version);
+      writes.done(child, version);
     } else if (!around.mayWrite()) {
       answer(child, version, WriteOutcome.LEASE_LOST); // whoever waits must not wait for a lease
-      done(child, version);
-    } else if (last != null && last.written().equals(version)) {
+      writes.done(child, version);
+    } else if (writes.isSettledBy(child, version)) {
       around.again(child);
     }
   }
 
   /** Some time has passed since a write that could not be acknowledged. */
   public void writeAgain(String child) {
-    ChildEntry last = underWay.get(child);
-    if (last != null) {
-      around.put(child, last);
-    }
+    writes.of(child).ifPresent(last -> around.put(child, last));
   }
 
   /** Another holder has taken over: what was written then is refused. */
   void superseded(String child, Version version) {
     answer(child, version, WriteOutcome.SUPERSEDED);
-    done(child, version);
+    writes.done(child, version);
   }
 
   /** The lease is over, and with it the time to wait for others; what is under way is written nevertheless. */
@@ -120,11 +116,6 @@ public final class PendingStateWrites {
 
   private static void refuse(List<Waiting> those) {
     those.forEach(each -> each.outcome().complete(WriteOutcome.LEASE_LOST));
-  }
-
-  private void done(String child, Version version) {
-    underWay.computeIfPresent(
-        child, (name, last) -> last.written().compareTo(version) > 0 ? last : null);
   }
 
   private void answer(String child, Version version, WriteOutcome outcome) {

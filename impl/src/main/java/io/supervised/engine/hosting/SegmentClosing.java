@@ -1,5 +1,6 @@
 package io.supervised.engine.hosting;
 
+import io.supervised.engine.registry.InFlightWrites;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ final class SegmentClosing {
 
   private final SegmentThreads threads;
   private final Duration patienceWithStates;
-  private final LastWrites writes;
+  private final InFlightWrites writes;
   private final PendingStateWrites states;
   private final BooleanSupplier staysHere;
   private final Runnable letGo;
@@ -33,7 +34,7 @@ final class SegmentClosing {
   SegmentClosing(
       SegmentThreads threads,
       Duration patienceWithStates,
-      LastWrites writes,
+      InFlightWrites writes,
       PendingStateWrites states,
       BooleanSupplier staysHere,
       Runnable letGo) {
@@ -105,7 +106,7 @@ final class SegmentClosing {
     if (states.areDone()) {
       letGo();
     } else {
-      writes.giveUp();
+      writes.clear();
     }
   }
 

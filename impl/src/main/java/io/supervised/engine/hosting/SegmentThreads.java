@@ -1,6 +1,7 @@
 package io.supervised.engine.hosting;
 
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.thread.DaemonThreads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,12 +43,8 @@ public final class SegmentThreads implements AutoCloseable {
   }
 
   private static ThreadPoolExecutor single(String name) {
-    ThreadPoolExecutor made =
-        new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+    ThreadPoolExecutor made = new ThreadPoolExecutor(
+        1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.factory(name));
     made.prestartCoreThread();
     return made;
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.jdbc;
 
+import io.supervised.engine.thread.DaemonThreads;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Set;
@@ -59,8 +60,7 @@ final class TimeLimit {
   }
 
   private static Thread start(Runnable task) {
-    Thread thread = new Thread(task, Thread.currentThread().getName() + "-jdbc");
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.create(task, Thread.currentThread().getName() + "-jdbc");
     thread.start();
     return thread;
   }

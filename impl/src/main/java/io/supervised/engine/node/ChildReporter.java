@@ -19,11 +19,13 @@ import io.supervised.event.MoveEvent;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Passes on what becomes of children and segments: to the segments, the core, the listener, and the calls that wait. */
 final class ChildReporter implements ChildReports, SegmentEvents {
 
   private final NodeWiring node;
+  private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
 
   /** Asks the parts of the node only when there is something to report. */
   ChildReporter(NodeWiring node) {
@@ -86,13 +88,16 @@ final class ChildReporter implements ChildReports, SegmentEvents {
 
   @Override
   public void opened(int segment, Token token) {
+    openSince.put(segment, node.clock.get().mono());
     node.opening.opened(segment, token);
   }
 
   @Override
   public void closed(int segment, Token token) {
     node.opening.closed(segment);
-    node.loop.post(new SegmentClosed(segment, token, 0));
+    Long since = openSince.remove(segment);
+    long openMillis = since == null ? 0 : node.clock.get().mono() - since;
+    node.loop.post(new SegmentClosed(segment, token, openMillis));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -44,8 +45,7 @@ final class EventLoop implements AutoCloseable {
    * @param observer sees each state that follows another one; must not wait
    */
   void start(Consumer<Effect> performer, Consumer<State> observer, String threadName) {
-    Thread starting = new Thread(() -> run(performer, observer), threadName);
-    starting.setDaemon(true);
+    Thread starting = DaemonThreads.create(() -> run(performer, observer), threadName);
     starting.start();
     thread = starting;
   }

@@ -6,6 +6,7 @@ import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.thread.DaemonThreads;
 import io.supervised.engine.tiebreak.TieBreaker;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -33,11 +34,7 @@ final class TieBreakerClient implements AutoCloseable {
         10,
         TimeUnit.SECONDS,
         new ArrayBlockingQueue<>(1),
-        task -> {
-          Thread created = new Thread(task, threadName);
-          created.setDaemon(true);
-          return created;
-        },
+        DaemonThreads.factory(threadName),
         new ThreadPoolExecutor.DiscardOldestPolicy());
     this.thread.allowCoreThreadTimeOut(true);
   }

@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -14,11 +15,7 @@ final class Timer implements AutoCloseable {
   private final ScheduledThreadPoolExecutor thread;
 
   Timer(String threadName) {
-    this.thread = new ScheduledThreadPoolExecutor(1, task -> {
-      Thread created = new Thread(task, threadName);
-      created.setDaemon(true);
-      return created;
-    });
+    this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory(threadName));
     thread.setRemoveOnCancelPolicy(
         true); // what children have scheduled for next year must not outlive them
   }

@@ -31,7 +31,7 @@ public final class BeanComparison {
     }
     Set<String> here = BeanLabels.beansOf(state.self());
     Map<Set<String>, List<String>> others = state.members().stream()
-        .filter(member -> told.add(member.id()) && BeanLabels.areToldBy(member))
+        .filter(member -> told.add(member.id()))
         .filter(member -> !BeanLabels.beansOf(member).equals(here))
         .collect(Collectors.groupingBy(
             BeanLabels::beansOf, Collectors.mapping(Member::name, Collectors.toList())));

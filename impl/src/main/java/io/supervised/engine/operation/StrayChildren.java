@@ -91,12 +91,7 @@ public final class StrayChildren {
   }
 
   private static boolean haveAllTheSameBeans(List<Member> members) {
-    return members.stream()
-            .filter(BeanLabels::areToldBy)
-            .map(BeanLabels::beansOf)
-            .distinct()
-            .count()
-        <= 1;
+    return members.stream().map(BeanLabels::beansOf).distinct().count() <= 1;
   }
 
   private boolean isHeldWithoutBean(State now, DeclaredChild child) {
@@ -141,8 +136,8 @@ public final class StrayChildren {
   }
 
   private boolean has(String bean) {
-    boolean present = state.get().members().stream()
-        .anyMatch(member -> BeanLabels.areToldBy(member) && !BeanLabels.lacks(member, bean));
+    boolean present =
+        state.get().members().stream().anyMatch(member -> !BeanLabels.lacks(member, bean));
     if (present) {
       missed.remove(bean);
     }

@@ -2,6 +2,7 @@ package io.supervised.engine.peer;
 
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
+import io.supervised.engine.thread.DaemonThreads;
 import io.supervised.engine.tls.HandshakeFailure;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -76,8 +77,7 @@ final class LifeSocket {
     boolean mayHangUp = // elsewhere that would say that no node is here
         options.sockets().areSecure() && !options.isOneMachine();
     this.unknown = new Semaphore(mayHangUp ? MOST_UNKNOWN : Integer.MAX_VALUE);
-    this.door = new Thread(this::acceptAll, options.threadPrefix() + "door");
-    this.door.setDaemon(true);
+    this.door = DaemonThreads.create(this::acceptAll, options.threadPrefix() + "door");
     InetSocketAddress address = new InetSocketAddress(
         InetAddress.getByName(options.self().host()), options.self().port());
     try {

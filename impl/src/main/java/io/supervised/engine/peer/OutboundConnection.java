@@ -1,6 +1,7 @@
 package io.supervised.engine.peer;
 
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.thread.DaemonThreads;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -27,8 +28,7 @@ final class OutboundConnection {
     this.node = node;
     this.socket = socket;
     this.onBreak = onBreak;
-    this.writer = new Thread(this::write, threadName);
-    this.writer.setDaemon(true);
+    this.writer = DaemonThreads.create(this::write, threadName);
   }
 
   NodeId node() {

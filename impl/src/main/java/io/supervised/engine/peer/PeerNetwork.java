@@ -3,6 +3,7 @@ package io.supervised.engine.peer;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.thread.DaemonThreads;
 import io.supervised.engine.tls.Sockets;
 import java.io.IOException;
 import java.net.Socket;
@@ -79,11 +80,8 @@ public final class PeerNetwork implements AutoCloseable {
 
   private ThreadFactory threads(String name) {
     AtomicLong number = new AtomicLong();
-    return task -> {
-      Thread thread = new Thread(task, options.threadPrefix() + name + number.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
+    return task ->
+        DaemonThreads.create(task, options.threadPrefix() + name + number.incrementAndGet());
   }
 
   private void dial(Runnable attempt) {

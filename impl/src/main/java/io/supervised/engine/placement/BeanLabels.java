@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Labels by which a node says which beans it has. As labels they reach every member, and a child can be bound to the nodes with its bean,
- * in a way that builds without this class understand as well.
+ * Labels by which a node says which beans it has. As labels they reach every member, and a child can be bound to the nodes with its bean.
  */
 public final class BeanLabels {
 
@@ -22,7 +21,7 @@ public final class BeanLabels {
 
   private BeanLabels() {}
 
-  /** The labels of a node with these beans. There is one in any case: who has none is of a build that does not say what it has. */
+  /** The labels of a node with these beans. Release d8b219a ignores them unless the bare prefix is present too. */
   public static Set<String> of(Collection<String> beans) {
     return Stream.concat(Stream.of(PREFIX), beans.stream().map(BeanLabels::label))
         .collect(Collectors.toUnmodifiableSet());
@@ -52,12 +51,7 @@ public final class BeanLabels {
         .orElseGet(constraint::toString);
   }
 
-  /** Whether a node says which beans it has. */
-  public static boolean areToldBy(Member member) {
-    return member.labels().contains(PREFIX);
-  }
-
-  /** The beans that a node has, as far as it says so. */
+  /** The beans that a node has. */
   public static Set<String> beansOf(Member member) {
     return beans(member.labels());
   }
@@ -69,8 +63,8 @@ public final class BeanLabels {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether a node surely has no such bean. */
+  /** Whether a node has no such bean. */
   public static boolean lacks(Member member, String bean) {
-    return areToldBy(member) && !member.labels().contains(label(bean));
+    return !member.labels().contains(label(bean));
   }
 }

@@ -3,6 +3,7 @@ package io.supervised.engine.registry;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.thread.DaemonThreads;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -52,13 +53,9 @@ final class RegistryWriter implements AutoCloseable {
   private boolean closed;
 
   RegistryWriter(String threadName) {
-    this.thread = new Thread(this::writeUntilClosed, threadName);
-    this.thread.setDaemon(true);
-    this.batching = Executors.newSingleThreadExecutor(task -> {
-      Thread batches = new Thread(task, threadName + "-batches");
-      batches.setDaemon(true);
-      return batches;
-    });
+    this.thread = DaemonThreads.create(this::writeUntilClosed, threadName);
+    this.batching =
+        Executors.newSingleThreadExecutor(DaemonThreads.factory(threadName + "-batches"));
     this.thread.start();
   }
 

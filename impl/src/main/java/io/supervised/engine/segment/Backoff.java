@@ -1,5 +1,6 @@
 package io.supervised.engine.segment;
 
+import io.supervised.engine.core.ExponentialDelay;
 import java.time.Duration;
 
 /**
@@ -8,7 +9,6 @@ import java.time.Duration;
  */
 public record Backoff(Duration first, Duration longest) {
 
-  private static final int MOST_DOUBLINGS = 30;
   private static final Duration SHORTEST = Duration.ofMillis(1);
 
   /** From 100 ms to 10 s. */
@@ -22,7 +22,7 @@ public record Backoff(Duration first, Duration longest) {
 
   /** The number of ends in a row, which an activation longer than the longest pause begins anew. */
   int endsInARow(int before, long activeMillis) {
-    return activeMillis > longest.toMillis() ? 1 : before + 1;
+    return delay().failuresAfter(before, activeMillis);
   }
 
   /**
@@ -32,8 +32,10 @@ public record Backoff(Duration first, Duration longest) {
    * @param chance from 0 to 1
    */
   Duration pause(int ends, double chance) {
-    long doubled = first.toMillis() << Math.min(ends - 1, MOST_DOUBLINGS);
-    long whole = Math.min(doubled, longest.toMillis());
-    return Duration.ofMillis(Math.round(whole * (1 + chance) / 2));
+    return Duration.ofMillis(Math.round(delay().after(ends) * (1 + chance) / 2));
+  }
+
+  private ExponentialDelay delay() {
+    return new ExponentialDelay(first.toMillis(), longest.toMillis());
   }
 }

@@ -1,12 +1,11 @@
 package io.supervised.engine.segment;
 
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ final class Compaction {
   /** The next horizon, while names are written again; by name, what is awaited. */
   private @Nullable TombstoneHorizon next;
 
-  private final Map<String, Version> awaited = new HashMap<>();
+  private final InFlightWrites awaited = new InFlightWrites();
 
   Compaction(KnownNames names, Grant grant, SegmentContext context) {
     this.names = names;
@@ -71,18 +70,17 @@ final class Compaction {
       next = horizon;
       looks = 1;
       mark();
-      names.passing(horizon).forEach(name -> awaited.put(name, names.writeAgain(name)));
+      names.passing(horizon).forEach(name -> awaited.begun(name, names.writeAgain(name)));
       goOn();
     }
   }
 
   /** A write has reached the members of the grid. */
   void written(String child, Version version, GridView before, GridView after) {
-    Version expected = awaited.get(child);
-    if (expected == null || version.compareTo(expected) < 0) {
+    if (!awaited.isSettledBy(child, version)) {
       return;
     } else if (context.mayAcknowledge(before, after)) {
-      awaited.remove(child);
+      awaited.done(child, version);
       goOn();
     } else {
       giveUp();
@@ -97,7 +95,7 @@ final class Compaction {
 
   private void goOn() {
     TombstoneHorizon horizon = next;
-    if (horizon != null && awaited.isEmpty()) {
+    if (horizon != null && awaited.areDone()) {
       var unused = context
           .writeState(TombstoneHorizon.NAME, horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));

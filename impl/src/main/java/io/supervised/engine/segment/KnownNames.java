@@ -102,17 +102,17 @@ final class KnownNames {
         .toList();
   }
 
-  /** Writes anew what is known of a name; answers with the version. */
-  Version writeAgain(String name) {
+  /** Rewrites the entry of a name with a new version, and returns it. */
+  ChildEntry writeAgain(String name) {
     ChildController child = children.get(name);
     if (child != null) {
       child.report();
-      return child.entry().written();
+      return child.entry();
     }
     ChildEntry entry = requireNonNull(resting.get(name)).writtenAgain(grant.nextWrite());
     resting.put(name, entry);
     context.put(name, entry);
-    return entry.written();
+    return entry;
   }
 
   void forget(List<String> over) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.store;
 
+import io.supervised.engine.core.ExponentialDelay;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -9,20 +10,19 @@ final class Retries {
   /** Fewer failures are not reported: a pool may hand out a few broken connections. */
   private static final int PERSISTENT = 4;
 
-  private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final int MAX_DOUBLINGS = 20;
+  private static final long FIRST_DELAY_MILLIS = 50;
 
-  private final Duration maxDelay;
+  private final ExponentialDelay delay;
   private int failures;
   private long due = System.nanoTime();
 
   Retries(Duration maxDelay) {
-    this.maxDelay = maxDelay;
+    this.delay = new ExponentialDelay(FIRST_DELAY_MILLIS, maxDelay.toMillis());
   }
 
   void failed() {
-    long delay = failures == 0 ? 0 : FIRST_DELAY_NANOS << Math.min(failures - 1, MAX_DOUBLINGS);
-    due = System.nanoTime() + Math.min(delay, maxDelay.toNanos());
+    due = System.nanoTime()
+        + TimeUnit.MILLISECONDS.toNanos(failures == 0 ? 0 : delay.after(failures));
     failures++;
   }
 

@@ -3,6 +3,7 @@ package io.supervised.engine.store;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.DirtyEntry.Waiter;
 import io.supervised.engine.store.Store.Entries;
+import io.supervised.engine.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,15 +65,9 @@ final class StoreWriter {
     this.isolated = new IsolatedWrites(medium, backlog, status, registry);
     this.synchronizer = new Synchronizer(medium, backlog, status, all);
     String name = "supervised-" + node + "-store";
-    this.thread = daemon(this::work, name);
+    this.thread = DaemonThreads.create(this::work, name);
     this.maintenance = Executors.newScheduledThreadPool(
-        PERIODIC_TASKS, task -> daemon(task, name + "-maintenance"));
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
+        PERIODIC_TASKS, task -> DaemonThreads.create(task, name + "-maintenance"));
   }
 
   void start() {

@@ -1,5 +1,6 @@
 package io.supervised.engine.tls;
 
+import io.supervised.engine.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -35,13 +36,13 @@ final class ProvingServerSocket extends TlsServerSocket {
   ProvingServerSocket(Supplier<SSLContext> contexts, String threadPrefix) throws IOException {
     super(contexts);
     this.proofs = new ThreadPoolExecutor(
-        0, MOST_AT_ONCE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-          Thread thread = new Thread(task, threadPrefix + "check");
-          thread.setDaemon(true);
-          return thread;
-        });
-    this.door = new Thread(this::acceptAll, threadPrefix + "door");
-    this.door.setDaemon(true);
+        0,
+        MOST_AT_ONCE,
+        1,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        DaemonThreads.factory(threadPrefix + "check"));
+    this.door = DaemonThreads.create(this::acceptAll, threadPrefix + "door");
   }
 
   @Override

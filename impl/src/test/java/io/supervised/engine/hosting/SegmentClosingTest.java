@@ -6,6 +6,7 @@ import io.supervised.Token;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Room;
 import io.supervised.engine.state.Snapshot;
@@ -26,7 +27,12 @@ class SegmentClosingTest {
   private boolean staysHere;
   private int letGo;
   private final SegmentClosing closing = new SegmentClosing(
-      threads, Duration.ofSeconds(10), new LastWrites(), states, () -> staysHere, () -> letGo++);
+      threads,
+      Duration.ofSeconds(10),
+      new InFlightWrites(),
+      states,
+      () -> staysHere,
+      () -> letGo++);
 
   @BeforeEach
   void stop_what_ran() {

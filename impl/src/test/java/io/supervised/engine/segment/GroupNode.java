@@ -12,9 +12,9 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.group.ChildGroups;
 import io.supervised.engine.group.GroupRoster;
 import io.supervised.engine.group.GroupTies;
-import io.supervised.engine.hosting.LastWrites;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.state.WriteOutcome;
@@ -33,7 +33,7 @@ final class GroupNode extends PlainSurroundings {
   private final GroupRoster roster;
   private final Map<String, SegmentSupervisor> segments = new HashMap<>();
   private final Map<String, Runnable> closings = new HashMap<>();
-  private final Map<String, LastWrites> writes = new HashMap<>();
+  private final Map<String, InFlightWrites> writes = new HashMap<>();
   private boolean dead;
 
   GroupNode(ClusterNode self, GroupWorld world, ChildGroups groups) {
@@ -76,7 +76,7 @@ final class GroupNode extends PlainSurroundings {
     Runnable then = closings.get(child);
     SegmentSupervisor segment = segments.get(child);
     boolean written = world.impatient
-        || writes.computeIfAbsent(child, none -> new LastWrites()).areDone();
+        || writes.computeIfAbsent(child, none -> new InFlightWrites()).areDone();
     if (then != null && segment != null && segment.isClosed() && written) {
       closings.remove(child);
       segments.remove(child);
@@ -165,7 +165,7 @@ final class GroupNode extends PlainSurroundings {
   @Override
   public void put(String child, ChildEntry entry) {
     roster.learn(child, entry);
-    writes.computeIfAbsent(child, none -> new LastWrites()).begun(child, entry);
+    writes.computeIfAbsent(child, none -> new InFlightWrites()).begun(child, entry);
     later(() -> {
       world.written(child, entry);
       requireNonNull(writes.get(child)).done(child, entry.written());
