@@ -41,9 +41,9 @@ import java.util.function.Supplier;
  * The application's observers of what happens in the cluster. The container tells them, with all that it knows of an event; this stands
  * between, so that one that throws keeps no other from hearing, and only those hear of the whole cluster that ask for it.
  */
-final class ClusterObservers {
+public final class ClusterObservers {
 
-  private static final Set<Class<? extends Annotation>> KINDS = Set.of(
+  public static final Set<Class<? extends Annotation>> KINDS = Set.of(
       NodeUp.class,
       NodeDown.class,
       QuorumLost.class,
@@ -97,7 +97,7 @@ final class ClusterObservers {
   }
 
   /** Whether a method of a supervised bean observes the cluster, and nothing else. */
-  static boolean isOfChildren(Method method) {
+  public static boolean isOfChildren(Method method) {
     Parameter[] parameters = method.getParameters();
     return parameters.length == 1
         && parameters[0].isAnnotationPresent(Observes.class)
@@ -110,6 +110,11 @@ final class ClusterObservers {
   /** Whether an observer asks for what happens anywhere in the cluster. */
   static boolean isClusterWide(ObserverMethod<?> observer) {
     return observer.getObservedQualifiers().contains(ClusterWide.Literal.INSTANCE);
+  }
+
+  /** CDI resolves a cluster-wide event also to the observers of the local node, which must not receive it. */
+  public static boolean isAddressed(ObserverMethod<?> observer, Set<Annotation> qualifiers) {
+    return isClusterWide(observer) || !qualifiers.contains(ClusterWide.Literal.INSTANCE);
   }
 
   private static boolean mayHear(ObserverMethod<?> observer) {
@@ -128,8 +133,8 @@ final class ClusterObservers {
   private static <T> void tell(
       ObserverMethod<T> observer, EventContext<T> context, Consumer<EventContext<T>> hearing) {
     Set<Annotation> qualifiers = context.getMetadata().getQualifiers();
-    if (qualifiers.contains(ClusterWide.Literal.INSTANCE) && !isClusterWide(observer)) {
-      return; // it means its own node
+    if (!isAddressed(observer, qualifiers)) {
+      return;
     }
     boolean ours = qualifiers.stream().map(Annotation::annotationType).anyMatch(KINDS::contains);
     if (!ours || observer.isAsync()) { // of asynchronous ones each is told whatever the others do

@@ -29,6 +29,7 @@ final class ContainerNode {
       Configuration configuration,
       List<SupervisedBean> beans,
       BeanManager container,
+      ContainerAdapter adapter,
       Executor contexts,
       UnaryOperator<SupervisorListener> traced,
       ClassLoader loader) {
@@ -49,7 +50,7 @@ final class ContainerNode {
     this.supervisor = new ClusterSupervisor(
         configuration.in(configuration.cluster().over(dataGrid)),
         beans,
-        traced.apply(new EventPublisher(container, asynchronous, contexts)),
+        traced.apply(new EventPublisher(container, adapter, asynchronous, contexts)),
         loader);
   }
 

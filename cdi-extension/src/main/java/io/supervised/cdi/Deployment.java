@@ -14,6 +14,7 @@ import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
@@ -48,6 +49,11 @@ final class Deployment {
   private final Map<Class<?>, Bean<?>> beans = new LinkedHashMap<>();
   private final Alternatives alternatives = new Alternatives();
   private final List<String> problems = new ArrayList<>();
+  private final ContainerAdapter adapter;
+
+  Deployment(ContainerAdapter adapter) {
+    this.adapter = adapter;
+  }
 
   /** A type as the container knows it; asked again, as extensions may add the annotation, or take it away. */
   void see(AnnotatedType<?> type) {
@@ -157,6 +163,9 @@ final class Deployment {
           type, "has " + member + ", and no state to wake with: use expireAfter, or add @Keep");
     }
     BeanPolicy annotated = AnnotatedPolicy.of(supervised, objection -> objectTo(type, objection));
+    List<CronMethod> crons =
+        new ArrayList<>(CronMethods.of(type, objection -> objectTo(type, objection)));
+    crons.addAll(adapter.schedules(type, objection -> objectTo(type, objection)));
     return new SupervisedBean(
         name,
         type,
@@ -165,7 +174,7 @@ final class Deployment {
         autoStart,
         factory,
         config.policy(name, annotated, AnnotatedPolicy.saysMostRestarts(supervised)),
-        CronMethods.of(type, objection -> objectTo(type, objection)),
+        crons,
         state);
   }
 

@@ -24,8 +24,6 @@ import io.supervised.event.QuorumLost;
 import io.supervised.event.QuorumRegained;
 import io.supervised.event.StateDiscarded;
 import io.supervised.event.StateEvent;
-import jakarta.enterprise.event.Event;
-import jakarta.enterprise.event.NotificationOptions;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.util.List;
@@ -46,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class EventPublisher implements SupervisorListener {
 
   private final BeanManager container;
+  private final ContainerAdapter adapter;
   private final Executor asynchronous;
   private final Executor contexts;
   private final Map<Set<Annotation>, Boolean> observed = new ConcurrentHashMap<>();
@@ -56,65 +55,67 @@ final class EventPublisher implements SupervisorListener {
    * @param asynchronous has the thread of the asynchronous ones
    * @param contexts runs a task at once, in the contexts of the application
    */
-  EventPublisher(BeanManager container, Executor asynchronous, Executor contexts) {
+  EventPublisher(
+      BeanManager container, ContainerAdapter adapter, Executor asynchronous, Executor contexts) {
     this.container = container;
+    this.adapter = adapter;
     this.asynchronous = task -> asynchronous.execute(() -> contexts.execute(task));
     this.contexts = contexts;
   }
 
   @Override
   public void nodeUp(ClusterNode node) {
-    tell(node, ClusterNode.class, NodeUp.Literal.INSTANCE);
+    tell(node, NodeUp.Literal.INSTANCE);
   }
 
   @Override
   public void nodeDown(ClusterNode node) {
-    tell(node, ClusterNode.class, NodeDown.Literal.INSTANCE);
+    tell(node, NodeDown.Literal.INSTANCE);
   }
 
   @Override
   public void quorumLost(QuorumEvent event) {
-    tell(event, QuorumEvent.class, QuorumLost.Literal.INSTANCE);
+    tell(event, QuorumLost.Literal.INSTANCE);
   }
 
   @Override
   public void quorumRegained(QuorumEvent event) {
-    tell(event, QuorumEvent.class, QuorumRegained.Literal.INSTANCE);
+    tell(event, QuorumRegained.Literal.INSTANCE);
   }
 
   @Override
   public void duplicateResolved(DuplicateEvent event) {
-    tell(event, DuplicateEvent.class, DuplicateResolved.Literal.INSTANCE);
+    tell(event, DuplicateResolved.Literal.INSTANCE);
   }
 
   @Override
   public void stateDiscarded(StateEvent event) {
-    tell(event, StateEvent.class, StateDiscarded.Literal.INSTANCE);
+    tell(event, StateDiscarded.Literal.INSTANCE);
   }
 
   @Override
   public void childStarted(ChildEvent event) {
-    tell(event, ChildEvent.class, ChildStarted.Literal.INSTANCE);
+    tell(event, ChildStarted.Literal.INSTANCE);
   }
 
   @Override
   public void childStopped(ChildEvent event) {
-    tell(event, ChildEvent.class, ChildStopped.Literal.INSTANCE);
+    tell(event, ChildStopped.Literal.INSTANCE);
   }
 
   @Override
   public void childCrashed(CrashEvent event) {
-    tell(event, CrashEvent.class, ChildCrashed.Literal.INSTANCE);
+    tell(event, ChildCrashed.Literal.INSTANCE);
   }
 
   @Override
   public void childGivenUp(GivenUpEvent event) {
-    tell(event, GivenUpEvent.class, ChildGivenUp.Literal.INSTANCE);
+    tell(event, ChildGivenUp.Literal.INSTANCE);
   }
 
   @Override
   public void childMoved(Arrival arrival) {
-    tell(arrival.event(), MoveEvent.class, ChildMoved.Literal.INSTANCE);
+    tell(arrival.event(), ChildMoved.Literal.INSTANCE);
   }
 
   @Override
@@ -132,42 +133,41 @@ final class EventPublisher implements SupervisorListener {
 
   @Override
   public void childStartedAnywhere(ChildEvent event) {
-    tellAnywhere(event, ChildEvent.class, ChildStarted.Literal.INSTANCE);
+    tellAnywhere(event, ChildStarted.Literal.INSTANCE);
   }
 
   @Override
   public void childStoppedAnywhere(ChildEvent event) {
-    tellAnywhere(event, ChildEvent.class, ChildStopped.Literal.INSTANCE);
+    tellAnywhere(event, ChildStopped.Literal.INSTANCE);
   }
 
   @Override
   public void childCrashedAnywhere(CrashEvent event) {
-    tellAnywhere(event, CrashEvent.class, ChildCrashed.Literal.INSTANCE);
+    tellAnywhere(event, ChildCrashed.Literal.INSTANCE);
   }
 
   @Override
   public void childGivenUpAnywhere(GivenUpEvent event) {
-    tellAnywhere(event, GivenUpEvent.class, ChildGivenUp.Literal.INSTANCE);
+    tellAnywhere(event, ChildGivenUp.Literal.INSTANCE);
   }
 
   @Override
   public void childMovedAnywhere(MoveEvent event) {
-    tellAnywhere(event, MoveEvent.class, ChildMoved.Literal.INSTANCE);
+    tellAnywhere(event, ChildMoved.Literal.INSTANCE);
   }
 
-  private <E> void tell(E event, Class<E> type, Annotation... kind) {
+  private void tell(Object event, Annotation... kind) {
     if (!isObserved(event, kind)) {
       return;
     }
-    Event<E> observers = container.getEvent().select(type, kind);
-    observers
-        .fireAsync(event, NotificationOptions.ofExecutor(asynchronous))
+    adapter
+        .fireAsync(container, asynchronous, event, kind)
         .whenComplete((done, failed) -> log(failed));
     contexts.execute(() -> {
       try {
-        observers.fire(event);
+        adapter.fire(container, event, kind);
       } catch (RuntimeException | Error failed) { // of an observer that is not guarded
-        ExtensionLog.LOG.observerFailed(type.getSimpleName(), event, failed);
+        ExtensionLog.LOG.observerFailed(event.getClass().getSimpleName(), event, failed);
       }
     });
   }
@@ -189,9 +189,9 @@ final class EventPublisher implements SupervisorListener {
     }
   }
 
-  private <E> void tellAnywhere(E event, Class<E> type, Annotation kind) {
+  private void tellAnywhere(Object event, Annotation kind) {
     if (isObservedAnywhere(event, kind)) {
-      tell(event, type, kind, ClusterWide.Literal.INSTANCE);
+      tell(event, kind, ClusterWide.Literal.INSTANCE);
     }
   }
 

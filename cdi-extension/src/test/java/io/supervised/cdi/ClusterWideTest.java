@@ -39,7 +39,11 @@ class ClusterWideTest {
 
   private static boolean watches(Class<?>... beans) {
     try (Application alone = Application.start(PORT, Map.of(), beans)) {
-      return new EventPublisher(alone.container().getBeanManager(), Runnable::run, Runnable::run)
+      return new EventPublisher(
+              alone.container().getBeanManager(),
+              new ContainerAdapter() {},
+              Runnable::run,
+              Runnable::run)
           .watchesCluster();
     }
   }

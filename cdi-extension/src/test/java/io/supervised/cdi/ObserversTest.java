@@ -111,7 +111,8 @@ class ObserversTest {
   void the_application_hears_of_a_state_that_is_discarded() {
     try (Application one = Application.start(
         PORT, Map.of("supervised.node.name", "one"), Listeners.class, Lamp.class)) {
-      new EventPublisher(one.get(BeanManager.class), Runnable::run, Runnable::run)
+      new EventPublisher(
+              one.get(BeanManager.class), new ContainerAdapter() {}, Runnable::run, Runnable::run)
           .stateDiscarded(new StateEvent("lamp", "lamp", Map.of("uses", 7), 0));
       assertThat(one.get(Listeners.class).heard()).contains("lamp had {uses=7}");
     }

@@ -9,7 +9,6 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.stub.StubRules;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Default;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.util.AnnotationLiteral;
@@ -106,13 +105,14 @@ public final class ChildPoints {
           .qualifiers(each.named() ? new AnyName() : Default.Literal.INSTANCE)
           .scope(Dependent.class)
           .id(ChildPoints.class.getName() + " " + each)
-          .produceWith(instance -> produce(instance, beans, supervisor.get()));
+          .produceWith(instance ->
+              produce(instance.select(InjectionPoint.class).get(), beans, supervisor.get()));
     }
   }
 
-  private static Object produce(
-      Instance<Object> asking, Collection<SupervisedBean> beans, Supervisor supervisor) {
-    InjectionPoint point = asking.select(InjectionPoint.class).get();
+  /** Returns the {@link Child} or the proxy that an injection point asks for. */
+  public static Object produce(
+      InjectionPoint point, Collection<SupervisedBean> beans, Supervisor supervisor) {
     Class<?> type = typeOf(point.getType());
     if (type == null) {
       throw new IllegalStateException("checked at deployment");

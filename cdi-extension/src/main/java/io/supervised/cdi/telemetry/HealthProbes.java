@@ -1,7 +1,6 @@
 package io.supervised.cdi.telemetry;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.problem.ProblemList;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -12,7 +11,6 @@ import jakarta.enterprise.inject.spi.InjectionPoint;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
@@ -22,7 +20,7 @@ import org.eclipse.microprofile.health.Readiness;
 import org.eclipse.microprofile.health.Startup;
 import org.jspecify.annotations.Nullable;
 
-/** The only class that needs MicroProfile Health, which a runtime may lack. */
+/** The probes of a node. Loaded only if the runtime has MicroProfile Health. */
 public final class HealthProbes {
 
   private static final String NAME = "supervised";
@@ -36,26 +34,27 @@ public final class HealthProbes {
    */
   public static void publish(
       AfterBeanDiscovery event, Class<?> application, Supplier<ClusterSupervisor> node) {
-    Supplier<NodeHealth> health = () -> node.get().health();
-    event.addBean(
-        new Probe(application, Startup.Literal.INSTANCE, check(health, NodeHealth::started)));
+    event.addBean(new Probe(application, Startup.Literal.INSTANCE, () -> startup(node.get())));
     event.addBean(new Probe(application, Readiness.Literal.INSTANCE, () -> readiness(node.get())));
-    event.addBean(
-        new Probe(application, Liveness.Literal.INSTANCE, check(health, NodeHealth::live)));
+    event.addBean(new Probe(application, Liveness.Literal.INSTANCE, () -> liveness(node.get())));
+  }
+
+  public static HealthCheckResponse startup(ClusterSupervisor node) {
+    return HealthCheckResponse.named(NAME).status(node.health().started()).build();
+  }
+
+  public static HealthCheckResponse liveness(ClusterSupervisor node) {
+    return HealthCheckResponse.named(NAME).status(node.health().live()).build();
   }
 
   /** Problems do not change the status: all nodes would leave the load balancer at once. Messages are omitted, since probes are public. */
-  private static HealthCheckResponse readiness(ClusterSupervisor node) {
+  public static HealthCheckResponse readiness(ClusterSupervisor node) {
     ProblemList problems = node.problems();
     HealthCheckResponseBuilder response = HealthCheckResponse.named(NAME)
         .status(node.health().ready())
         .withData("problems", problems.all().size());
     problems.affectedByKind().forEach((kind, count) -> response.withData(kind, count));
     return response.build();
-  }
-
-  private static HealthCheck check(Supplier<NodeHealth> health, Predicate<NodeHealth> good) {
-    return () -> HealthCheckResponse.named(NAME).status(good.test(health.get())).build();
   }
 
   /**

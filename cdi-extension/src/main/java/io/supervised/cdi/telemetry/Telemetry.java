@@ -11,15 +11,13 @@ import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.event.ForwardingListener;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.problem.ProblemList;
-import io.supervised.event.ChildCrashed;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.QuorumEvent;
-import io.supervised.event.QuorumLost;
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.HashMap;
 import java.util.List;
@@ -44,11 +42,16 @@ public final class Telemetry {
   private static final AttributeKey<String> KIND =
       AttributeKey.stringKey("supervised.problem.kind");
 
+  private final BeanManager container;
   private final MethodDurations durations = new MethodDurations();
   private final MethodTraces traces = new MethodTraces();
   private @Nullable LongCounter crashes;
   private @Nullable LongCounter losses;
   private List<AutoCloseable> observed = List.of();
+
+  public Telemetry(BeanManager container) {
+    this.container = container;
+  }
 
   /** The beans with methods that are measured and traced. */
   public List<SupervisedBean> observed(List<SupervisedBean> beans) {
@@ -60,27 +63,25 @@ public final class Telemetry {
     return node.with(node.calls().with(traces));
   }
 
-  /** The listener of a node whose moves are traced. */
+  /** Wraps the listener of a node, so that moves are traced and crashes and quorum losses are counted. */
   public SupervisorListener traced(SupervisorListener listener) {
-    return new MoveTraces(traces::tracer, listener);
+    return new EventCounter(this, new MoveTraces(traces::tracer, listener));
   }
 
-  /** Has the node's events counted, once there is somewhere to count. */
-  public void publish(AfterBeanDiscovery event, Class<?> extension) {
-    event
-        .addObserverMethod()
-        .beanClass(extension)
-        .observedType(CrashEvent.class)
-        .addQualifier(ChildCrashed.Literal.INSTANCE)
-        .notifyWith(context -> count(
-            crashes,
-            Attributes.of(BEAN, ((CrashEvent) context.getEvent()).child().bean())));
-    event
-        .addObserverMethod()
-        .beanClass(extension)
-        .observedType(QuorumEvent.class)
-        .addQualifier(QuorumLost.Literal.INSTANCE)
-        .notifyWith(context -> count(losses, Attributes.empty()));
+  private record EventCounter(Telemetry telemetry, SupervisorListener next)
+      implements ForwardingListener {
+
+    @Override
+    public void childCrashed(CrashEvent event) {
+      count(telemetry.crashes, Attributes.of(BEAN, event.child().bean()));
+      next.childCrashed(event);
+    }
+
+    @Override
+    public void quorumLost(QuorumEvent event) {
+      count(telemetry.losses, Attributes.empty());
+      next.quorumLost(event);
+    }
   }
 
   private static void count(@Nullable LongCounter counter, Attributes attributes) {
@@ -90,15 +91,15 @@ public final class Telemetry {
   }
 
   /** Begins to tell, if the application or its server has somebody to tell; the node goes on without that. */
-  public void begin(BeanManager container, ClusterSupervisor supervisor) {
+  public void begin(ClusterSupervisor supervisor) {
     try {
-      observe(container, supervisor);
+      observe(supervisor);
     } catch (RuntimeException | LinkageError refused) {
       ExtensionLog.LOG.noMetrics(String.valueOf(refused.getMessage()), refused);
     }
   }
 
-  private void observe(BeanManager container, ClusterSupervisor supervisor) {
+  private void observe(ClusterSupervisor supervisor) {
     Instance<OpenTelemetry> given = container.createInstance().select(OpenTelemetry.class);
     if (!given.isResolvable()) {
       return;

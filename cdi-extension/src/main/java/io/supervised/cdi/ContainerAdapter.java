@@ -1,0 +1,33 @@
+package io.supervised.cdi;
+
+import io.supervised.engine.bean.CronMethod;
+import jakarta.enterprise.event.NotificationOptions;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.annotation.Annotation;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The behaviour of {@link SupervisedRuntime} that depends on the container. The defaults suit a CDI Full container. */
+public interface ContainerAdapter {
+
+  /** Maps the container's own schedule annotations on a bean, and reports what it cannot map. */
+  default List<CronMethod> schedules(Class<?> bean, Consumer<String> objections) {
+    return List.of();
+  }
+
+  /** Notifies the synchronous observers of a cluster event on the current thread. */
+  default void fire(BeanManager container, Object event, Annotation... qualifiers) {
+    container.getEvent().select(qualifiers).fire(event);
+  }
+
+  /** Notifies the asynchronous observers of a cluster event. The stage fails if one of them throws. */
+  default CompletionStage<?> fireAsync(
+      BeanManager container, Executor executor, Object event, Annotation... qualifiers) {
+    return container
+        .getEvent()
+        .select(qualifiers)
+        .fireAsync(event, NotificationOptions.ofExecutor(executor));
+  }
+}

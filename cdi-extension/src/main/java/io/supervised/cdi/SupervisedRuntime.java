@@ -1,0 +1,209 @@
+package io.supervised.cdi;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.ChildContext;
+import io.supervised.cdi.config.ConfigReader;
+import io.supervised.cdi.config.Settings;
+import io.supervised.cdi.inject.ChildPoints;
+import io.supervised.cdi.inject.CreationContext;
+import io.supervised.cdi.inject.StubUsers;
+import io.supervised.cdi.inject.SupervisorPoints;
+import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.cdi.server.ApplicationContexts;
+import io.supervised.cdi.server.ApplicationDataSources;
+import io.supervised.cdi.server.ServerExecutors;
+import io.supervised.cdi.telemetry.Telemetry;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.options.Configuration;
+import io.supervised.engine.store.Store;
+import io.supervised.engine.stub.StubClass;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.DefinitionException;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The supervised beans and the node of one application, in any container. The portable extension or the Quarkus extension reports beans
+ * and injection points, and then calls {@link #configure}, {@link #initialized}, {@link #start} and {@link #stop}.
+ */
+public final class SupervisedRuntime {
+
+  private final ContainerAdapter adapter;
+  private final Deployment deployment;
+  private final ChildPoints childPoints = new ChildPoints();
+  private final SupervisorPoints supervisorPoints = new SupervisorPoints();
+  private final StubUsers stubUsers = new StubUsers();
+  private final CreationContext frames = new CreationContext();
+  private final ApplicationContexts contexts = new ApplicationContexts();
+  private final Map<Class<?>, SupervisedBean> beans = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Object> stubs = new ConcurrentHashMap<>();
+  private @Nullable ApplicationDataSources dataSources;
+  private @Nullable ContainerNode node;
+  private @Nullable Telemetry telemetry;
+  private List<SupervisedBean> configured = List.of();
+  private Set<String> supervisorNames = Set.of();
+
+  public SupervisedRuntime(ContainerAdapter adapter) {
+    this.adapter = adapter;
+    this.deployment = new Deployment(adapter);
+  }
+
+  Deployment deployment() {
+    return deployment;
+  }
+
+  CreationContext frames() {
+    return frames;
+  }
+
+  ChildPoints childPoints() {
+    return childPoints;
+  }
+
+  /** Registers an enabled bean that is supervised, or an alternative that may replace such a bean. */
+  public void see(Bean<?> bean, AnnotatedType<?> type) {
+    deployment.see(type);
+    deployment.enabled(bean, type);
+  }
+
+  /** Registers an injection point for validation. */
+  public void see(InjectionPoint point) {
+    childPoints.see(point);
+    supervisorPoints.see(point);
+    stubUsers.see(point);
+  }
+
+  /**
+   * Reads the configuration and creates the node.
+   *
+   * @param errors receives at most one exception, which lists all problems
+   */
+  public void configure(
+      BeanManager container, ClassLoader loader, Consumer<DefinitionException> errors) {
+    ApplicationDataSources sources = new ApplicationDataSources(container, contexts);
+    dataSources = sources;
+    ConfigReader config =
+        new ConfigReader(Settings.of(loader), sources, new ServerExecutors(contexts));
+    Configuration configuration = config.node();
+    Consumer<SupervisedBean> stubbed = bean -> beans.put(bean.type(), bean);
+    configured = deployment.configured(config, container, frames, contexts, stubbed);
+    configured.forEach(stubbed);
+    config.warnOfUnknownKeys();
+    configuration = config.withSettings(configuration);
+    List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
+    problems.addAll(deployment.problems());
+    problems.addAll(childPoints.problems(configured));
+    problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
+    problems.addAll(config.problems());
+    if (configuration.cluster().store().filter(Store::isShared).isEmpty()) {
+      configured.stream()
+          .filter(SupervisedBean::hasTransactionalState)
+          .forEach(
+              bean -> problems.add(ExtensionLog.LOG.noDatabaseStore(bean.type().getName())));
+    }
+    if (!problems.isEmpty()) {
+      errors.accept(
+          ExtensionLog.LOG.problems(problems.size(), "\n  " + String.join("\n  ", problems)));
+    } else if (configured.isEmpty()) {
+      ExtensionLog.LOG.noBeans();
+    } else {
+      deployment.warn(configured, configuration.calls().allowed());
+    }
+    supervisorNames = configuration.supervisors().keySet();
+    createNode(configuration, container, loader);
+  }
+
+  private void createNode(Configuration configuration, BeanManager container, ClassLoader loader) {
+    try {
+      telemetry = new Telemetry(container);
+    } catch (LinkageError noTelemetry) {
+      ExtensionLog.LOG.trace("OpenTelemetry is not available", noTelemetry);
+    }
+    node = new ContainerNode(
+        telemetry == null ? configuration : telemetry.traced(configuration),
+        telemetry == null ? configured : telemetry.observed(configured),
+        container,
+        adapter,
+        contexts,
+        telemetry == null ? listener -> listener : telemetry::traced,
+        loader);
+  }
+
+  /** The beans that have children. */
+  public List<SupervisedBean> beans() {
+    return configured;
+  }
+
+  Set<String> supervisorNames() {
+    return supervisorNames;
+  }
+
+  public void warnOfBypassedStubs() {
+    stubUsers.warn(deployment::isSupervised);
+  }
+
+  /** Called on a thread of the application, once its beans can be used. */
+  public void initialized() {
+    contexts.capture();
+    if (telemetry != null) {
+      telemetry.begin(supervisor());
+    }
+  }
+
+  /** Until {@link #start}, the first use of the supervisor starts the node. */
+  public void startWhenNeeded() {
+    node().startWhenNeeded();
+  }
+
+  public void start() {
+    node().start();
+  }
+
+  /** Also called when the deployment failed before there was a node. */
+  public void stop() {
+    if (telemetry != null) {
+      telemetry.end();
+    }
+    if (node != null) {
+      node.stop();
+    }
+    if (dataSources != null) {
+      dataSources.release();
+    }
+  }
+
+  public ClusterSupervisor supervisor() {
+    return node().supervisor();
+  }
+
+  private ContainerNode node() {
+    return requireNonNull(node, "the container has not finished discovery");
+  }
+
+  public ChildContext childContext() {
+    ChildContext child = frames.child();
+    if (child == null) {
+      throw ExtensionLog.LOG.noChild();
+    }
+    return child;
+  }
+
+  /** The one stub of a bean for this container. */
+  public <T> T stub(Class<T> type) {
+    return type.cast(stubs.computeIfAbsent(
+        type,
+        none -> StubClass.of(type)
+            .create(new BeanStub(
+                requireNonNull(beans.get(type), "not configured"), this::supervisor))));
+  }
+}
