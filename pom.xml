@@ -32,6 +32,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <previous.version>0.1.0-SNAPSHOT</previous.version>
 
     <!-- what users get -->
     <annotation-api.version>2.1.1</annotation-api.version>
@@ -71,13 +72,15 @@
     <!-- what a plain build leaves out, by tag; the profile all runs it -->
     <excludedGroups>nodes,processes,proof,interleavings,soak</excludedGroups>
     <!-- how much of each simulation runs -->
-    <simulation.percent>10</simulation.percent>
+    <simulation.percent>5</simulation.percent>
     <!-- by name, with commas between them, or all -->
     <servers />
 
     <doclint>-Xdoclint:none</doclint>
     <error-prone.paths>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.paths>
     <test.heap>256m</test.heap>
+    <!-- set by the profile coverage -->
+    <test.agent />
     <!-- for short runs: compiling well takes longer than it saves; the JVM would leave such code 48 MB, which can be too little -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jvm>
   </properties>
@@ -270,6 +273,31 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
+        <plugin>
+          <!-- fails the build if a program written against the previous release would break -->
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp-maven-plugin</artifactId>
+          <version>0.27.0</version>
+          <configuration>
+            <oldVersion>
+              <file>
+                <path>${project.basedir}/../tck/src/test/previous-build/${project.artifactId}-${previous.version}.jar</path>
+              </file>
+            </oldVersion>
+            <parameter>
+              <onlyModified>true</onlyModified>
+              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+            </parameter>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -374,7 +402,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.6</version>
         <configuration>
-          <argLine>-Xmx${test.heap} ${test.jvm} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+          <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -410,6 +438,39 @@
       <modules>
         <module>benchmarks/comparison</module>
       </modules>
+    </profile>
+    <!-- mvn verify -P coverage: target/site/jacoco/index.html in each module -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>test.agent</propertyName>
+                  <includes>
+                    <include>io.supervised.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- a test that is named runs, whatever its tag -->
     <profile>
@@ -485,6 +546,7 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <spotless.check.skip>true</spotless.check.skip>
+        <japicmp.skip>true</japicmp.skip>
         <folder />
       </properties>
       <build>

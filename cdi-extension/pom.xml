@@ -137,6 +137,33 @@
   <build>
     <plugins>
       <plugin>
+        <!-- lists what the all-in-one jar bundles; a new licence fails the build until NOTICE covers it -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.1</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <excludedScopes>test,provided</excludedScopes>
+              <excludedGroups>jakarta\..*|io\.supervised</excludedGroups>
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|Apache License Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>MIT|MIT License</licenseMerge>
+              </licenseMerges>
+              <includedLicenses>Apache-2.0|MIT|MIT-0|CC0</includedLicenses>
+              <failOnBlacklist>true</failOnBlacklist>
+              <failOnMissing>true</failOnMissing>
+              <force>true</force>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- supervised-cdi-extension-…-all.jar, for dropping by hand where nobody resolves dependencies -->
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
@@ -173,6 +200,11 @@
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/beans.xml</exclude>
+                    <!-- replaced by ours, which cover all bundled libraries -->
+                    <exclude>LICENSE</exclude>
+                    <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/NOTICE*</exclude>
+                    <exclude>META-INF/licenses.xml</exclude>
                     <exclude>META-INF/jandex.idx</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
@@ -185,12 +217,21 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer" />
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <addHeader>false</addHeader>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${project.basedir}/../LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                  <file>${project.basedir}/src/main/all-in-one/META-INF/NOTICE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/THIRD-PARTY.txt</resource>
+                  <file>${project.build.directory}/licenses/THIRD-PARTY.txt</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
+                    <Automatic-Module-Name>io.supervised.all</Automatic-Module-Name>
                     <Multi-Release>true</Multi-Release>
                     <Main-Class>io.supervised.engine.admin.AdminCommand</Main-Class>
                     <Implementation-Version>${project.version}</Implementation-Version>
@@ -211,6 +252,7 @@
         <configuration>
           <archive>
             <manifestEntries>
+              <Automatic-Module-Name>io.supervised.cdi</Automatic-Module-Name>
               <!-- WildFly shows sun.reflect and the HTTP server to those alone who ask -->
               <Dependencies>jdk.unsupported, jdk.httpserver, jdk.jfr optional</Dependencies>
             </manifestEntries>

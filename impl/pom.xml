@@ -15,8 +15,6 @@
   <properties>
     <!-- the exhaustive search keeps many situations at once -->
     <test.heap>768m</test.heap>
-    <!-- the simulation makes short-lived objects alone: the serial collector takes half of the time -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
   </properties>
 
   <dependencies>
@@ -140,7 +138,7 @@
             </goals>
             <configuration>
               <groups>nodes,processes</groups>
-              <argLine>-Xmx${test.heap} -XX:+UseG1GC -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+              <argLine>@{test.agent} -Xmx${test.heap} -XX:+UseG1GC -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
             </configuration>
           </execution>
           <execution>
@@ -163,6 +161,7 @@
             <manifestEntries>
               <!-- WildFly shows sun.reflect to those alone who ask -->
               <Dependencies>jdk.unsupported, jdk.jfr optional</Dependencies>
+              <Automatic-Module-Name>io.supervised.engine</Automatic-Module-Name>
               <Implementation-Version>${project.version}</Implementation-Version>
             </manifestEntries>
           </archive>
@@ -191,12 +190,20 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>all</id>
+      <properties>
+        <!-- long simulations gain from C2; their objects are short-lived, so the serial collector halves the time -->
+        <test.jvm>-XX:+UseSerialGC</test.jvm>
+      </properties>
+    </profile>
     <!-- mvn -pl impl -am verify -P simulation: the simulation alone, on ten million schedules; -Dschedules=1000 runs fewer, and
          -Dschedules.first=10000000 begins with another seed -->
     <profile>
       <id>simulation</id>
       <properties>
         <simulation.percent>100</simulation.percent>
+        <test.jvm>-XX:+UseSerialGC</test.jvm>
         <schedules>10000000</schedules>
         <schedules.first>0</schedules.first>
       </properties>
