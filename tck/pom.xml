@@ -262,7 +262,7 @@
       <properties>
         <servers>all</servers>
         <redeploys>5</redeploys>
-        <servers.page>${project.basedir}/../docs/servers.md</servers.page>
+        <servers.page>${project.basedir}/../docs/reference/servers.md</servers.page>
       </properties>
     </profile>
     <!-- mvn verify -P cost -pl tck -am -DskipTests: what the library costs an application on a server -->

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /** The table of the documentation that says what becomes of children, row by row. */
 final class SupervisionTable {
 
-  private static final Path DOCUMENT = Path.of("..", "docs", "supervision.md");
-  private static final String HEAD = "| what happens | permanent | transient | temporary |";
+  private static final Path DOCUMENT = Path.of("..", "docs", "guides", "supervision.md");
+  private static final String HEAD = "| Event | Permanent | Transient | Temporary |";
 
   private SupervisionTable() {}
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Carries out each row of the table in docs/supervision.md, with a child of each type on node b of two. */
+/** Carries out each row of the table in docs/guides/supervision.md, with a child of each type on node b of two. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:crashes")
 @Tag("nodes")
@@ -81,38 +81,38 @@ class SupervisionTableTest {
 
   private void happens(String event) {
     switch (event) {
-      case "its work loop returns" ->
+      case "work loop returns" ->
         each(type -> child(type).call(child -> {
           child.endLoop(true);
           return 0;
         }));
-      case "its work loop throws" ->
+      case "work loop throws" ->
         each(type -> child(type).call(child -> {
           child.endLoop(false);
           return 0;
         }));
-      case "a called method crashes" -> each(this::crash);
-      case "a called method throws an answer" -> each(this::answer);
-      case "its constructor throws" -> each(this::failToStart);
-      case "it crashes more often than it may" -> each(this::crashTooOften);
+      case "method crashes" -> each(this::crash);
+      case "application exception" -> each(this::answer);
+      case "constructor throws" -> each(this::failToStart);
+      case "restart limit exceeded" -> each(this::crashTooOften);
       case "restartChild" -> each(type -> a.restartChild(name(type)));
-      case "restartChild after it was given up" -> each(this::giveUpAndRestart);
+      case "restartChild after giving up" -> each(this::giveUpAndRestart);
       case "terminateChild" -> each(type -> a.terminateChild(name(type)));
-      case "its node leaves" -> leave();
-      case "its node dies" -> die();
-      case "its node leaves while it waits for its restart" -> {
+      case "node leaves" -> leave();
+      case "node dies" -> die();
+      case "node leaves during backoff" -> {
         each(this::crash);
         leave();
       }
-      case "its node dies while it waits for its restart" -> {
+      case "node dies during backoff" -> {
         each(this::crash);
         die();
       }
-      case "its node leaves after it was given up" -> {
+      case "node leaves after giving up" -> {
         each(this::crashTooOften);
         leave();
       }
-      case "its node dies after it was given up" -> {
+      case "node dies after giving up" -> {
         each(this::crashTooOften);
         die();
       }
@@ -171,7 +171,7 @@ class SupervisionTableTest {
     for (int again = 0; again < 3 && type != Restart.TEMPORARY; again++) {
       crash(type); // waits until it runs again
     }
-    String outcome = type == Restart.TEMPORARY ? "over" : "given up";
+    String outcome = type == Restart.TEMPORARY ? "terminated" : "given up";
     await().atMost(SOON).until(() -> whatBecameOf(type).equals(outcome));
   }
 
@@ -185,15 +185,15 @@ class SupervisionTableTest {
   private String whatBecameOf(Restart type) {
     Optional<ChildInfo> child = found(type);
     if (child.isEmpty()) {
-      return "over";
+      return "terminated";
     } else if (child.get().state() == ChildState.GIVEN_UP) {
       return "given up";
     } else if (child.get().state() != ChildState.ACTIVE) {
       return "yet to be seen: " + child.get();
     } else if (child.get().token().equals(before.get(type))) {
-      return "goes on";
+      return "continues";
     }
-    return runsOn(child.get(), "b") ? "starts again" : "starts elsewhere";
+    return runsOn(child.get(), "b") ? "restarted" : "moved";
   }
 
   private static boolean runsOn(ChildInfo child, String node) {

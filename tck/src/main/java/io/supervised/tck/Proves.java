@@ -8,7 +8,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * The promise that a test proves: its id in {@code docs/guarantees.md}, a colon, and what the test shows of it, for example {@code
+ * The promise that a test proves: its id in {@code docs/reference/guarantees.md}, a colon, and what the test shows of it, for example {@code
  * "takeover: children of a node that leaves run elsewhere"}.
  */
 @Documented

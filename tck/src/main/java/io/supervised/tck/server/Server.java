@@ -8,10 +8,10 @@ import java.util.Optional;
 public interface Server {
 
   /** Why there is no {@link Check#DATABASE}. */
-  String NO_DATABASE = "the application of this test uses no database there";
+  String NO_DATABASE = "not tested: no database is configured";
 
   /** Why there is no {@link Check#HEALTH} and no {@link Check#TELEMETRY}. */
-  String NOT_OBSERVED = "this test does not switch it on there";
+  String NOT_OBSERVED = "not tested: the feature is not enabled";
 
   /** A short name, by which it is chosen: {@code wildfly}. */
   String id();

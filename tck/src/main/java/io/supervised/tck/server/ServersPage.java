@@ -38,12 +38,12 @@ final class ServersPage {
     return """
         # Servers
 
-        Made by `mvn verify -P servers` from what it saw: two nodes of each server, as processes on one machine with %d processors, on Java
-        %s unless said otherwise. A number points to a note below. Written over by the next run.
+        `mvn verify -P servers` generates this page from its results. It ran two processes of each server on one machine with %d processors, on Java
+        %s unless stated otherwise. Superscripts refer to the notes below.
 
         %s
         %s
-        ## How to add it
+        ## Installation
 
         %s""".formatted(
             Runtime.getRuntime().availableProcessors(),

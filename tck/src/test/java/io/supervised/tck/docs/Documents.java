@@ -56,7 +56,7 @@ final class Documents {
   /** Variables of an environment in a page that stand for no key of the configuration. */
   static List<String> unknownVariables(Path page) throws IOException {
     Set<String> known =
-        matches(KEY, Files.readString(ROOT.resolve("docs/configuration.md"))).stream()
+        matches(KEY, Files.readString(ROOT.resolve("docs/reference/configuration.md"))).stream()
             .map(key -> key.replaceAll("\\W", "_").toUpperCase(Locale.ROOT))
             .collect(toSet());
     return matches(VARIABLE, Files.readString(page)).stream()

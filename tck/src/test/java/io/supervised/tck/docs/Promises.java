@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
  */
 record Promises(String page, Set<String> ids, SortedMap<String, SortedSet<String>> tests) {
 
-  private static final Path PAGE = Documents.ROOT.resolve(Path.of("docs", "guarantees.md"));
+  private static final Path PAGE =
+      Documents.ROOT.resolve(Path.of("docs", "reference", "guarantees.md"));
   private static final Pattern ROW = Pattern.compile("^\\| `([a-z-]+)` \\|", Pattern.MULTILINE);
   private static final Pattern NAMED =
       Pattern.compile("@(?:Proves\\(\\s*\"|Tag\\(\"proves:)([^\":]*)");
@@ -54,7 +55,7 @@ record Promises(String page, Set<String> ids, SortedMap<String, SortedSet<String
                 .map(test -> "`" + test + "`")
                 .collect(joining(", "))
             + " |\n")
-        .collect(joining("", "| promise | tests |\n|---|---|\n", ""));
+        .collect(joining("", "| Guarantee | Tests |\n|---|---|\n", ""));
     return page.substring(0, page.indexOf(BEGIN) + BEGIN.length())
         + table
         + page.substring(page.indexOf(END));

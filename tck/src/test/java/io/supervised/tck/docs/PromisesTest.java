@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Each promise in docs/guarantees.md is shown by tests, and the page says by which. */
+/** Each promise in docs/reference/guarantees.md is shown by tests, and the page says by which. */
 class PromisesTest {
 
   private static final String WRITE = "promises.write";
@@ -19,7 +19,8 @@ class PromisesTest {
   @Test
   void each_promise_is_named_by_a_test_and_no_test_names_another() {
     assertThat(promises.tests().keySet())
-        .as("ids in @Proves(\"id: ...\") and @Tag(\"proves:id\"), and rows of docs/guarantees.md")
+        .as(
+            "ids in @Proves(\"id: ...\") and @Tag(\"proves:id\"), and rows of docs/reference/guarantees.md")
         .containsExactlyInAnyOrderElementsOf(promises.ids());
   }
 
@@ -29,7 +30,7 @@ class PromisesTest {
       promises.write();
     } else {
       assertThat(promises.upToDate())
-          .as("docs/guarantees.md is out of date; this writes its table: %s", COMMAND)
+          .as("docs/reference/guarantees.md is out of date; this writes its table: %s", COMMAND)
           .isEqualTo(promises.page());
     }
   }

@@ -14,7 +14,7 @@ final class Sources {
 
   static List<Path> all() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (Path folder : folders()) {
+    for (Path folder : folders(Documents.ROOT)) {
       try (Stream<Path> files = Files.walk(folder)) {
         files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
       }
@@ -22,12 +22,18 @@ final class Sources {
     return sources;
   }
 
-  private static List<Path> folders() throws IOException {
-    try (Stream<Path> modules = Files.list(Documents.ROOT)) {
-      return modules
-          .map(module -> module.resolve("src"))
-          .filter(Files::isDirectory)
-          .toList();
+  /** Returns the source folders of a module and of its nested modules. */
+  private static List<Path> folders(Path module) throws IOException {
+    List<Path> folders = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(module)) {
+      for (Path entry : entries.toList()) {
+        if (entry.endsWith("src")) {
+          folders.add(entry);
+        } else if (Files.exists(entry.resolve("pom.xml"))) {
+          folders.addAll(folders(entry));
+        }
+      }
     }
+    return folders;
   }
 }

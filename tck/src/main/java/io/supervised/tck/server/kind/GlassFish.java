@@ -76,7 +76,7 @@ final class GlassFish implements Server {
 
   @Override
   public String keeps() {
-    return "Its own thread AutoDeployer keeps the loader of each former application, by Jersey's"
+    return "The server's AutoDeployer thread retains each undeployed class loader through Jersey's"
         + " injection manager in a thread-local variable.";
   }
 

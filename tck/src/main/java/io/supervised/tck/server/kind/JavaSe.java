@@ -86,9 +86,9 @@ final class JavaSe implements Server {
             Check.TELEMETRY)
         .forEach(check -> limits.put(check, "not part of this runtime"));
     Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.REDEPLOY, Check.SERVER_WIDE)
-        .forEach(check -> limits.put(check, "one application for each process"));
+        .forEach(check -> limits.put(check, "one application per process"));
     if (!hasConfig) {
-      limits.put(Check.CONFIGURATION, "system properties and environment alone are read");
+      limits.put(Check.CONFIGURATION, "only system properties and environment variables are read");
     }
     return limits;
   }

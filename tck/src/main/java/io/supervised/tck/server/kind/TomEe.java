@@ -44,17 +44,17 @@ final class TomEe implements Server {
         Check.DATABASE,
         Server.NO_DATABASE,
         Check.EXECUTOR,
-        "`java:comp/DefaultManagedExecutorService` is not bound while it starts an application",
+        "`java:comp/DefaultManagedExecutorService` is not bound during application startup",
         Check.EAR,
-        "it reads every class in the libraries of an EAR, and knows none of Java 21, of which"
-            + " Infinispan has some; put the library into the WAR",
+        "the server scans all EAR libraries and cannot read the Java 21 classes in"
+            + " Infinispan; put the library into the WAR",
         Check.SERVER_WIDE,
-        "its `lib` has an older smallrye-common, which wins; put the library into the WAR");
+        "an older smallrye-common in the server's `lib` takes precedence; put the library into the WAR");
   }
 
   @Override
   public String keeps() {
-    return "Its own threads `…-cdi-fireasync`, one for each former application, keep their"
+    return "The server's `…-cdi-fireasync` threads, one per undeployed application, retain their class"
         + " loaders.";
   }
 
