@@ -44,6 +44,7 @@
     <opentelemetry.version>1.49.0</opentelemetry.version>
     <!-- the one of Infinispan 16.1.4 is not published -->
     <infinispan-annotations.version>16.1.0</infinispan-annotations.version>
+    <jackson.version>2.21.3</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- Infinispan and smallrye-config each bring a different one -->
@@ -263,6 +264,10 @@
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

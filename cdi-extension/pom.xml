@@ -166,7 +166,6 @@
       <plugin>
         <!-- supervised-cdi-extension-…-all.jar, for dropping by hand where nobody resolves dependencies -->
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.2</version>
         <executions>
           <execution>
             <id>all-in-one</id>
@@ -181,10 +180,16 @@
               <artifactSet>
                 <excludes>
                   <exclude>jakarta.*:*</exclude>
+                  <!-- supervised-impl contains a relocated copy, which ProtoStream uses too -->
+                  <exclude>com.fasterxml.jackson.*:*</exclude>
                 </excludes>
               </artifactSet>
               <!-- what servers have in other versions; Infinispan and JGroups name classes in text files and must stay -->
               <relocations>
+                <relocation>
+                  <pattern>com.fasterxml.jackson</pattern>
+                  <shadedPattern>io.supervised.shaded.jackson</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>io.smallrye.common</pattern>
                   <shadedPattern>io.supervised.shaded.smallrye.common</shadedPattern>
