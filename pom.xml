@@ -38,7 +38,6 @@
     <annotation-api.version>2.1.1</annotation-api.version>
     <cdi-api.version>4.0.1</cdi-api.version>
     <concurrent-api.version>3.0.3</concurrent-api.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <microprofile-config-api.version>3.1.1</microprofile-config-api.version>
     <microprofile-health-api.version>4.0.1</microprofile-health-api.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
@@ -126,11 +125,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.microprofile.config</groupId>

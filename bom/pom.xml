@@ -18,6 +18,7 @@
   </licenses>
 
   <properties>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <infinispan.version>16.1.4</infinispan.version>
     <jboss-logging.version>3.6.3.Final</jboss-logging.version>
   </properties>
@@ -63,6 +64,11 @@
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
         <version>${jboss-logging.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.infinispan</groupId>
