@@ -6,6 +6,7 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.thread.DaemonThreads;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -39,12 +40,7 @@ final class ContainerNode {
         0,
         TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(MOST_WAITING),
-        task -> {
-          Thread thread = new Thread(task, "supervised-async-observers");
-          thread.setDaemon(true);
-          thread.setContextClassLoader(loader);
-          return thread;
-        },
+        DaemonThreads.factory("supervised-async-observers", loader),
         (task, full) -> ExtensionLog.LOG.asyncObserversBehind(MOST_WAITING));
     this.dataGrid = new ApplicationDataGrid(container);
     this.supervisor = new ClusterSupervisor(
