@@ -9,6 +9,7 @@ import io.supervised.StartResult;
 import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
+import io.supervised.engine.call.BlockingGuard;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.node.CurrentActivation;
@@ -54,6 +55,7 @@ public class ScopedSupervisor extends ScopedQueries {
 
   @Override
   public <T> Child<T> startChild(ChildSpec<T> spec) {
+    BlockingGuard.check("startChild");
     ChildSpec<T> full = scope.full(spec);
     String what = ChildOperations.what(full);
     ChildOperations operations = operations(what);
@@ -101,6 +103,7 @@ public class ScopedSupervisor extends ScopedQueries {
 
   @Override
   public List<StartResult> startChildren(Collection<? extends ChildSpec<?>> specs) {
+    BlockingGuard.check("startChildren");
     StartResult[] results = new StartResult[specs.size()];
     List<ChildSpec<?>> given = List.copyOf(specs);
     List<ChildSpec<?>> fit = new ArrayList<>();
@@ -132,18 +135,21 @@ public class ScopedSupervisor extends ScopedQueries {
 
   @Override
   public boolean terminateChild(String name) {
+    BlockingGuard.check("terminateChild");
     String full = scope.full(name);
     return operations("The end of child '" + full + "'").terminate(full);
   }
 
   @Override
   public void restartChild(String name) {
+    BlockingGuard.check("restartChild");
     String full = scope.full(name);
     operations("The restart of child '" + full + "'").restart(full);
   }
 
   @Override
   public void move(String name, String node) {
+    BlockingGuard.check("move");
     String full = scope.full(name);
     operations("The move of child '" + full + "'").move(full, node);
   }
