@@ -64,6 +64,8 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule nothing_is_used_that_cdi_3_lacks = noClasses()
+      .that()
+      .resideOutsideOfPackage("io.supervised.cdi.quarkus")
       .should()
       .dependOnClassesThat()
       .belongToAnyOf(Instance.Handle.class, BeanContainer.class, Startup.class, Shutdown.class)
