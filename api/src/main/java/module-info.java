@@ -1,4 +1,4 @@
-/** What an application that uses Supervised compiles against. */
+/** The application API of Supervised. */
 module io.supervised {
   requires transitive jakarta.cdi;
   requires static transitive org.jspecify;

@@ -13,7 +13,7 @@ public class ActivationFailedException extends NotExecutedException {
   /**
    * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public ActivationFailedException(String message) {
     super(message);

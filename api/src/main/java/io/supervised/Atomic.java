@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  * <p>If the method returns a {@link java.util.concurrent.CompletionStage}, the next call of the child starts only after the stage has completed.
  * The stage must therefore not depend on a later call to the same child.
  *
- * <p>On a type, the annotation applies to all calls, messages and scheduled tasks. An annotation on an interface counts for the class. A
+ * <p>On a type, the annotation applies to all calls, messages and scheduled tasks. An annotation on an interface also applies to the class. A
  * {@link Concurrent} method of a bean with state and atomic methods must be {@link ReadOnly}, or the deployment fails. A rollback also discards
  * what a {@link Run} method changed during the call.
  */

@@ -9,14 +9,16 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Passes arguments, results and exceptions of calls within a node as they are: on one method, or on a supervised bean or an
- * interface of it for all methods that it declares itself. It holds whether the child is called by the class or by the interface; an
- * interface that several supervised beans implement speaks for itself alone.
+ * Passes the arguments, results and exceptions of local calls by reference.
  *
- * <p>Without it a call isolates them even if caller and child are on the same node: mutable objects are copied just as in a
- * call to another node, so that a call has the same effect wherever the child runs. With it such a call is cheaper and takes
- * objects that are not serializable, but caller and child then share them. A call to another node is not affected: it still
- * copies, and still fails for what is not serializable.
+ * <p>By default, mutable objects are copied even when caller and child are on the same node, so
+ * that a call behaves the same wherever the child runs. With this annotation a local call is
+ * cheaper and accepts objects that are not serializable, but caller and child share those objects.
+ * A remote call still serializes them, and fails with {@link SerializationException} if it cannot.
+ *
+ * <p>On a bean class or interface, the annotation applies to all methods that the type declares. It
+ * takes effect whether the child is called through its class or an interface. Calls through an
+ * interface that several supervised beans implement use only the annotations of that interface.
  */
 @Documented
 @Retention(RUNTIME)

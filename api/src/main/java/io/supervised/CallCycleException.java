@@ -1,17 +1,18 @@
 package io.supervised;
 
 /**
- * The call did not run, because the child waits for this very call: it called another child, which called it. The message names all
- * of them. Let one of the calls be a {@link Child#cast}, or one that is not waited for.
+ * The call did not run, because it would deadlock: the target child is waiting, directly or through
+ * other children, for the caller. The message lists the children in the cycle. Make one of the
+ * calls a {@link Child#cast}, or do not wait for its result.
  */
 public class CallCycleException extends NotExecutedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public CallCycleException(String message) {
     super(message);

@@ -5,27 +5,30 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child by its name, wherever it runs: the way to call it from any node. {@link Supervisor#child} gives one at no cost; it stays
- * usable when the child moves, stops and starts again.
+ * A location-transparent reference to a named child. {@link Supervisor#child} creates one without
+ * any remote call. It stays valid when the child moves, restarts or is passivated.
  *
- * <p>What holds for every call, however it is made:
+ * <p>Every call has these guarantees:
  *
  * <ul>
- *   <li>It runs at most once, and not after its deadline.
- *   <li>The calls of one thread to one child run in the order in which they were made, also while the child moves from one
- *       node to another.
- *   <li>A child executes one call at a time, but for those that are {@link Concurrent}. Calls wait in its mailbox, which holds
- *       {@code supervised.mailbox.capacity} of them (default 10000).
- *   <li>It ends with the result, or the exception of the child's method, or a {@link NotExecutedException} if it surely did not
- *       run, or an {@link OutcomeUnknownException} if that can't be known. An exception of the child's method that is no answer ends
- *       the child, too; see {@link Supervised#keepOn()}. What waits then waits for the next instance.
- *   <li>Arguments, results and exceptions are copies, except for immutable values, also when the child runs on this node; {@link
- *       ByReference} lifts that within a node. A {@code Child} or proxy among them keeps its {@link #within}.
+ *   <li>It runs at most once, and does not start after its deadline.
+ *   <li>Calls from one thread to one child run in the order in which they were made, even while the
+ *       child moves.
+ *   <li>A child runs one call at a time, except for {@link Concurrent} methods. Other calls wait in
+ *       its mailbox, which holds {@code supervised.mailbox.capacity} calls (default: 10,000).
+ *   <li>The caller gets the method's result or exception, a {@link NotExecutedException} if the
+ *       call certainly did not run, or an {@link OutcomeUnknownException} if it may have run. An
+ *       unexpected exception also crashes the child (see {@link Supervised#keepOn()}); queued calls
+ *       then wait for the next instance.
+ *   <li>Mutable arguments, results and exceptions are copied, even in a local call, unless it is
+ *       {@link ByReference}. A {@code Child} or proxy among them retains the deadline set by
+ *       {@link #within}.
  * </ul>
  *
- * <p>A call waits for a child that starts, moves or is busy, until its deadline. The deadline is five seconds away unless {@link
- * #within}, {@link Deadline} or {@code supervised.call.deadline} says otherwise. A child that runs on this node and is idle is
- * called in the caller's own thread; such a call ends when the method does, even if that is later.
+ * <p>While the child is starting, moving or busy, a call waits until its deadline. The default is
+ * five seconds; {@link #within}, {@link Deadline} and {@code supervised.call.deadline} override it.
+ * A synchronous call to an idle local child runs on the caller's thread and returns when the method
+ * does, even after the deadline.
  *
  * <pre>{@code
  * Child<Cart> cart = supervisor.child(Cart.class, "cart-42");
@@ -33,136 +36,141 @@ import org.jspecify.annotations.Nullable;
  * cart.cast(c -> c.add(item));
  * }</pre>
  *
- * <p>The lambda of a call is run at once, on a stub that notes which method it calls with which arguments; it is not sent
- * anywhere. It must call exactly one method, and can't use its result.
+ * <p>The lambda runs immediately on a stub that records the method and its arguments; the lambda
+ * itself is never serialized. It must call exactly one method and must not process the result.
  *
- * <p>Immutable and thread-safe. Two are equal if they stand for the same child of the same supervisor, with the same type and
- * deadline.
+ * <p>Immutable and thread-safe. Two references are equal if they have the same supervisor, child,
+ * type and deadline.
  *
- * @param <T> the type by which the child is called: the class of its bean, or an interface of it
+ * @param <T> the bean class or one of its interfaces
  */
 public interface Child<T> {
 
-  /**
-   * The child's name.
-   *
-   * @return the name
-   */
+  /** {@return the name of the child} */
   String name();
 
   /**
    * Calls a method and waits for its result.
    *
-   * @param <R> type of the result
-   * @param <X> what the method declares to throw
+   * @param <R> the result type
+   * @param <X> the exception that the method declares
    * @param call calls one method of the child, for example {@code Cart::total}
-   * @return what the method returns
-   * @throws X what the method throws
-   * @throws NotExecutedException if the call surely did not run; see its subclasses for reasons, {@link WrongTypeException} if the child
-   *     is of another type; also if this thread is interrupted already, and so could not wait
-   * @throws OutcomeUnknownException if it may have run
-   * @throws SerializationException if an argument or the result can't be sent or read; the message says which, and whether it ran
-   * @throws IllegalArgumentException if the lambda calls no method, or more than one
+   * @return the result of the method
+   * @throws X if the method throws it
+   * @throws NotExecutedException if the call certainly did not run, including when this thread is
+   *     already interrupted; subclasses such as {@link WrongTypeException} identify the reason
+   * @throws OutcomeUnknownException if the call may have run
+   * @throws SerializationException if an argument or the result cannot be serialized or
+   *     deserialized; the message states which, and whether the call ran
+   * @throws IllegalArgumentException if the lambda does not call exactly one method
    */
   <R extends @Nullable Object, X extends Exception> R call(Call<? super T, R, X> call) throws X;
 
   /**
-   * Calls a method without a result and waits until it has run; otherwise the same as {@link #call}.
+   * Calls a method and waits for it to complete, ignoring any result. Fails in the same ways as
+   * {@link #call}.
    *
-   * @param <X> what the method declares to throw
+   * @param <X> the exception that the method declares
    * @param call calls one method of the child, for example {@code Cart::clear}
-   * @throws X what the method throws
+   * @throws X if the method throws it
    */
   <X extends Exception> void run(Command<? super T, X> call) throws X;
 
   /**
-   * Calls a method without waiting for it.
+   * Calls a method asynchronously.
    *
-   * @param <R> type of the result
+   * <p>The stage completes on a supervisor thread, of which a node has up to 1,000, so dependent
+   * actions may block on other calls. Cancelling the stage withdraws the call if it has not been
+   * sent yet; otherwise the call may still run.
+   *
+   * @param <R> the result type
    * @param call calls one method of the child
-   * @return completed as {@link #call} would end, on a thread of the supervisor's own; what follows may wait for other calls, of
-   *     which a node has a thousand threads. Cancelling it frees the caller; the call is taken back if it has not been sent yet, and
-   *     may run otherwise
-   * @throws OverloadedException if too many calls of this node to the child are under way
-   * @throws SerializationException if an argument can't be sent
-   * @throws IllegalArgumentException if the lambda calls no method, or more than one
+   * @return a stage that completes with the outcome described at {@link #call}
+   * @throws OverloadedException if too many calls from this node to the child are in flight
+   * @throws SerializationException if an argument cannot be serialized
+   * @throws IllegalArgumentException if the lambda does not call exactly one method
    */
   <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call);
 
   /**
-   * Calls a method and takes no interest in how it ends. It is delivered as any other call, in order with them, and tried again while
-   * the child moves. If it fails in the end that is logged, here or where the child runs.
+   * Makes a one-way (fire-and-forget) call. It is ordered with other calls, runs at most once, and
+   * is retried until its deadline while the child moves. A later failure is only logged, on this
+   * node or on the child's node.
    *
    * @param call calls one method of the child
-   * @throws OverloadedException if too many calls of this node to the child are under way
-   * @throws SerializationException if an argument can't be sent
-   * @throws IllegalArgumentException if the lambda calls no method, or more than one
+   * @throws OverloadedException if too many calls from this node to the child are in flight
+   * @throws SerializationException if an argument cannot be serialized
+   * @throws IllegalArgumentException if the lambda does not call exactly one method
    */
   void cast(Command<? super T, ?> call);
 
   /**
-   * Sends a message to the {@link Receive} method that takes its type; otherwise the same as {@link #cast}.
+   * Sends a message to the {@link Receive} method that accepts its type, with the guarantees of
+   * {@link #cast}.
    *
-   * @param message of a type that a {@link Receive} method of {@code T} takes
-   * @throws IllegalArgumentException if no such method takes it, or several do and none of them is the most specific
-   * @throws OverloadedException if too many calls of this node to the child are under way
-   * @throws SerializationException if the message can't be sent
+   * @param message the message, not null
+   * @throws IllegalArgumentException if the message is null, or {@code T} has no unique most
+   *     specific {@link Receive} method for it
+   * @throws OverloadedException if too many calls from this node to the child are in flight
+   * @throws SerializationException if the message cannot be serialized
    */
   void send(Object message);
 
   /**
-   * An object of type {@code T} whose methods call the child, as an injected one does. A method that returns a {@link CompletionStage}
-   * does not wait; one with {@link OneWay} is a {@link #cast}. Its {@code equals}, {@code hashCode} and {@code toString} are about
-   * the proxy itself.
+   * Returns a proxy whose methods call the child, like an injected bean. Methods that return a
+   * {@link CompletionStage} are asynchronous, and {@link OneWay} methods behave like {@link #cast}.
+   * The proxy handles {@code equals}, {@code hashCode} and {@code toString} locally.
    *
-   * @return a proxy; making one costs little, and it may be kept
+   * @return a proxy, which is cheap to create and can be reused
    */
   T proxy();
 
   /**
-   * The same child with another deadline for each call. It keeps that wherever it is sent or stored; one without it has the deadline
-   * of the supervisor whose child it is, on the node that uses it.
+   * Returns a reference to the same child with a different call deadline. The deadline is
+   * serialized with the reference. A reference without one uses the default of the child's
+   * supervisor on the calling node.
    *
-   * @param deadline how long a call may take, from when it is made; longer than zero, and anything beyond a hundred years is that
-   * @return another view of the same child
+   * @param deadline the time limit of each call, measured from its invocation; positive, and capped
+   *     at 100 years
+   * @return a new reference
    * @throws IllegalArgumentException if the deadline is zero or negative
    */
   Child<T> within(Duration deadline);
 
   /**
-   * One call of a method with a result.
+   * Selects a method of a child and its arguments, for a call that returns a result.
    *
    * @param <T> the type of the child
-   * @param <R> type of the result
-   * @param <X> what the method declares to throw
+   * @param <R> the result type
+   * @param <X> the exception that the method declares
    */
   @FunctionalInterface
   interface Call<T, R extends @Nullable Object, X extends Exception> {
 
     /**
-     * Makes the call.
+     * Calls exactly one method on the recording stub.
      *
-     * @param child stands for the child
-     * @return what the method returns
-     * @throws X what the method throws
+     * @param child the stub
+     * @return the unmodified result of that method
+     * @throws X if the method throws it
      */
     R on(T child) throws X;
   }
 
   /**
-   * One call of a method whose result, if it has one, is of no interest.
+   * Selects a method of a child and its arguments, for a call whose result is ignored.
    *
    * @param <T> the type of the child
-   * @param <X> what the method declares to throw
+   * @param <X> the exception that the method declares
    */
   @FunctionalInterface
   interface Command<T, X extends Exception> {
 
     /**
-     * Makes the call.
+     * Calls exactly one method on the recording stub.
      *
-     * @param child stands for the child
-     * @throws X what the method throws
+     * @param child the stub
+     * @throws X if the method throws it
      */
     void on(T child) throws X;
   }

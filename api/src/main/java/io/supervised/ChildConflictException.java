@@ -1,14 +1,17 @@
 package io.supervised;
 
-/** A child of that name is there already, and is not what was to be started; it goes on unharmed. */
+/**
+ * A child was not started, because its name is already used with a different specification or
+ * placement. An existing child is not affected.
+ */
 public class ChildConflictException extends SupervisedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, both specifications with their arguments as text, and what to do
+   * @param message the detail message, with the message id and both specifications
    */
   public ChildConflictException(String message) {
     super(message);

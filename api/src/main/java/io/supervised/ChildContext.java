@@ -5,92 +5,92 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a supervised instance may know of itself. Inject it into the bean, or into a {@code @Dependent} collaborator of
- * the bean; anywhere else there is no child to speak of, and injection fails.
+ * Gives a supervised instance access to its identity, fencing token and scheduler. Inject it into a
+ * supervised bean or a {@code @Dependent} collaborator of that bean; injection into a bean that
+ * outlives the child fails.
  *
- * <p>Thread-safe. It may outlive the child, and then says so by {@link #isActive()}.
+ * <p>A context belongs to one activation, that is, one instance of the child on one node. After
+ * that activation has ended, {@link #isActive()} returns false. Thread-safe.
  */
 public interface ChildContext {
 
   /**
-   * The child's name, as {@link Supervisor#whereIs} of its supervisor takes it.
-   *
-   * @return the name
+   * {@return the name of the child within its supervisor, as accepted by
+   * {@link Supervisor#whereIs}}
    */
   String name();
 
   /**
-   * The name of the child's supervisor.
-   *
-   * @return one of {@code supervised.supervisors}; empty for the supervisor without a name
+   * {@return the name of the child's supervisor} It is one of {@code supervised.supervisors}, or
+   * empty for the default supervisor.
    */
   String supervisor();
 
   /**
-   * The child's number among the instances of its bean.
-   *
-   * @return the number, from 0; 0 if there is only one
+   * {@return the zero-based index of the child among the instances of its bean} It is 0 if there is
+   * only one.
    */
   int index();
 
   /**
-   * What the child was started with; see {@link ChildSpec.Builder#argument}. Each activation gets copies of its own.
+   * Returns the arguments passed to {@link ChildSpec.Builder#argument}. Each activation gets its
+   * own copies.
    *
-   * @return an immutable list; empty for the children of a bean that start by themselves
+   * @return an immutable list; empty for a child that was started automatically
    */
   List<Object> arguments();
 
-  /**
-   * The node on which this instance runs.
-   *
-   * @return the local node
-   */
+  /** {@return the node on which this instance runs} */
   ClusterNode node();
 
   /**
-   * The fencing token of this activation, to hand to whatever this instance changes.
-   *
-   * @return the token
+   * {@return the fencing token of this activation} Pass it to external resources so that they can
+   * reject writes from earlier activations.
    */
   Token token();
 
   /**
-   * Who has made the call that runs on this thread.
+   * Returns the origin of the call that is running on the current thread.
    *
-   * @return the calling node; empty where no call of this child runs, as in a task, a timer, {@code @PostConstruct}, or on another thread
+   * @return the caller; empty outside a call to this child, for example in a scheduled task, in
+   *     {@code @PostConstruct} or on another thread
    */
   default Optional<Caller> caller() {
     return Optional.empty();
   }
 
   /**
-   * Whether this activation still stands. False from the moment the supervisor decides to stop it, so a work loop can
-   * end by itself before it is interrupted.
+   * Checks whether this activation is still active. The result changes as soon as the supervisor
+   * decides to stop the instance, so a work loop can exit before it is interrupted.
    *
    * @return true while active
    */
   boolean isActive();
 
   /**
-   * Runs a task of this activation once. It runs as a call does: in its turn in the mailbox, with the contexts of the application, and an
-   * unchecked exception is a crash unless {@link Supervised#keepOn()} names it. It ends with the activation: a child that starts again,
-   * here or elsewhere, begins without it. If the mailbox is full at its time, it is tried again a little later.
+   * Schedules a task to run once. Like a call, the task is queued in the mailbox and runs with the
+   * application's contexts; an unchecked exception crashes the child unless
+   * {@link Supervised#keepOn()} lists it. If the mailbox is full when the task is due, it is
+   * retried shortly afterwards.
    *
-   * @param delay from now, at most 365 days; zero or less for as soon as the child is active and idle
-   * @param task may call other children, and change the instance
-   * @return a handle to cancel it
-   * @throws IllegalArgumentException if an argument is null, or the delay is longer
+   * <p>The task is not durable: it is cancelled when the child restarts, moves or is passivated.
+   *
+   * @param delay at most 365 days; zero or negative to run as soon as the child is active and idle
+   * @param task the task, which may modify the instance and call other children
+   * @return a handle to cancel the task
+   * @throws IllegalArgumentException if an argument is null or the delay is too long
    */
   Scheduled schedule(Duration delay, Runnable task);
 
   /**
-   * Runs a task of this activation again and again: first after one period, then one period after each run has ended. For the rest it is
-   * as {@link #schedule} says; when the mailbox is full, a run is left out.
+   * Schedules a task with a fixed delay: it runs after one period, and then one period after the
+   * end of each run. A run is skipped if the mailbox is full. Otherwise the rules of
+   * {@link #schedule} apply.
    *
    * @param period 1 ms to 365 days
-   * @param task may call other children, and change the instance
-   * @return a handle to cancel it
-   * @throws IllegalArgumentException if an argument is null, or the period is out of bounds
+   * @param task the task, which may modify the instance and call other children
+   * @return a handle to cancel the task
+   * @throws IllegalArgumentException if an argument is null or the period is out of range
    */
   Scheduled scheduleEvery(Duration period, Runnable task);
 }

@@ -1,11 +1,12 @@
 package io.supervised;
 
 /**
- * A method of a child threw an exception whose class may not, or can't, be instantiated from bytes on the caller's node; also if
- * that is the child's own. This exception stands in its place: the message holds the original class and message, the stack trace and the causes are the original ones.
+ * Replaces an exception of a child's method that cannot be deserialized on the caller's node or is
+ * not on the allow list. This also applies to local calls. The message contains the original class
+ * name and message; the stack trace and causes are preserved.
  *
- * <p>The method did run, and this was its answer. To catch the original exception, name its class in the {@code throws} clause
- * of the method, or add it to {@code supervised.serialization.allow}, and see that all its fields are serializable.
+ * <p>The method did run. To receive the original exception, declare its class in the {@code throws}
+ * clause or add it to {@code supervised.serialization.allow}, and make all its fields serializable.
  */
 public final class ChildFailedException extends SupervisedException {
 
@@ -15,10 +16,10 @@ public final class ChildFailedException extends SupervisedException {
   private final String exceptionType;
 
   /**
-   * Makes an exception, whose cause and stack trace can be set.
+   * Creates an exception whose cause and stack trace can be set later.
    *
-   * @param message id, the original class and message, and what to do
-   * @param exceptionType the class of the original exception
+   * @param message the detail message, with the message id and the original class name and message
+   * @param exceptionType the class name of the original exception
    */
   public ChildFailedException(String message, String exceptionType) {
     super(message);
@@ -26,9 +27,8 @@ public final class ChildFailedException extends SupervisedException {
   }
 
   /**
-   * The name of the class of the original exception.
-   *
-   * @return for example {@code com.acme.OutOfStockException}
+   * {@return the class name of the original exception, such as
+   * {@code com.acme.OutOfStockException}}
    */
   public String exceptionType() {
     return exceptionType;

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child, as its owner last told the cluster. Two are equal if that is, whatever they were started from. Immutable.
+ * The status of a child, as last published by its node. It may already be stale when it is read.
+ * Immutable. Equality ignores {@link #spec()}.
  */
 public final class ChildInfo {
 
@@ -22,15 +23,15 @@ public final class ChildInfo {
   private final Supplier<Optional<ChildSpec<?>>> spec;
 
   /**
-   * A child of which it is not known what it was started from.
+   * Creates a status without a specification or failure reason.
    *
-   * @param name its name
+   * @param name the child's name
    * @param bean the name of its bean
-   * @param state what it does
-   * @param node where it runs
-   * @param token the fencing token of this activation
-   * @param restarts how often it was started again
-   * @param since when it came to this state
+   * @param state its lifecycle state
+   * @param node the node that runs it
+   * @param token the fencing token of the activation
+   * @param restarts the number of automatic restarts
+   * @param since when it entered this state
    */
   public ChildInfo(
       String name,
@@ -64,124 +65,100 @@ public final class ChildInfo {
     this.spec = spec;
   }
 
-  /**
-   * The child's name.
-   *
-   * @return the name
-   */
+  /** {@return the name of the child} */
   public String name() {
     return name;
   }
 
-  /**
-   * The bean it is an instance of.
-   *
-   * @return the name of the bean
-   */
+  /** {@return the name of the child's bean} */
   public String bean() {
     return bean;
   }
 
-  /**
-   * What it does.
-   *
-   * @return the state
-   */
+  /** {@return the lifecycle state} */
   public ChildState state() {
     return state;
   }
 
   /**
-   * Where it runs; if it is {@link ChildState#MOVING}, where it ran last, or is waiting.
-   *
-   * @return the node
+   * {@return the node that runs the child} For a {@link ChildState#MOVING} child, this is the node
+   * where it last ran or is waiting to start.
    */
   public ClusterNode node() {
     return node;
   }
 
   /**
-   * The fencing token of this activation; if it does not run, of the last one, or of the first that is to be.
-   *
-   * @return the token
+   * {@return the fencing token of the current activation} If the child is not running, this is the
+   * token of its last activation, or of its pending first one.
    */
   public Token token() {
     return token;
   }
 
-  /**
-   * How often it was started again after it had ended by itself, on whichever nodes.
-   *
-   * @return the number
-   */
+  /** {@return the number of automatic restarts, counted across all nodes} */
   public long restarts() {
     return restarts;
   }
 
-  /**
-   * When it came to this state, by the owner's wall clock.
-   *
-   * @return the time
-   */
+  /** {@return when the child entered this state, by the wall clock of its node} */
   public Instant since() {
     return since;
   }
 
   /**
-   * Why it has crashed the last time, or was given up, if it has since it was last started by a user.
+   * Returns why the child last crashed or was given up since it was last started explicitly, or why
+   * it cannot be placed.
    *
-   * @return the class and the message of what was thrown, at most 500 characters, or for a child that was given up without a crash that its
-   *     work loop returned; empty if there was nothing of that kind
+   * @return the class and message of the exception (at most 500 characters), or a note such as that
+   *     the work loop returned; empty if there is none
    */
   public Optional<String> reason() {
     return reason.isEmpty() ? Optional.empty() : Optional.of(reason);
   }
 
   /**
-   * What it was started from, as {@link Supervisor#specOf} has it. It is made when it is asked for, with arguments of its own each time.
+   * Returns the specification, like {@link Supervisor#specOf}. Each invocation deserializes new
+   * copies of the arguments.
    *
-   * @return its specification, by the class of its bean; empty if its bean is not known on this node
-   * @throws SerializationException if an argument can't be read on this node
+   * @return the specification, typed by the bean class; empty if this node lacks the bean
+   * @throws SerializationException if an argument cannot be deserialized on this node
    */
   public Optional<ChildSpec<?>> spec() {
     return spec.get();
   }
 
   /**
-   * The same child in another state.
+   * {@return a copy with a different state}
    *
    * @param other the state
-   * @return a copy
    */
   public ChildInfo in(ChildState other) {
     return new ChildInfo(name, bean, other, node, token, restarts, since, reason, spec);
   }
 
   /**
-   * The same child with the reason of its last end.
+   * {@return a copy with a different {@link #reason()}}
    *
-   * @param text as {@link #reason()} gives it; the empty string for none
-   * @return a copy
+   * @param text the reason, or the empty string for none
    */
   public ChildInfo because(String text) {
     return new ChildInfo(name, bean, state, node, token, restarts, since, text, spec);
   }
 
   /**
-   * The same child by another name.
+   * {@return a copy with a different name}
    *
    * @param other the name
-   * @return a copy
    */
   public ChildInfo named(String other) {
     return new ChildInfo(other, bean, state, node, token, restarts, since, reason, spec);
   }
 
   /**
-   * The same child with what it was started from.
+   * {@return a copy with a specification}
    *
-   * @param from gives the specification whenever it is asked for
-   * @return a copy
+   * @param from invoked each time {@link #spec()} is called
    */
   public ChildInfo startedFrom(Supplier<Optional<ChildSpec<?>>> from) {
     return new ChildInfo(name, bean, state, node, token, restarts, since, reason, from);

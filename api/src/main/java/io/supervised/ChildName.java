@@ -12,9 +12,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Says which child is injected: {@code @Inject @ChildName("cart-42") Cart cart} is the {@linkplain Child#proxy proxy} of that
- * child, and {@code @Inject @ChildName("cart-42") Child<Cart> cart} the {@link Child} itself. The type is the class of the child's
- * bean, or an interface of it. Whether there is such a child is found out by a call.
+ * Selects the child to inject. {@code @Inject @ChildName("cart-42") Cart cart} injects a
+ * {@linkplain Child#proxy proxy}, and {@code @Inject @ChildName("cart-42") Child<Cart> cart}
+ * injects a {@link Child} reference. The type is the bean class or one of its interfaces. Injection
+ * does not check that the child exists; a call to a missing child throws
+ * {@link NoSuchChildException}.
  */
 @Qualifier
 @Documented

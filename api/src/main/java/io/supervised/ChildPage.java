@@ -4,18 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Some of the cluster's children.
+ * One page of the cluster's children.
  *
- * @param children in no particular order
- * @param next where the next page begins, for {@link Supervisor#children(String, int)}; empty if this is the last one
+ * @param children the children, in no particular order
+ * @param next the cursor of the next page, for {@link Supervisor#children(String, int)}; empty on
+ *     the last page
  */
 public record ChildPage(List<ChildInfo> children, Optional<String> next) {
 
   /**
-   * A page.
+   * Creates a page.
    *
-   * @param children is copied
-   * @param next as above
+   * @param children the children, which are copied
+   * @param next the cursor of the next page
    */
   public ChildPage {
     children = List.copyOf(children);

@@ -13,16 +13,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a child is to be, for {@link Supervisor#startChild}.
+ * Specifies a child for {@link Supervisor#startChild}: its bean, name, arguments, restart policy
+ * and placement.
  *
  * <pre>{@code
  * ChildSpec<Cart> spec = ChildSpec.of(Cart.class).named("cart-42").argument("EUR").build();
  * }</pre>
  *
- * <p>A specification has one name from when it is built: starting it twice starts one child. Two are equal if all they say is
- * equal, arrays by what is in them. Immutable; thread-safe if its arguments are.
+ * <p>The name is fixed when the specification is built, so starting it twice starts one child.
+ * Specifications are equal if all their properties are equal; arrays are compared by content.
+ * Immutable, and thread-safe if the arguments are.
  *
- * @param <T> the type by which the child is called
+ * @param <T> the type through which the child is called
  */
 public final class ChildSpec<T> {
 
@@ -45,12 +47,12 @@ public final class ChildSpec<T> {
   }
 
   /**
-   * Begins a specification.
+   * Creates a builder.
    *
-   * @param <T> the type by which the child is called
-   * @param type the class of a supervised bean, or an interface that one of them implements; the bean may have
-   *     {@link Supervised#autoStart()} or not
-   * @return a builder
+   * @param <T> the type through which the child is called
+   * @param type the class of a supervised bean, or an interface that exactly one supervised bean
+   *     implements, regardless of {@link Supervised#autoStart()}
+   * @return a new builder
    * @throws IllegalArgumentException if the type is null
    */
   public static <T> Builder<T> of(Class<T> type) {
@@ -65,65 +67,40 @@ public final class ChildSpec<T> {
     return prefix + "-" + UUID.randomUUID();
   }
 
-  /**
-   * The type by which the child is called.
-   *
-   * @return the class of its bean, or an interface of it
-   */
+  /** {@return the bean class or interface through which the child is called} */
   public Class<T> type() {
     return type;
   }
 
-  /**
-   * The child's name.
-   *
-   * @return the name given, or the one that was generated
-   */
+  /** {@return the specified or generated name of the child} */
   public String name() {
     return name;
   }
 
   /**
-   * What the child gets from {@link ChildContext#arguments()}.
-   *
-   * @return an immutable list
+   * {@return the immutable list of arguments that the child reads from
+   * {@link ChildContext#arguments()}}
    */
   public List<Object> arguments() {
     return arguments;
   }
 
-  /**
-   * When the child is started again after it has ended by itself.
-   *
-   * @return the rule, or empty for that of its bean
-   */
+  /** {@return the restart policy, or empty to use that of the bean} */
   public Optional<Restart> restart() {
     return restart;
   }
 
-  /**
-   * How often the child may be started again before it is given up.
-   *
-   * @return the limit, or empty for that of its bean
-   */
+  /** {@return the restart limit, or empty to use that of the bean} */
   public Optional<RestartLimit> restartLimit() {
     return restartLimit;
   }
 
-  /**
-   * How long the child may take to stop.
-   *
-   * @return the time, or empty for that of its bean
-   */
+  /** {@return the shutdown timeout, or empty to use that of the bean} */
   public Optional<Duration> shutdownTimeout() {
     return shutdownTimeout;
   }
 
-  /**
-   * Where the child may run.
-   *
-   * @return the constraint, or empty if it may run on any node
-   */
+  /** {@return the placement constraint, or empty if the child may run on any node} */
   public Optional<Constraint> constraint() {
     return constraint;
   }
@@ -162,9 +139,10 @@ public final class ChildSpec<T> {
   }
 
   /**
-   * Collects what a child is to be. Not thread-safe.
+   * Builds a {@link ChildSpec}. At most one kind of placement constraint can be set. Not
+   * thread-safe.
    *
-   * @param <T> the type by which the child is called
+   * @param <T> the type through which the child is called
    */
   public static final class Builder<T> {
 
@@ -181,11 +159,13 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Gives the child a name. Default: the simple name of the type and a random number.
+     * Sets the name of the child. Default: the simple name of the type with a lower-case first
+     * letter, a hyphen and a random UUID.
      *
-     * @param name unique in the cluster; 1 to 500 characters, no control characters, no half of a surrogate pair
+     * @param name unique within the supervisor; 1 to 500 characters, without control characters or
+     *     unpaired surrogates
      * @return this builder
-     * @throws IllegalArgumentException if no child can have the name
+     * @throws IllegalArgumentException if the name is invalid
      */
     public Builder<T> named(String name) {
       this.name = SpecRules.childName(name);
@@ -193,13 +173,14 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Adds an argument, which the child reads from {@link ChildContext#arguments()}. It travels as the argument of a call does: it is
-     * serializable or a record, of a class of the JDK, or one that the signatures of supervised beans or
-     * {@code supervised.serialization.allow} name.
+     * Adds an argument, which the child reads from {@link ChildContext#arguments()}. It is
+     * serialized like a call argument, so it must be {@code Serializable} or a record. Its class
+     * must be a JDK value type, appear in a signature of a supervised bean, or match
+     * {@code supervised.serialization.allow}.
      *
-     * @param argument not null; what may be absent is given as an {@link Optional}
+     * @param argument not null; use {@link Optional} for a value that may be absent
      * @return this builder
-     * @throws IllegalArgumentException if it is null
+     * @throws IllegalArgumentException if the argument is null
      */
     public Builder<T> argument(Object argument) {
       arguments.add(SpecRules.argument(argument, arguments.size() + 1));
@@ -207,11 +188,11 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Says when the child is started again after it has ended by itself. Default: {@link Supervised#restart()} of its bean.
+     * Sets the restart policy. Default: {@link Supervised#restart()} of the bean.
      *
-     * @param restart the rule
+     * @param restart the policy
      * @return this builder
-     * @throws IllegalArgumentException if it is null
+     * @throws IllegalArgumentException if the policy is null
      */
     public Builder<T> restart(Restart restart) {
       this.restart = SpecRules.given(restart, "restart rule of a child");
@@ -219,13 +200,13 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Says how often the child may be started again before it is given up; see {@link Supervised#maxRestarts()}, which is the
-     * default.
+     * Sets how many restarts are allowed before the child is given up. Default:
+     * {@link Supervised#maxRestarts()} of the bean.
      *
      * @param maxRestarts 0 to 1000, or {@link Supervised#UNLIMITED}
-     * @param window in which so many are allowed, 1 ms to 1 day
+     * @param window the period in which restarts are counted, 1 ms to 1 day
      * @return this builder
-     * @throws IllegalArgumentException if the number or the window is out of bounds
+     * @throws IllegalArgumentException if the number or the window is out of range
      */
     public Builder<T> maxRestarts(int maxRestarts, Duration window) {
       this.restartLimit = new RestartLimit(maxRestarts, window);
@@ -233,12 +214,14 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Says how long the child may take to stop: its running call, its work loop and {@code @PreDestroy} together. After that its
-     * threads are interrupted, and soon after left to themselves. Default: {@link Supervised#shutdownTimeout()} of its bean.
+     * Limits the total time for the running call, the work loop and {@code @PreDestroy} to finish
+     * when a child stops. On timeout the supervisor interrupts its threads, abandons them 500 ms
+     * later, and treats the child as stopped. Default: {@link Supervised#shutdownTimeout()} of the
+     * bean.
      *
-     * @param limit longer than zero, at most 365 days
+     * @param limit positive, at most 365 days
      * @return this builder
-     * @throws IllegalArgumentException if the limit is null, zero, negative or longer
+     * @throws IllegalArgumentException if the limit is null or out of range
      */
     public Builder<T> shutdownTimeout(Duration limit) {
       this.shutdownTimeout = SpecRules.stopTime(limit);
@@ -246,33 +229,40 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Prefers a node: the child runs there as long as it is a member, also after it has been away.
+     * Sets a preferred node. The child runs there while that node is a member, fails over when it
+     * leaves, and moves back when it rejoins.
      *
-     * @param node name of the node, whether or not it is a member now; 1 to 200 letters, digits, dots, dashes and underlines
+     * @param node the node name, which need not be a current member; 1 to 200 of the characters
+     *     {@code A-Z a-z 0-9 . _ -}
      * @return this builder
-     * @throws IllegalArgumentException if no node can have the name, or another constraint was given
+     * @throws IllegalArgumentException if the name is invalid or another constraint is already set
      */
     public Builder<T> onNode(String node) {
       return constrained(new Constraint.OnNode(SpecRules.node(node)));
     }
 
     /**
-     * Lets the child run on one node only, and wait for it while it is away.
+     * Restricts the child to one node. While that node is not a member, the child does not run and
+     * calls wait until their deadlines.
      *
-     * @param node name of the node, whether or not it is a member now; 1 to 200 letters, digits, dots, dashes and underlines
+     * @param node the node name, which need not be a current member; 1 to 200 of the characters
+     *     {@code A-Z a-z 0-9 . _ -}
      * @return this builder
-     * @throws IllegalArgumentException if no node can have the name, or another constraint was given
+     * @throws IllegalArgumentException if the name is invalid or another constraint is already set
      */
     public Builder<T> onlyOn(String node) {
       return constrained(new Constraint.OnlyOn(SpecRules.node(node)));
     }
 
     /**
-     * Lets the child run on nodes with a label only; called again, with all of these labels.
+     * Restricts the child to nodes with a label. If called repeatedly, a node must have all the
+     * labels.
      *
-     * @param label one of {@code supervised.node.labels}; 1 to 200 letters, digits, dots, dashes and underlines
+     * @param label a value of {@code supervised.node.labels}; 1 to 200 of the characters
+     *     {@code A-Z a-z 0-9 . _ -}
      * @return this builder
-     * @throws IllegalArgumentException if no node can have the label, or another constraint was given, or more than 100 labels
+     * @throws IllegalArgumentException if the label is invalid, there are more than 100 labels, or
+     *     another constraint is already set
      */
     public Builder<T> withLabel(String label) {
       Set<String> labels = new HashSet<>();
@@ -288,11 +278,11 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * Lets the child run where another one does, and only where that one may.
+     * Colocates the child with another child, whose placement constraint it inherits.
      *
-     * @param child name of the other child, which has been started before, or is declared by a bean
+     * @param child the name of a child that has already been started or is declared by a bean
      * @return this builder
-     * @throws IllegalArgumentException if no child can have the name, or another constraint was given
+     * @throws IllegalArgumentException if the name is invalid or another constraint is already set
      */
     public Builder<T> nearTo(String child) {
       return constrained(new Constraint.NearTo(SpecRules.childName(child)));
@@ -307,9 +297,9 @@ public final class ChildSpec<T> {
     }
 
     /**
-     * The specification.
+     * Builds the specification. If no name was set, each invocation generates a new one.
      *
-     * @return a specification, with a name of its own if none was given
+     * @return the specification
      */
     public ChildSpec<T> build() {
       return new ChildSpec<>(this);

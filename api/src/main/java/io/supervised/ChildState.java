@@ -1,20 +1,29 @@
 package io.supervised;
 
-/** What a child does at the moment. */
+/**
+ * The lifecycle state of a child. Passivated children have none; see
+ * {@link Supervisor#isPassivated}.
+ */
 public enum ChildState {
 
-  /** It was started by a user, and is being created for the first time. */
+  /** The child's start was requested, and its first instance is being created. */
   STARTING,
 
-  /** It takes calls. */
+  /** The child is running and accepts calls. */
   ACTIVE,
 
-  /** It has ended by itself, and waits for its restart. */
+  /** The child crashed or its work loop returned, and it is waiting to be restarted. */
   RESTARTING,
 
-  /** No node runs it at the moment: the one that is responsible has not started it yet, or may not run it. */
+  /**
+   * The child is not running: the responsible node has not started it yet, or is not allowed to run
+   * it.
+   */
   MOVING,
 
-  /** It has ended by itself too often, and does not run until {@link Supervisor#restartChild}. */
+  /**
+   * The child exceeded its restart limit. It does not run until {@link Supervisor#restartChild} is
+   * called or a node joins.
+   */
   GIVEN_UP
 }

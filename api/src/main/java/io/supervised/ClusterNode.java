@@ -3,11 +3,11 @@ package io.supervised;
 import java.util.UUID;
 
 /**
- * A member of the cluster in one of its lives: a node that is started again under the same name is another
+ * One incarnation of a cluster member. A node that restarts under the same name is a different
  * {@code ClusterNode}.
  *
- * @param name the node's name, {@code supervised.node.name}; unique among the members at any one time
- * @param incarnation drawn at random when the node starts; never used again
+ * @param name the value of {@code supervised.node.name}, unique among the current members
+ * @param incarnation a random id that is generated when the node starts and never reused
  */
 public record ClusterNode(String name, UUID incarnation) {
 

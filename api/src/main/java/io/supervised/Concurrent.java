@@ -9,10 +9,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Lets calls of a method, or of all methods of a type, run beside all others of the same child: they wait for none, and none waits for
- * them, so they may overtake calls that the same thread has made before. The code must be thread-safe. They count for {@code
- * supervised.mailbox.capacity}; a child that stops waits for them as for any running call. An annotated method of an interface counts for
- * the class, and the other way round.
+ * Lets a method, or all methods of a type, run concurrently with other calls to the same child. The
+ * code must be thread-safe.
+ *
+ * <p>Concurrent calls neither wait for nor block other calls, so they can overtake earlier calls
+ * from the same thread. They count towards {@code supervised.mailbox.capacity}, and a stopping
+ * child waits for them as for any running call. An annotation on an interface method also applies
+ * to the implementing method, and vice versa.
  */
 @Documented
 @Retention(RUNTIME)

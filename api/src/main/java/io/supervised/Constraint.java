@@ -5,15 +5,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Where a child may run, if not anywhere. The first specification of a name decides for good: a name keeps its constraint also after
- * its child has ended, until the whole cluster begins anew.
+ * Restricts the nodes on which a child may run.
+ *
+ * <p>A name keeps the placement of its first start, even after the child is terminated, until the
+ * whole cluster restarts without a store. Only {@link Supervisor#move} changes it. A cluster
+ * supports at most 128 different placements.
  */
 public sealed interface Constraint {
 
   /**
-   * On one node as long as it is a member, else on another one until it is back.
+   * Prefers one node. While that node is not a member, the child runs on another one.
    *
-   * @param node name of the node, whether or not it is a member now
+   * @param node the node name, which need not be a current member
    */
   record OnNode(String node) implements Constraint {
 
@@ -24,9 +27,10 @@ public sealed interface Constraint {
   }
 
   /**
-   * On one node only. While it is no member the child does not run, and calls wait for it.
+   * Requires one node. While that node is not a member, the child does not run and calls wait until
+   * their deadlines.
    *
-   * @param node name of the node, whether or not it is a member now
+   * @param node the node name, which need not be a current member
    */
   record OnlyOn(String node) implements Constraint {
 
@@ -37,17 +41,17 @@ public sealed interface Constraint {
   }
 
   /**
-   * On nodes that have all these labels ({@code supervised.node.labels}). While there is none the child does not run, and calls wait
-   * for it.
+   * Requires a node with all the given labels ({@code supervised.node.labels}). While there is
+   * none, the child does not run and calls wait until their deadlines.
    *
-   * @param labels at least one
+   * @param labels at least one label
    */
   record WithLabels(Set<String> labels) implements Constraint {
 
     /**
-     * A constraint.
+     * Creates the constraint.
      *
-     * @param labels is copied
+     * @param labels the labels, which are copied
      */
     public WithLabels {
       labels = Set.copyOf(labels);
@@ -61,11 +65,12 @@ public sealed interface Constraint {
   }
 
   /**
-   * On the node of another child, wherever that is, and only where that one may run: while no node suits the other child, neither of
-   * them runs. The other one must have been started before, or be declared by a bean, for only then its place is settled; it may have
-   * ended since.
+   * Colocates a child with another child and inherits its constraint: while no node qualifies,
+   * neither runs. The other child must be declared by a bean or have been started before; it may
+   * have been terminated since.
    *
-   * @param child name of the other child; it must not be one that each node has of its own
+   * @param child the name of the other child, which must not be an
+   *     {@link Supervised#everyNode() everyNode} child
    */
   record NearTo(String child) implements Constraint {
 

@@ -9,12 +9,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * How long a call of a method may take, from when it is made until it has ended: on a method, or on the supervised class or the
- * interface for all methods that it declares itself. A method's own goes before that of a type, and what a class says before what its
- * interfaces say; {@link Child#within} goes before all. It holds whether the child is called by the class or by the interface; an
- * interface that several supervised beans implement speaks for itself alone. What happens at the deadline is said at {@link Child}.
+ * Sets the time limit of a call, from invocation to completion. On expiry the caller gets
+ * {@link NotExecutedException} or {@link OutcomeUnknownException}; see {@link Child}. Default:
+ * {@code supervised.call.deadline} (5 seconds).
  *
- * <p>Without it, {@code supervised.call.deadline} holds (default {@code PT5S}).
+ * <p>On a bean class or interface, the annotation applies to all methods that the type declares. A
+ * method's annotation overrides that of a type, a class overrides its interfaces, and
+ * {@link Child#within} overrides all of them. It takes effect whether the child is called through
+ * its class or an interface. Calls through an interface that several supervised beans implement use
+ * only the annotations of that interface.
  */
 @Documented
 @Retention(RUNTIME)
@@ -22,9 +25,9 @@ import java.lang.annotation.Target;
 public @interface Deadline {
 
   /**
-   * The time as a duration (as in {@code 5s}, or ISO-8601), longer than zero; for example {@code PT30S}. Any other text keeps the node from starting.
+   * The time limit. An invalid value fails the deployment.
    *
-   * @return the duration
+   * @return a positive duration such as {@code 30s} or {@code PT30S}
    */
   String value();
 }

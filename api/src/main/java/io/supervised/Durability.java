@@ -1,23 +1,35 @@
 package io.supervised;
 
 /**
- * When the state of a child is kept for the one that follows it, whatever its bean is: {@link Stateful}, or one with {@link Keep} on
- * fields. At an orderly stop it always is: before the child moves, before it is restarted by hand or with its group, and when its work
- * loop returns. With every durability, a crash on a living node goes back to the last answered call, unless
- * {@code supervised.bean.<name>.checkpoints} is false.
+ * Controls when the state of a child ({@link Keep} or {@link Stateful}) is replicated, so that the
+ * next instance can restore it.
+ *
+ * <p>With every durability, the state is replicated on a graceful stop: before passivation, a move,
+ * an explicit or group restart, and when the work loop returns. If the child crashes but its node
+ * survives, it resumes from the last answered call, unless
+ * {@code supervised.bean.<name>.checkpoints} is false. State survives a restart of the whole
+ * cluster only with a store.
  */
 public enum Durability {
-  /** At an orderly stop only. The death of a node loses what was changed since. */
+  /**
+   * Replicates only on a graceful stop or after a crash of the child. A node failure loses all
+   * changes since then. This is the default.
+   */
   HANDOFF,
 
   /**
-   * After each call, timer and message as well, before the caller gets the answer: all other members have the state by then, so that it
-   * survives the death of the node. A call takes the time of one more round trip to the slowest member; while a node joins, which is a member
-   * before it is part of the data grid, until it is. On a node without others it survives a crash of the child only. A call that ends its own
-   * child is answered when all members know of the end.
+   * Also replicates after each call, timer and message, before the reply is sent. An acknowledged
+   * change therefore survives a node failure, provided that there is another node or a store.
+   *
+   * <p>This adds one round trip to the slowest replica to the latency of a call that changes the
+   * state. While a node is joining, replies wait until it is part of the data grid. A call that
+   * terminates its own child is answered once the termination is replicated.
    */
   EACH_CALL,
 
-  /** Every {@link Supervised#saveEvery()} as well, in its turn among the calls. The death of a node loses what was changed since. */
+  /**
+   * Also replicates periodically between calls, every {@link Supervised#saveEvery()}. A node
+   * failure loses the changes since the last save.
+   */
   EVERY
 }

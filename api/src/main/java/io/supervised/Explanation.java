@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a child is where it is. Its {@code toString} is meant to be read.
+ * Explains the placement of a child; returned by {@link Supervisor#explain}. Its {@code toString}
+ * is human-readable.
  *
- * @param name the child's name, whether or not there is such a child
- * @param segment the part of the hash that the name belongs to; -1 for a child that each node has of its own
- * @param holder the node that is responsible for it; empty while the segment changes hands
- * @param candidates the members that may run it: eligible ones that suit its constraint; the one that it should run on first
- * @param moves the last changes of the holder that this node has seen, oldest first, at most 8
- * @param child what its owner told of the child; empty if there is none
- * @param why in words
+ * @param name the child's name; the child need not exist
+ * @param segment the segment to which the name belongs; -1 for an
+ *     {@link Supervised#everyNode() everyNode} child
+ * @param holder the node that owns the segment; empty during a handoff or failover
+ * @param candidates the eligible members that satisfy the child's constraint, preferred node first
+ * @param moves up to 8 recent ownership changes that this node observed, oldest first
+ * @param child the status of the child; empty if it does not exist or is passivated
+ * @param why a human-readable summary, whose wording may change between releases
  */
 public record Explanation(
     String name,
@@ -25,15 +27,15 @@ public record Explanation(
     String why) {
 
   /**
-   * An explanation.
+   * Creates an explanation.
    *
-   * @param name as above
-   * @param segment as above
-   * @param holder as above
-   * @param candidates is copied
-   * @param moves is copied
-   * @param child as above
-   * @param why as above
+   * @param name the child's name
+   * @param segment its segment
+   * @param holder the owner of the segment
+   * @param candidates the possible nodes, which are copied
+   * @param moves the ownership changes, which are copied
+   * @param child the status of the child
+   * @param why the summary
    */
   public Explanation {
     candidates = List.copyOf(candidates);
@@ -41,10 +43,10 @@ public record Explanation(
   }
 
   /**
-   * The holder of the segment has changed.
+   * A change of segment ownership.
    *
-   * @param at when this node heard of it, by its wall clock
-   * @param to the new holder; empty if nobody held it then
+   * @param at when this node observed the change, by its wall clock
+   * @param to the new owner; empty if the segment had none
    */
   public record Move(Instant at, Optional<ClusterNode> to) {}
 }

@@ -1,17 +1,17 @@
 package io.supervised;
 
 /**
- * The call did not run, because its child has ended by itself too often and was given up. See why in the message, mend it, and call
- * {@link Supervisor#restartChild}.
+ * The call did not run, because the child exceeded its restart limit and was given up. Correct the
+ * cause stated in the message, then call {@link Supervisor#restartChild}.
  */
 public class GivenUpException extends NotExecutedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public GivenUpException(String message) {
     super(message);

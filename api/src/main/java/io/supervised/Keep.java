@@ -8,15 +8,23 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * A field of a {@link Supervised} bean that belongs to the state of its child: its value is kept as {@link
- * Supervised#durability()} says, and set again in the instance that follows, after its {@code @PostConstruct} and before its first
- * call. For beans that need more than that there is {@link Stateful}; a bean can have one of both.
+ * Marks a field of a {@link Supervised} bean as part of the child's state. The value is replicated
+ * according to {@link Supervised#durability()}, and restored in the next instance after
+ * {@code @PostConstruct} and before the first call. For custom snapshots implement {@link Stateful}
+ * instead; a bean cannot use both.
  *
- * <p>The field must be an instance field that is not final; its value must be able to travel like an argument of a call: primitives,
- * strings, collections, records, anything serializable. Fields are known by their names: one that is new keeps the value that the
- * constructor gave it, and one that is gone is ignored. A value that the field can't take counts as a failed start.
+ * <p>The field must be neither static nor final. Its value is serialized like a call argument:
+ * primitives, strings, collections, records and other serializable types are supported. The whole
+ * state is limited to {@code supervised.state.max-size} (default: 1 MiB).
  *
- * <p>See also {@link AfterRestore} and {@link BeforeLastSnapshot}. Values are read between calls, but beside a {@link Run} method and {@link Concurrent} calls.
+ * <p>Fields are matched by name: a new field retains its initial value, and a removed field is
+ * ignored. If a saved value cannot be assigned to its field, the child fails to start.
+ *
+ * <p>Values are read between calls, but concurrently with a {@link Run} method and
+ * {@link Concurrent} calls.
+ *
+ * @see AfterRestore
+ * @see BeforeLastSnapshot
  */
 @Documented
 @Retention(RUNTIME)

@@ -1,17 +1,18 @@
 package io.supervised;
 
 /**
- * Nothing was done, because there is no child of that name; for {@code bean@node}, the child that each node has of its own, also
- * because no such node is a member, or was one since this node joined. Correct the name, or start the child.
+ * The call or operation did not run, because no child has that name. For an
+ * {@link Supervised#everyNode() everyNode} child, {@code bean@node}, it is also thrown if that node
+ * has not been a member since this node joined. Correct the name, or start the child.
  */
 public class NoSuchChildException extends NotExecutedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public NoSuchChildException(String message) {
     super(message);

@@ -1,14 +1,17 @@
 package io.supervised;
 
-/** The call did not run, surely; it is safe to make it again. */
+/**
+ * The call or operation certainly did not run, so it is safe to retry. Subclasses identify specific
+ * reasons.
+ */
 public class NotExecutedException extends SupervisedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public NotExecutedException(String message) {
     super(message);

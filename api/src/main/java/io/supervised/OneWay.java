@@ -8,9 +8,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a supervised bean, or of an interface of it, that callers do not wait for: called on an injected bean or on a
- * {@link Child#proxy} it is a {@link Child#cast}. It holds whether the child is called by the class or by the interface; an interface
- * that several supervised beans implement speaks for itself alone. The method returns nothing; on one with a result this has no effect.
+ * Marks a fire-and-forget method: calling it on an injected bean or a {@link Child#proxy} behaves
+ * like {@link Child#cast}. The caller does not wait, and an exception of the method is only logged.
+ * The method must return {@code void}; otherwise the deployment fails.
+ *
+ * <p>The annotation can be on the bean class's method or on an interface's. It takes effect whether
+ * the child is called through its class or an interface. Calls through an interface that several
+ * supervised beans implement use only the annotations of that interface.
  */
 @Documented
 @Retention(RUNTIME)

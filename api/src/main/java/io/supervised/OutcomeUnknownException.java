@@ -1,17 +1,18 @@
 package io.supervised;
 
 /**
- * The call was sent, and it can't be known whether it ran: the child's node died or fell silent, or the deadline passed before the
- * answer came. It does not begin to run any more once its deadline has passed. Make it again only if running it twice does no harm.
+ * The call was sent and may have run: the child's node failed or became unreachable, or the
+ * deadline expired before the reply arrived. The call does not start after its deadline, but may
+ * still be running. Retry only if it is idempotent.
  */
 public class OutcomeUnknownException extends SupervisedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public OutcomeUnknownException(String message) {
     super(message);

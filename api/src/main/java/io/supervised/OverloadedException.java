@@ -1,17 +1,18 @@
 package io.supervised;
 
 /**
- * The call did not run, because too many others wait for the same child, or run on its node. Make it again later, and fewer at a
- * time.
+ * The call did not run, because too many calls are queued for the child
+ * ({@code supervised.mailbox.capacity}) or running on its node. Retry later with fewer concurrent
+ * calls.
  */
 public class OverloadedException extends NotExecutedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public OverloadedException(String message) {
     super(message);

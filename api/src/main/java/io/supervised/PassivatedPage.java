@@ -13,8 +13,8 @@ public record PassivatedPage(List<PassivatedChild> children, Optional<String> ne
   /**
    * Creates a page.
    *
-   * @param children is copied
-   * @param next as above
+   * @param children the children, which are copied
+   * @param next the cursor of the next page
    */
   public PassivatedPage {
     children = List.copyOf(children);

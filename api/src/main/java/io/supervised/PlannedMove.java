@@ -1,11 +1,11 @@
 package io.supervised;
 
 /**
- * A child that is not where it should be, and will move there.
+ * A pending move of a child; see {@link Supervisor#planRebalance}.
  *
  * @param child the child's name
- * @param from the node that is responsible for it now
- * @param to the node that is to be
- * @param reason why, in words: for instance that a node has joined, or is drained, or that the child is to run on that node
+ * @param from the node that is currently responsible for it
+ * @param to the destination node
+ * @param reason a human-readable reason, such as a join, a drain or a placement constraint
  */
 public record PlannedMove(String child, ClusterNode from, ClusterNode to, String reason) {}

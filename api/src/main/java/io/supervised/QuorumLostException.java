@@ -1,17 +1,18 @@
 package io.supervised;
 
 /**
- * Nothing ran, because this node can't reach enough of the others to know that no other node runs the child. It is safe to try
- * again: here once {@link Supervisor#hasQuorum()} is true, or on another node.
+ * The call or operation did not run, because this node has lost quorum, for example on the minority
+ * side of a network partition. It is safe to retry on another node, or here once
+ * {@link Supervisor#hasQuorum()} returns true.
  */
 public class QuorumLostException extends NotExecutedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public QuorumLostException(String message) {
     super(message);

@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
  *
  * <p>The declaration is not checked. A change that the method makes anyway is saved with the next snapshot, and lost by a crash or rollback
  * before that. With {@link Durability#EACH_CALL} the reply still waits until the last snapshot is replicated. An annotation on a method of an
- * interface counts for the class.
+ * interface also applies to the class.
  */
 @Documented
 @Retention(RUNTIME)

@@ -8,10 +8,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method of a supervised bean that takes messages: {@link Child#send} calls the one whose only parameter fits the
- * message, and of several the one with the most specific type. The method has exactly one parameter, and is neither private nor
- * static; what it returns is of no interest. An annotated method of an interface
- * counts for the class, and the other way round.
+ * Marks a message handler of a supervised bean. {@link Child#send} invokes the handler with the
+ * most specific parameter type that accepts the message, and ignores its result.
+ *
+ * <p>The method must have exactly one parameter and be neither private nor static; otherwise the
+ * deployment fails. An annotation on an interface method also applies to the implementing method,
+ * and vice versa.
  */
 @Documented
 @Retention(RUNTIME)

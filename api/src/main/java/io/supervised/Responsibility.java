@@ -1,10 +1,10 @@
 package io.supervised;
 
 /**
- * Who is responsible for a name, and how sure that is.
+ * The node that is responsible for a name; returned by {@link Supervisor#responsibleFor}.
  *
- * @param node the node
- * @param authoritative whether the node that was asked is with the quorum; if not, this is what it knew when it lost it, and
- *     another node may be responsible by now
+ * @param node the responsible node
+ * @param authoritative whether the queried node has quorum; if false, this is its last known owner
+ *     and may be stale
  */
 public record Responsibility(ClusterNode node, boolean authoritative) {}

@@ -1,21 +1,28 @@
 package io.supervised;
 
 /**
- * When a child that has ended by itself is started again, on the same node and after a pause. It has ended by itself when its work loop
- * has returned (a normal end), or when its constructor, {@code @PostConstruct}, its work loop or a called method has thrown what is not
- * an answer (a crash; see {@link Supervised#keepOn()}). A child that was stopped with its node, or moved, always goes on elsewhere.
+ * The restart policy: whether a child is restarted after a normal exit or a crash. Restarts happen
+ * on the same node, with exponential backoff.
+ *
+ * <p>A child exits normally when its work loop returns. It crashes when its constructor,
+ * {@code @PostConstruct} method or work loop throws, or when a called method throws an unexpected
+ * exception (see {@link Supervised#keepOn()}). After a move or a graceful shutdown of its node, a
+ * child continues on another node with every policy.
  */
 public enum Restart {
 
-  /** Always, up to {@link Supervised#maxRestarts()}. The default. */
+  /** Always restarts the child, up to {@link Supervised#maxRestarts()}. This is the default. */
   PERMANENT,
 
-  /** After a crash, up to {@link Supervised#maxRestarts()}. After a normal end it is over, as if terminated. */
+  /**
+   * Restarts the child after a crash, up to {@link Supervised#maxRestarts()}. A normal exit
+   * terminates it.
+   */
   TRANSIENT,
 
   /**
-   * Never: once it has ended, or its node has died, it is over, as if terminated. It does move, when nodes join or leave in
-   * order.
+   * Never restarts the child: a normal exit, a crash or a failure of its node terminates it. It
+   * still moves when nodes join or shut down gracefully.
    */
   TEMPORARY
 }

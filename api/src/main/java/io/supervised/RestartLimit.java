@@ -3,8 +3,8 @@ package io.supervised;
 import java.time.Duration;
 
 /**
- * How often a child may be started again. One restart more than that within the window, and it is given up. Restarts are counted for
- * each child, on whichever nodes they were.
+ * The maximum number of restarts within a time window. A child that exceeds it is given up.
+ * Restarts are counted per child, across all nodes.
  *
  * @param maxRestarts 0 to 1000, or {@link Supervised#UNLIMITED}
  * @param window 1 ms to 1 day
@@ -12,21 +12,17 @@ import java.time.Duration;
 public record RestartLimit(int maxRestarts, Duration window) {
 
   /**
-   * A limit.
+   * Creates a limit.
    *
    * @param maxRestarts 0 to 1000, or {@link Supervised#UNLIMITED}
    * @param window 1 ms to 1 day
-   * @throws IllegalArgumentException if the number or the window is out of bounds
+   * @throws IllegalArgumentException if the number or the window is out of range
    */
   public RestartLimit {
     SpecRules.restartLimit(maxRestarts, window);
   }
 
-  /**
-   * Whether a child is never given up.
-   *
-   * @return true if there is no limit
-   */
+  /** {@return whether any number of restarts is allowed} */
   public boolean isUnlimited() {
     return maxRestarts == Supervised.UNLIMITED;
   }

@@ -8,16 +8,20 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Marks the work loop of a supervised bean: a method without parameters that runs on a thread of its own, on the owner,
- * from the end of {@code @PostConstruct} until the child stops.
+ * Marks the work loop of a supervised bean. The method runs on a dedicated thread on the child's
+ * node, concurrently with calls, from the end of initialization until the child stops.
  *
- * <p>To stop the child the supervisor interrupts the thread and waits for the method to return, at most for {@code
- * supervised.node.child-stop-timeout} (default {@code PT10S}), before {@code @PreDestroy} runs. If it does not return in
- * that time it is abandoned, without {@code @PreDestroy} and with a warning that shows where it stands.
+ * <p>To stop the child, the supervisor interrupts the thread and waits up to
+ * {@link Supervised#shutdownTimeout()} (default: 10 seconds) for the method to return, then invokes
+ * {@code @PreDestroy}. On timeout it abandons the instance without {@code @PreDestroy} and logs the
+ * thread's stack trace.
  *
- * <p>Returning before that is a normal end of the child, throwing anything a crash; {@link Supervised#restart()} says whether it
- * starts again. A child that has nothing more to do waits for its interrupt. At most one method
- * of a bean carries this annotation, and it is neither private nor static.
+ * <p>Returning earlier is a normal exit, and throwing is a crash; {@link Supervised#restart()}
+ * determines whether the child restarts. A loop that has no more work should block until it is
+ * interrupted.
+ *
+ * <p>A bean can have one such method, which must have no parameters and be neither private nor
+ * static; otherwise the deployment fails.
  */
 @Documented
 @Retention(RUNTIME)

@@ -1,8 +1,14 @@
 package io.supervised;
 
-/** A task that {@link ChildContext#schedule} or {@link ChildContext#scheduleEvery} has taken. Thread-safe. */
+/**
+ * A handle to a task scheduled with {@link ChildContext#schedule} or
+ * {@link ChildContext#scheduleEvery}. Thread-safe.
+ */
 public interface Scheduled {
 
-  /** Begins no further run. A run that has begun goes on. Has no effect once all runs are over. */
+  /**
+   * Cancels all future runs, without interrupting a run in progress. Has no effect if no runs
+   * remain.
+   */
   void cancel();
 }

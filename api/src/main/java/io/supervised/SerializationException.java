@@ -1,29 +1,29 @@
 package io.supervised;
 
 /**
- * A value can't travel between nodes, or may not be read from another one: an object in it is of a class that is not
- * serializable, not on the list of classes for calls, or unknown to the node that reads it, or the value is too large.
+ * A value cannot be serialized or deserialized. It is too large, or contains an object whose class
+ * is not serializable, not on the allow list, or missing on the receiving node.
  *
- * <p>Trying again does not help. The message says what to correct: the class {@link #typeName()}, which {@link #path()} leads
- * to, the signature of the bean's method, or the configuration. If the path begins with an argument, the method did not run; if
- * it begins with the result, it did.
+ * <p>Retrying does not help. The message states whether to correct the class ({@link #typeName()}),
+ * the method signature or the configuration. If {@link #path()} starts with an argument, the method
+ * did not run; if it starts with the result, it did.
  */
 public final class SerializationException extends SupervisedException {
 
   private static final long serialVersionUID = 1L;
 
-  /** The class that is the obstacle. */
+  /** The name of the offending class. */
   private final String typeName;
 
-  /** From the argument or result to the obstacle. */
+  /** The path from the argument or result to the offending object. */
   private final String path;
 
   /**
-   * Makes an exception without a cause.
+   * Creates an exception without a cause.
    *
-   * @param message id, fact, value, and what to do
-   * @param typeName the class that is the obstacle, or {@code unknown}
-   * @param path from the argument or result to the obstacle
+   * @param message the detail message, starting with a message id
+   * @param typeName the name of the offending class, or {@code unknown}
+   * @param path the path from the argument or result to the offending object
    */
   public SerializationException(String message, String typeName, String path) {
     super(message);
@@ -32,12 +32,12 @@ public final class SerializationException extends SupervisedException {
   }
 
   /**
-   * Makes an exception with a cause.
+   * Creates an exception with a cause.
    *
-   * @param message id, fact, value, and what to do
-   * @param typeName the class that is the obstacle, or {@code unknown}
-   * @param path from the argument or result to the obstacle
-   * @param cause what led to it
+   * @param message the detail message, starting with a message id
+   * @param typeName the name of the offending class, or {@code unknown}
+   * @param path the path from the argument or result to the offending object
+   * @param cause the cause
    */
   public SerializationException(String message, String typeName, String path, Throwable cause) {
     super(message, cause);
@@ -46,17 +46,15 @@ public final class SerializationException extends SupervisedException {
   }
 
   /**
-   * The name of the class that is the obstacle, as {@link Class#getTypeName()} gives it; {@code unknown} if the bytes don't
-   * tell.
-   *
-   * @return for example {@code com.acme.Engine}
+   * {@return the name of the offending class, in the format of {@link Class#getTypeName()}} It is
+   * {@code unknown} if the class cannot be determined.
    */
   public String typeName() {
     return typeName;
   }
 
   /**
-   * Where the obstacle is: from the argument or result on, through fields and elements, as far as it is known.
+   * Returns the path from the argument or result to the offending object, as far as it is known.
    *
    * @return for example {@code argument 2 -> order -> lines[3] -> engine}
    */

@@ -1,19 +1,15 @@
 package io.supervised;
 
-/** What became of one child of {@link Supervisor#startChildren}. */
+/** The outcome of {@link Supervisor#startChildren} for one child. */
 public sealed interface StartResult {
 
-  /**
-   * The child's name.
-   *
-   * @return the name
-   */
+  /** {@return the name of the child} */
   String name();
 
   /**
-   * It was not there, and is now.
+   * The child did not exist and was started.
    *
-   * @param child the child
+   * @param child the new child
    */
   record Started(Child<?> child) implements StartResult {
 
@@ -24,10 +20,10 @@ public sealed interface StartResult {
   }
 
   /**
-   * It was there already, from an equal specification.
+   * The child already existed with an equal specification.
    *
-   * @param child the child
-   * @param node which was responsible for it when it was asked, and has said so
+   * @param child the existing child
+   * @param node the responsible node that answered the request
    */
   record AlreadyStarted(Child<?> child, ClusterNode node) implements StartResult {
 
@@ -38,10 +34,10 @@ public sealed interface StartResult {
   }
 
   /**
-   * It was not started, or that is not known.
+   * The start failed, or its outcome is unknown.
    *
    * @param name the child's name
-   * @param why what {@link Supervisor#startChild} would have thrown
+   * @param why the exception that {@link Supervisor#startChild} would have thrown
    */
   record Rejected(String name, RuntimeException why) implements StartResult {}
 }

@@ -1,27 +1,28 @@
 package io.supervised;
 
 /**
- * The node could not start or join: a setting is wrong, the ports are taken, or the cluster refused it. Nothing is left
- * running. Correct what the message names and start again.
+ * The node could not start or join, for example because a setting is invalid, its ports are in use
+ * or the cluster refused it. Nothing is left running. Correct the cause stated in the message, and
+ * restart the node.
  */
 public class StartupException extends SupervisedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception without a cause.
+   * Creates an exception without a cause.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public StartupException(String message) {
     super(message);
   }
 
   /**
-   * Makes an exception with a cause.
+   * Creates an exception with a cause.
    *
-   * @param message id, fact, value, and what to do
-   * @param cause what led to it
+   * @param message the detail message, starting with a message id
+   * @param cause the cause
    */
   public StartupException(String message, Throwable cause) {
     super(message, cause);

@@ -3,48 +3,57 @@ package io.supervised;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Supervised} bean whose children have state that outlives their instances: it goes with them when they move to another
- * node, and survives as much as {@link Supervised#durability()} says. {@link Keep} does the same for plain fields.
+ * Implemented by a {@link Supervised} bean that saves and restores its state as a snapshot. The
+ * state moves with the child, and survives failures according to {@link Supervised#durability()}.
+ * For plain fields use {@link Keep} instead.
  *
- * <p>The newest snapshot that was kept is offered to each next instance of the child, after its {@code @PostConstruct} and before its
- * first call, timer or work loop, until the child is terminated or has ended for good. If {@code restore} throws, the start has failed, as if
- * {@code @PostConstruct} had thrown: the child is tried again and given up beyond its limit, and the state stays and is offered again.
+ * <p>Until the child is terminated, each new instance receives the latest saved snapshot after
+ * {@code @PostConstruct} and before its first call, timer or work loop. If {@code restore} throws,
+ * the start fails as if {@code @PostConstruct} had thrown and counts towards the restart limit. The
+ * snapshot is retained for the next attempt.
  *
- * <p>Both methods are called between calls, one at a time, but beside a {@link Run} method and {@link Concurrent} calls: what these change
- * must be safe to read. They count towards the time that the child may take to start or to stop.
+ * <p>The supervisor invokes these methods one at a time between calls, but concurrently with a
+ * {@link Run} method and {@link Concurrent} calls, so data shared with those needs synchronization.
+ * Their duration counts towards the child's start and shutdown time.
  *
- * @param <S> type of the snapshot; it must be able to travel like an argument of a call, in at most {@code supervised.state.max-size}
- *     bytes (default: 1 MiB)
+ * @param <S> the snapshot type; it is serialized like a call argument, to at most
+ *     {@code supervised.state.max-size} bytes (default: 1 MiB)
  */
 public interface Stateful<S> {
 
   /**
-   * The state at this moment. It must change nothing: it may be asked for at any time between calls, and more often than the durability
-   * says. A child that is about to move may be asked twice, first while it goes on, so that little is left to be kept in its silence. A
-   * snapshot that throws, cannot be serialized or is too large is logged, and prevents voluntary stops until one succeeds;
-   * after a call, with {@link Durability#EACH_CALL}, the child has crashed, and the caller gets an {@link
-   * OutcomeUnknownException}.
+   * Returns the current state. This method must have no side effects, because the supervisor may
+   * invoke it at any time between calls, regardless of the durability: by default after each call,
+   * and up to twice for a handoff to shorten the downtime.
    *
-   * @return what {@link #restore} needs; null to keep nothing, so that the next instance begins without state
+   * <p>If it throws, or the snapshot is not serializable or too large, the failure is logged and
+   * the child is not passivated, moved or explicitly restarted until a snapshot succeeds. After a
+   * call with {@link Durability#EACH_CALL}, the child crashes instead and the caller gets
+   * {@link OutcomeUnknownException}. An {@link Atomic} call is rolled back.
+   *
+   * @return the snapshot, or null to let the next instance start without state
    */
   @Nullable
   S snapshot();
 
   /**
-   * Goes on from a snapshot, whatever version of the bean wrote it. A rollback also calls it, on the running instance; if that does
-   * not reproduce the snapshot, the instance is replaced by a new one.
+   * Replaces the state of this instance with a snapshot. A rollback also invokes this method, on
+   * the running instance; if that does not reproduce the snapshot, the supervisor replaces the
+   * instance.
    *
-   * @param state what {@link #snapshot} has returned, as a copy
+   * @param state a copy of a value that {@link #snapshot} returned, possibly in an older version of
+   *     the bean
    */
   void restore(S state);
 
   /**
-   * Goes on from a snapshot that says which version of the bean wrote it. This is the method that is called; unless it is overridden it
-   * calls {@link #restore(Object)}. A state of a higher version than that of the bean is never given to it: its child waits, and is tried
-   * again, here or on a node whose bean knows it.
+   * Restores a versioned snapshot. The supervisor invokes this method, which by default delegates
+   * to {@link #restore(Object)}; override it to migrate older states. It never receives a state of
+   * a higher version: the child waits for a node that supports that version.
    *
-   * @param state what {@link #snapshot} has returned, as a copy
-   * @param version the {@link Supervised#stateVersion()} of the bean that wrote it, at most that of this one
+   * @param state a copy of a value that {@link #snapshot} returned
+   * @param version the {@link Supervised#stateVersion()} that wrote the snapshot, at most that of
+   *     this bean
    */
   default void restore(S state, int version) {
     restore(state);

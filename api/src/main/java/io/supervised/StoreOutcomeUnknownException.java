@@ -2,7 +2,7 @@ package io.supervised;
 
 /**
  * The call or operation ran, but the store has not confirmed its change, and {@code supervised.store.on-failure} is {@code refuse}. The change
- * stays in memory and is stored when the store recovers; it may be lost if all nodes stop before that. Retry only if running it twice does no harm.
+ * stays in memory and is stored when the store recovers; it may be lost if all nodes stop before that. Retry only if it is idempotent.
  */
 public class StoreOutcomeUnknownException extends OutcomeUnknownException {
 
@@ -11,7 +11,7 @@ public class StoreOutcomeUnknownException extends OutcomeUnknownException {
   /**
    * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public StoreOutcomeUnknownException(String message) {
     super(message);

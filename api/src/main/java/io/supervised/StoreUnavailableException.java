@@ -11,7 +11,7 @@ public class StoreUnavailableException extends NotExecutedException {
   /**
    * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public StoreUnavailableException(String message) {
     super(message);

@@ -1,18 +1,20 @@
 package io.supervised;
 
 /**
- * What the end of one child of a {@link Supervised#group() group} means for the others. Ends that count are crashes, returns of the work
- * loop that lead to a restart, and the death of the child's node; a child that moves, is terminated or restarted by a user, or is {@link
- * Restart#TEMPORARY}, concerns no other.
+ * Determines which other children of a {@link Supervised#group() group} restart when one fails.
+ *
+ * <p>A crash, a node failure, or a return of the work loop that leads to a restart triggers the
+ * strategy. A move, an explicit termination or restart, or the exit of a {@link Restart#TEMPORARY}
+ * child does not.
  */
 public enum Strategy {
 
-  /** Nothing: the group is started in order, and given up as one. */
+  /** Restarts only the failed child. The group still starts in order and is given up as a whole. */
   ONE_FOR_ONE,
 
-  /** All others are stopped, in reverse order, and then all are started in order. */
+  /** Stops all other children in reverse order, then starts the whole group in order. */
   ONE_FOR_ALL,
 
-  /** Those after it are stopped, in reverse order, and then it and they are started in order. */
+  /** Stops the children after the failed one in reverse order, then starts it and them in order. */
   REST_FOR_ONE
 }

@@ -9,18 +9,27 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Declares a bean whose instances run on one node of the cluster each: the supervisor creates them there, calls
- * {@code @PostConstruct}, and starts them again elsewhere when their node leaves or dies.
+ * Declares a bean whose instances, called children, each run on one node of the cluster. The
+ * supervisor creates each child, restarts it after a crash, and fails it over when its node leaves
+ * or fails. With the default attributes, the bean is a cluster singleton.
  *
- * <p>Whoever asks the container for the bean gets a stub, on every node; the constructor, injection and life-cycle
- * methods of the real instance run on its owner alone. A call on the stub reaches the instance wherever it runs, as {@link
- * Child} says.
+ * <p>On every node, the container injects a stub that routes calls to the child with the guarantees
+ * described at {@link Child}. The constructor, injection and lifecycle callbacks of the real
+ * instance run only on the child's node.
  *
- * <p>The class must be concrete and extensible: an interface, an abstract or final class, a record, an enum, a final
- * instance method that is not private, a public instance field, an observer method, a producer, an explicit scope or an
- * EJB annotation is a definition error. All of them are reported together when the application starts.
+ * <p>The class must be concrete and extensible. The following are definition errors, which are
+ * reported together at deployment:
  *
- * <p>The annotation may also come through a stereotype of the application's own. It is not inherited by subclasses.
+ * <ul>
+ *   <li>an interface, record, enum, or an abstract, sealed, final or inner class;
+ *   <li>a non-private final instance method, or a public instance field;
+ *   <li>a producer, a disposer, an explicit scope or an EJB annotation;
+ *   <li>an observer method, unless it is a synchronous observer of a
+ *       {@linkplain io.supervised.event cluster event} and has no other parameter.
+ * </ul>
+ *
+ * <p>Durations are written with a unit ({@code 5s}) or in ISO-8601 ({@code PT5S}). The annotation
+ * can also be applied through a stereotype. Subclasses do not inherit it.
  */
 @Stereotype
 @Documented
@@ -28,208 +37,266 @@ import java.lang.annotation.Target;
 @Target(TYPE)
 public @interface Supervised {
 
-  /** For {@link #maxRestarts()}: a child is never given up. */
+  /** Value of {@link #maxRestarts()} that allows any number of restarts. */
   int UNLIMITED = -1;
 
   /**
-   * For {@link #maxRestarts()}: what {@code supervised.defaults.max-restarts} says. If that is not set either, 3 for a bean with a
-   * {@link #restartWindow()}, and {@link #UNLIMITED} for others.
+   * Value of {@link #maxRestarts()} that defers to {@code supervised.defaults.max-restarts}. If
+   * that key is not set, the limit is 3 for a bean with a non-default {@link #restartWindow()}, and
+   * {@link #UNLIMITED} otherwise.
    */
   int AS_CONFIGURED = -2;
 
   /**
-   * Name of the bean, unique in the cluster: one to 200 characters, letters, digits and {@code
-   * . _ -}. Default: the simple class name with its first letter in lower case.
+   * The name of the bean, unique in the cluster. Default: the simple class name with a lower-case
+   * first letter.
    *
-   * @return the name, or the empty string for the default
+   * @return 1 to 200 of the characters {@code A-Z a-z 0-9 . _ -}, or the empty string for the
+   *     default
    */
   String name() default "";
 
   /**
-   * How many children the bean has, at least 1. One child carries the bean's name; more carry {@code name-0} to {@code
-   * name-(n-1)} and are spread over the nodes. Not together with {@link #everyNode()}. Config: {@code
-   * supervised.bean.<name>.instances}. Default: 1.
+   * The number of children. A single child has the bean's name; several are named {@code name-0} to
+   * {@code name-(n-1)} and are distributed over the nodes. Cannot be combined with
+   * {@link #everyNode()}.
    *
-   * @return the number of children
+   * <p>Default: 1. Configuration key: {@code supervised.bean.<name>.instances}.
+   *
+   * @return at least 1
    */
   int instances() default 1;
 
   /**
-   * Whether every node runs a child of its own, named {@code name@node}, for as long as it is a member. Config: {@code
-   * supervised.bean.<name>.every-node}. Default: false.
+   * Whether each member runs its own child, named {@code name@node}. Such a child never moves or
+   * fails over.
    *
-   * @return true for one child on each node
+   * <p>Default: false. Configuration key: {@code supervised.bean.<name>.every-node}.
+   *
+   * @return true for one child per node
    */
   boolean everyNode() default false;
 
   /**
-   * Whether the children start by themselves with the cluster. A bean that does not start is known to the supervisor
-   * and runs nowhere. Config: {@code supervised.bean.<name>.auto-start}. Default: true.
+   * Whether the children start automatically with the cluster. If false, start them with
+   * {@link Supervisor#startChild}.
+   *
+   * <p>Default: true. Configuration key: {@code supervised.bean.<name>.auto-start}.
    *
    * @return true to start with the cluster
    */
   boolean autoStart() default true;
 
   /**
-   * Whether a child starts when it is first called, by whatever name: {@code supervisor.child(Cart.class, "cart-7")} needs no {@link
-   * Supervisor#startChild} before. However many callers begin at the same moment, on whichever nodes, it starts once, and their calls
-   * wait for that. None starts by itself with the cluster. After {@link Supervisor#terminateChild} the next call starts a new one. Not
-   * together with {@link #everyNode()} or {@link #instances()}. Default: false.
+   * Whether the first call to a name starts a child, without {@link Supervisor#startChild}.
+   * Concurrent first calls from any nodes start one child and wait for it. No child starts with the
+   * cluster, and after {@link Supervisor#terminateChild} the next call starts a new one. Cannot be
+   * combined with {@link #everyNode()} or {@link #instances()}.
    *
-   * <p>If a start fails, the waiting calls get an {@link ActivationFailedException}, and only the next call tries again. The usual restarts apply
-   * instead with a {@link #maxRestarts() limit}, and to a child with a work loop or timers that was not started by a call.
+   * <p>If a start fails, the waiting calls get {@link ActivationFailedException}, and only the next
+   * call retries. The restart policy applies instead if there is a {@link #maxRestarts() limit}, or
+   * if the child has a work loop or timers and was not started by a call.
    *
-   * @return true to start children when they are called
+   * <p>Default: false.
+   *
+   * @return true to start children on their first call
    */
   boolean onDemand() default false;
 
   /**
-   * Which names children that start {@link #onDemand()} may have, so that a wrong one is answered with {@link NoSuchChildException} and
-   * starts nothing. Default: any.
+   * The names that an {@link #onDemand()} child may have. A call to any other name throws
+   * {@link NoSuchChildException} and starts nothing. Default: any name.
    *
-   * @return a regular expression for the whole name, as users of the child's supervisor call it
+   * @return a regular expression that must match the whole name, without the supervisor prefix
    */
   String names() default ".*";
 
   /**
-   * How long a child that started {@link #onDemand()} may be unused before it ends for good, with its state, as by {@link
-   * Supervisor#terminateChild}. Calls and whatever it does by the clock are use. A call that comes at that moment is not lost: it starts the
-   * next one. Config, if there is a value here: {@code supervised.bean.<name>.expire-after}. Default: never.
+   * The idle time after which an {@link #onDemand()} child is terminated and its state is deleted,
+   * as by {@link Supervisor#terminateChild}. Calls and scheduled runs reset the idle time. A call
+   * that arrives during expiry starts a new child.
    *
-   * @return a duration (as in {@code 5s}, or ISO-8601) of a second to 365 days, or the empty string for never
+   * <p>Default: never. If set here, {@code supervised.bean.<name>.expire-after} overrides it.
+   *
+   * @return 1 second to 365 days, or the empty string for never
    */
   String expireAfter() default "";
 
   /**
-   * How long a child that started {@link #onDemand()} may be unused before it is passivated: its instance ends, and the next call by
-   * its name starts another one with the same bean, specification and state. It needs {@link Keep} or {@link Stateful}. Meanwhile it takes the memory of its state
-   * alone, and is listed only by {@link Supervisor#passivatedChildren}; scheduled tasks end with the instance. Not together with {@link
-   * #expireAfter()}. Config, if there is a value here: {@code supervised.bean.<name>.passivate-after}. Default: never.
+   * The idle time after which an {@link #onDemand()} child is passivated. Its instance and
+   * scheduled tasks are destroyed, and the next call activates it with the same bean, specification
+   * and state. A passivated child uses memory only for its saved state, and is listed only by
+   * {@link Supervisor#passivatedChildren}. Requires {@link Keep} or {@link Stateful}, and cannot be
+   * combined with {@link #expireAfter()}.
    *
-   * @return a duration (as in {@code 5s}, or ISO-8601) of a second to 365 days, or the empty string for never
+   * <p>Default: never. If set here, {@code supervised.bean.<name>.passivate-after} overrides it.
+   *
+   * @return 1 second to 365 days, or the empty string for never
    */
   String passivateAfter() default "";
 
   /**
-   * How many children of this bean that started {@link #onDemand()} may be awake on a node. If there are more, those that were used least
-   * recently sleep as by {@link #passivateAfter()}. The node looks twice a second, so that there can be more for a moment, and children
-   * that are at work stay awake. It needs {@link Keep} or {@link Stateful}. Not together with {@link #expireAfter()}. Config, if children of
-   * this bean sleep: {@code supervised.bean.<name>.max-active}. Default: no limit.
+   * The maximum number of active {@link #onDemand()} children of this bean per node. Above it, the
+   * node passivates the least recently used ones; see {@link #passivateAfter()}. This is a soft
+   * limit: it is checked twice per second, and busy children stay active. Requires {@link Keep} or
+   * {@link Stateful}, and cannot be combined with {@link #expireAfter()}.
    *
-   * @return a number from 1 on
+   * <p>Default: no limit. If the bean uses passivation, {@code supervised.bean.<name>.max-active}
+   * overrides it.
+   *
+   * @return at least 1
    */
   int maxActive() default Integer.MAX_VALUE;
 
   /**
-   * When a child is started again after it has ended by itself. Config: {@code supervised.bean.<name>.restart}; {@link
-   * ChildSpec.Builder#restart} goes before both. Default: {@link Restart#PERMANENT}.
+   * Whether a child is restarted after a crash or a normal exit.
    *
-   * @return the rule
+   * <p>Default: {@link Restart#PERMANENT}. Configuration key:
+   * {@code supervised.bean.<name>.restart}. {@link ChildSpec.Builder#restart} overrides both.
+   *
+   * @return the restart policy
    */
   Restart restart() default Restart.PERMANENT;
 
   /**
-   * How often a child may be started again within the {@link #restartWindow()}, on whichever nodes, after it has ended by itself,
-   * crashes by calls included. One end more, and it is given up: it does not run, {@link Supervisor#children} shows why, calls to it fail
-   * at once with {@link GivenUpException}, and {@code @ChildGivenUp} is fired. It starts again with {@link Supervisor#restartChild}, and
-   * when a node joins the cluster. The other children go on. The death of a node does not count. Config: {@code
-   * supervised.bean.<name>.max-restarts}; {@link ChildSpec.Builder#maxRestarts} goes before both. Default: {@link #AS_CONFIGURED}, which
-   * means no limit unless something is configured.
+   * The maximum number of restarts of a child within {@link #restartWindow()}, counted across all
+   * nodes. Crashes caused by calls count; node failures do not.
    *
-   * @return 0 to 1000, {@link #UNLIMITED}, or {@link #AS_CONFIGURED}
+   * <p>A child that exceeds the limit is given up: it stops running, {@link Supervisor#children}
+   * shows the reason, calls fail immediately with {@link GivenUpException}, and
+   * {@code @ChildGivenUp} is fired. It starts again on {@link Supervisor#restartChild} or when a
+   * node joins. Children outside its {@link #group()} are not affected.
+   *
+   * <p>Default: {@link #AS_CONFIGURED}, which is unlimited unless configured otherwise.
+   * Configuration key: {@code supervised.bean.<name>.max-restarts}.
+   * {@link ChildSpec.Builder#maxRestarts} overrides both.
+   *
+   * @return 0 to 1000, {@link #UNLIMITED} or {@link #AS_CONFIGURED}
    */
   int maxRestarts() default AS_CONFIGURED;
 
   /**
-   * The time in which {@link #maxRestarts()} are allowed, by the wall clocks of the child's nodes. A child that takes longer than that to
-   * fail so often, since its starts are slow, is never given up: it is started again after ever longer pauses, up to {@code
-   * supervised.restart.backoff-max}. Config: {@code supervised.bean.<name>.restart-window}. Default: 5 s.
+   * The period in which {@link #maxRestarts()} is counted, by the wall clocks of the child's nodes.
+   * A child that fails too slowly to reach the limit is never given up; it is restarted with
+   * exponential backoff, up to {@code supervised.restart.backoff-max}.
    *
-   * @return a duration (as in {@code 5s}, or ISO-8601), 1 ms to 1 day
+   * <p>Default: 5 seconds. Configuration key: {@code supervised.bean.<name>.restart-window}.
+   *
+   * @return 1 ms to 1 day
    */
   String restartWindow() default "PT5S";
 
   /**
-   * How long a child may take to stop: its running call, its work loop and {@code @PreDestroy} together. After that its threads are
-   * interrupted, and soon after left to themselves; the child counts as stopped. Config: {@code
-   * supervised.bean.<name>.shutdown-timeout}; {@link ChildSpec.Builder#shutdownTimeout} goes before both. Default: {@code
-   * supervised.node.child-stop-timeout}.
+   * Limits the total time for the running call, the work loop and {@code @PreDestroy} to finish
+   * when a child stops. On timeout the supervisor interrupts its threads, abandons them 500 ms
+   * later, and treats the child as stopped.
    *
-   * @return a duration (as in {@code 5s}, or ISO-8601) longer than zero, at most 365 days, or the empty string for the default
+   * <p>Default: {@code supervised.node.child-stop-timeout} (10 seconds). Configuration key:
+   * {@code supervised.bean.<name>.shutdown-timeout}. {@link ChildSpec.Builder#shutdownTimeout}
+   * overrides both.
+   *
+   * @return a positive duration of at most 365 days, or the empty string for the default
    */
   String shutdownTimeout() default "";
 
   /**
-   * Whether a child may be moved for the sake of balance: when a node joins or takes its share again, or {@link Supervisor#rebalance()}
-   * is called. {@code when-idle} waits until no call, no result that is still to come, and nothing that is due by the clock is
-   * interrupted by it, however long that takes. A duration waits no longer than that, and then stops the child as {@link
-   * #shutdownTimeout()} says; {@code PT0S} does not wait. {@code never} keeps the child where it is. A {@link Run} method has no end to
-   * wait for: it is asked to end as at each stop. A node that leaves or is drained gives its children away in any case. Config: {@code
-   * supervised.bean.<name>.rebalance}. Default: {@code when-idle}.
+   * When a child may be moved for rebalancing, which follows a join, {@link Supervisor#resume()} or
+   * {@link Supervisor#rebalance()}.
    *
-   * @return {@code when-idle}, {@code never}, or a duration (as in {@code 5s}, or ISO-8601), zero to 365 days
+   * <ul>
+   *   <li>{@code when-idle} waits, without a time limit, until no call, asynchronous result or
+   *       scheduled run is in progress.
+   *   <li>A duration waits at most that long, then stops the child within
+   *       {@link #shutdownTimeout()}. {@code PT0S} does not wait.
+   *   <li>{@code never} excludes the child from rebalancing.
+   * </ul>
+   *
+   * <p>A {@link Run} method does not delay a move; it is interrupted as on any stop. A node that
+   * leaves or is drained hands off its children regardless of this setting.
+   *
+   * <p>Default: {@code when-idle}. Configuration key: {@code supervised.bean.<name>.rebalance}.
+   *
+   * @return {@code when-idle}, {@code never}, or a duration from zero to 365 days
    */
   String rebalance() default "when-idle";
 
   /**
-   * The group of children that this bean's belong to, on whichever nodes they run. They start in the order of {@link #order()}, each
-   * once those before it are active; what the end of one means for the others is the {@link #strategy()}. The restarts of all within a
-   * child's {@link #restartWindow()} count for its {@link #maxRestarts()}; beyond it the whole group is given up, and {@link
-   * Supervisor#restartChild} of any of them starts it again. At most 100 children; not together with {@link #everyNode()} or {@code
-   * autoStart = false}. Default: none.
+   * The supervision group of this bean's children, which can span nodes. Its children start in
+   * {@link #order()}, each once its predecessors are active, and restart according to
+   * {@link #strategy()}.
    *
-   * @return a name of one to 200 characters, letters, digits and {@code . _ -}, or the empty string for no group
+   * <p>All restarts in the group within a child's {@link #restartWindow()} count towards that
+   * child's {@link #maxRestarts()}. If the limit is exceeded, the whole group is given up;
+   * {@link Supervisor#restartChild} on any of its children restarts it.
+   *
+   * <p>A group has at most 100 children, and cannot be combined with {@link #everyNode()} or
+   * {@code autoStart = false}. Default: no group.
+   *
+   * @return 1 to 200 of the characters {@code A-Z a-z 0-9 . _ -}, or the empty string for no group
    */
   String group() default "";
 
   /**
-   * What the end of one child of the {@link #group()} means for the others; the same for all beans of a group. Default: {@link
-   * Strategy#ONE_FOR_ONE}.
+   * Which children of the {@link #group()} restart when one fails. All beans of a group must use
+   * the same strategy. Default: {@link Strategy#ONE_FOR_ONE}.
    *
    * @return the strategy
    */
   Strategy strategy() default Strategy.ONE_FOR_ONE;
 
   /**
-   * The place of this bean's children in the {@link #group()}: those of lower ones start first; beans of the same one start by name, and
-   * the children of one bean by number. Default: 0.
+   * The start order within the {@link #group()}. Lower values start first; ties are ordered by bean
+   * name, then by child index. Default: 0.
    *
-   * @return any number
+   * @return any integer
    */
   int order() default 0;
 
   /**
-   * When the state of a {@link Stateful} bean, or one with {@link Keep} on fields, is kept. Config: {@code
-   * supervised.bean.<name>.durability}. Default: {@link Durability#HANDOFF}.
+   * When the state of a bean with {@link Keep} or {@link Stateful} is replicated.
    *
-   * @return what the state survives
+   * <p>Default: {@link Durability#HANDOFF}. Configuration key:
+   * {@code supervised.bean.<name>.durability}.
+   *
+   * @return the durability
    */
   Durability durability() default Durability.HANDOFF;
 
   /**
-   * How often the state is kept with {@link Durability#EVERY}. Config: {@code supervised.bean.<name>.save-every}. Default: 1 s.
+   * The replication interval for {@link Durability#EVERY}.
    *
-   * @return a duration (as in {@code 5s}, or ISO-8601), 10 ms to 1 day
+   * <p>Default: 1 second. Configuration key: {@code supervised.bean.<name>.save-every}.
+   *
+   * @return 10 ms to 1 day
    */
   String saveEvery() default "PT1S";
 
   /**
-   * Number of the form of the state, to be raised when a build can't read what earlier ones wrote without being told: {@link
-   * Stateful#restore(Object, int)} gets the number under which a state was written. A build with a lower number does not get it: the
-   * child waits for a node with a newer build. Raise it as well when a bean changes from {@link Keep} to {@link Stateful} or back: one can't
-   * read what the other wrote. Default: 0.
+   * The version of the state format. Increase it on an incompatible change;
+   * {@link Stateful#restore(Object, int)} receives the version that wrote a state. A bean never
+   * receives a state of a higher version: the child waits for a node that supports it. Also
+   * increase it when switching between {@link Keep} and {@link Stateful}, whose formats differ.
+   * Default: 0.
    *
    * @return 0 or more
    */
   int stateVersion() default 0;
 
   /**
-   * Exceptions of called methods that are answers, with those of their subclasses: the child goes on. Any other unchecked exception or
-   * {@code Error} of a called method is a crash: the caller gets it, and the child is started again as {@link #restart()} says. Always
-   * answers are checked exceptions, {@link SupervisedException}s, what a call to another child has thrown and the method lets pass, and
-   * what a returned {@code CompletionStage} ends with.
+   * Unchecked exceptions, including their subclasses, that a called method may throw without
+   * crashing the child. Callers on all nodes receive them with their original type, as if the
+   * method declared them. Default: none.
    *
-   * <p>Callers on all nodes get these exceptions as what they are, as if the method declared them.
+   * <p>Any other unchecked exception or {@code Error} is passed to the caller and crashes the
+   * child; see {@link #restart()}. The following never crash it:
+   *
+   * <ul>
+   *   <li>checked exceptions, {@link SupervisedException} and Jakarta Validation's
+   *       {@code ConstraintViolationException};
+   *   <li>exceptions propagated from a call to another child;
+   *   <li>the failure of a returned {@code CompletionStage};
+   *   <li>any {@code Exception} of an {@link Atomic} method.
+   * </ul>
    *
    * @return classes of unchecked exceptions or errors
    */

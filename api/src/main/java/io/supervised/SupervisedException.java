@@ -1,24 +1,28 @@
 package io.supervised;
 
-/** Root of the exceptions of this library. Each message begins with an id that docs and logs share. */
+/**
+ * The base class of the exceptions of this library. Each message starts with a stable id such as
+ * {@code SUPV00174}, which the manual and the logs also use. The wording after the id may change
+ * between releases.
+ */
 public class SupervisedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception without a cause.
+   * Creates an exception without a cause.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public SupervisedException(String message) {
     super(message);
   }
 
   /**
-   * Makes an exception with a cause.
+   * Creates an exception with a cause.
    *
-   * @param message id, fact, value, and what to do
-   * @param cause what led to it
+   * @param message the detail message, starting with a message id
+   * @param cause the cause
    */
   public SupervisedException(String message, Throwable cause) {
     super(message, cause);

@@ -10,194 +10,209 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, stops and finds children, and tells of the cluster. Inject it, or take the {@code ClusterSupervisor} of plain Java.
+ * Starts, stops and locates children, and reports the state of the cluster. Inject it, or use
+ * {@code ClusterSupervisor} without CDI. Thread-safe.
  *
- * <p>Children are started and stopped from any node. What was acknowledged is known to every member: it outlives all of them but
- * one. An operation that fails with {@link OutcomeUnknownException} may have been done, and may be made again: a child is started
- * once however often that is asked for.
+ * <p>Operations can be invoked on any node, and are replicated before they are acknowledged. With
+ * the default registry, an acknowledged operation survives the failure of all members but one. An
+ * operation that throws {@link OutcomeUnknownException} may have taken effect and can be retried:
+ * repeated starts create one child.
  *
- * <p>All answers about the cluster come from memory of this node, except that with {@code supervised.registry=distributed} {@link #whereIs} and
- * the lists of children may ask other nodes. They are true up to the time an update
- * needs to travel. Before the node has joined and after it has left, lists are empty and questions about names are
- * answered with {@link Optional#empty()}.
- *
- * <p>While the node is without the quorum (see {@link #hasQuorum}) it answers with what it knew before. Thread-safe.
+ * <p>Queries read this node's memory and can lag by the replication delay. With
+ * {@code supervised.registry=distributed}, {@link #whereIs} and the lists of children may query
+ * other nodes. Without {@linkplain #hasQuorum quorum}, queries return the last known information.
+ * Before the node has joined and after it has left, they return empty results.
  */
 public interface Supervisor {
 
-  /**
-   * The members of the cluster, this node among them, oldest first.
-   *
-   * @return an immutable list
-   */
+  /** {@return an immutable list of the cluster members, including this node, oldest first} */
   List<ClusterNode> nodes();
 
   /**
-   * This node.
+   * {@return the local node}
    *
-   * @return the local node
    * @throws IllegalStateException if the node has not joined yet
    */
   ClusterNode localNode();
 
   /**
-   * The node that is responsible for a name: the holder of the segment that the name hashes to, or of the one that its {@link
-   * Constraint} asked for, whether or not a child of that name exists. For {@code bean@node}, the child that each node has of its
-   * own, it is that node.
+   * Returns the node that is responsible for a name, whether or not the child exists. This is the
+   * owner of the segment selected by the name's hash or {@link Constraint}. For an
+   * {@link Supervised#everyNode() everyNode} child, {@code bean@node}, it is that node.
    *
-   * @param name a child's name
-   * @return the node, or empty while the segment changes hands
+   * @param name the child's name
+   * @return the node; empty during a handoff or failover
    */
   Optional<ClusterNode> nodeFor(String name);
 
   /**
-   * The same as {@link #nodeFor}, with the mark whether this node can be sure.
+   * Returns the result of {@link #nodeFor} together with whether it is authoritative.
    *
-   * @param name a child's name
-   * @return the node and the mark, or empty while the segment changes hands
+   * @param name the child's name
+   * @return the responsibility; empty during a handoff or failover
    */
   Optional<Responsibility> responsibleFor(String name);
 
   /**
-   * Whether this node has a lease: enough of the other nodes answer, so that what it knows is true up to the time an update
-   * needs to travel, and children may run on it. False also before the node has joined and after it has left.
+   * Checks whether this node holds a lease from a quorum of the cluster. Only then may it run
+   * children, and only then is its view current apart from the replication delay.
    *
-   * @return true if this node is with the quorum
+   * @return true if this node has quorum; false also before it has joined and after it has left
    */
   boolean hasQuorum();
 
   /**
-   * Whether this node is responsible for a name; the same as comparing {@link #nodeFor} with {@link #localNode}.
+   * Checks whether this node is responsible for a name, which is equivalent to comparing
+   * {@link #nodeFor} with {@link #localNode}.
    *
-   * @param name a child's name
-   * @return true if this node holds the name's segment
+   * @param name the child's name
+   * @return true if this node owns the name's segment
    */
   boolean isMine(String name);
 
   /**
-   * Starts a child, somewhere in the cluster, unless it is there already from an equal specification. Arguments are equal
-   * if their {@code equals} says so, arrays if what is in them is; those of a class without an {@code equals} of its own, if their bytes
-   * are. It returns once every member knows of the child, and the node that is responsible for it is starting it: calls
-   * wait for that. A passivated child
-   * counts as present, and is activated with its state. A constructor that fails is tried again as after any crash; see also {@link Supervised#onDemand()}.
+   * Starts a child unless it already exists with an equal specification. A passivated child counts
+   * as existing, and is activated with its state. Arguments are compared with {@code equals},
+   * arrays by content, and objects that do not override {@code equals} by their serialized form.
    *
-   * @param <T> the type by which the child is called
-   * @param spec what it is to be
-   * @return the child
-   * @throws ChildConflictException if there is another child of that name
-   * @throws NotExecutedException if it surely was not started; see its subclasses for reasons
-   * @throws OutcomeUnknownException if that is not known, after {@code supervised.call.deadline}
-   * @throws SerializationException if an argument can't travel
-   * @throws IllegalArgumentException if the name can't be one, or the type is not that of exactly one supervised bean
+   * <p>This method returns once the child's registration is replicated. It does not wait for the
+   * instance to start; calls do. A failed start is retried like any crash; see also
+   * {@link Supervised#onDemand()}.
+   *
+   * @param <T> the type through which the child is called
+   * @param spec the specification
+   * @return a reference to the child
+   * @throws ChildConflictException if the name is used with a different specification
+   * @throws NotExecutedException if the child certainly was not started; subclasses identify the
+   *     reason
+   * @throws OutcomeUnknownException if the start is not confirmed within
+   *     {@code supervised.call.deadline}
+   * @throws SerializationException if an argument cannot be serialized
+   * @throws IllegalArgumentException if the name is invalid, or the type does not match exactly one
+   *     supervised bean
    */
   <T> Child<T> startChild(ChildSpec<T> spec);
 
   /**
-   * The same as {@link #startChild} without waiting. It throws nothing but a {@link NullPointerException} for no specification at
-   * all; whatever else is wrong is told by the stage.
+   * Starts a child asynchronously. The stage completes on a supervisor thread, and dependent
+   * actions may block on other calls and operations.
    *
-   * @param <T> the type by which the child is called
-   * @param spec what it is to be
-   * @return completed with the child, or exceptionally with what {@link #startChild} would throw, on a thread of the supervisor's
-   *     own; what follows may wait for other calls and operations
+   * @param <T> the type through which the child is called
+   * @param spec the specification
+   * @return a stage that completes with the result or exception of {@link #startChild}
+   * @throws NullPointerException if the specification is null; all other failures are reported
+   *     through the stage
    */
   <T> CompletionStage<Child<T>> startChildAsync(ChildSpec<T> spec);
 
   /**
-   * Starts many children, in no particular order, and waits for all of them. Each takes {@code supervised.call.deadline} at most
-   * once its turn has come.
+   * Starts several children in no particular order, and waits for all outcomes. The operation is
+   * not atomic. Each start is limited to {@code supervised.call.deadline} from the time it is sent.
    *
-   * @param specs what they are to be
-   * @return a result for each, in the order of the specifications
+   * @param specs the specifications
+   * @return one result per specification, in the same order
    */
   List<StartResult> startChildren(Collection<? extends ChildSpec<?>> specs);
 
   /**
-   * Stops a child for good: also if it started by itself with its bean. It returns once every member knows, and the child has
-   * stopped, or was left to itself after its time to stop; what waits in its mailbox is not executed. A child of that name may be
-   * started again.
+   * Terminates a child and deletes its state, even if the child was started automatically. Queued
+   * calls are not executed by it. The name can be reused.
    *
-   * <p>Within the child itself, or within a call for which the child waits, it returns once every member knows: the child stops when
-   * its running call has returned.
+   * <p>This method returns once the termination is replicated and the child has stopped or exceeded
+   * its shutdown timeout. If invoked by the child itself, or in a call for which the child is
+   * waiting, it returns after replication, and the child stops when its current call returns.
    *
-   * @param name a child's name
-   * @return false if there was no such child
-   * @throws NotExecutedException if it surely was not stopped; see its subclasses for reasons
-   * @throws OutcomeUnknownException if that is not known, after {@code supervised.call.deadline} and the time that the child may take
-   *     to stop
-   * @throws IllegalArgumentException if the name can't be one
+   * @param name the child's name
+   * @return false if the child did not exist
+   * @throws NotExecutedException if the child certainly was not terminated; subclasses identify the
+   *     reason
+   * @throws OutcomeUnknownException if there is no confirmation within
+   *     {@code supervised.call.deadline} plus the child's shutdown timeout
+   * @throws IllegalArgumentException if the name is invalid
    */
   boolean terminateChild(String name);
 
   /**
-   * Stops a child and starts it again on the same node, with the same specification and a greater token; also if it is waiting for
-   * a restart, or was given up, and with all the restarts that it may have. It returns once the old instance has stopped: calls that begin later meet the new one, and wait for it. Within the
-   * child itself, or within a call for which it waits, it returns at once: the child restarts when its running call has returned.
+   * Restarts a child on the same node, with the same specification and state and a greater fencing
+   * token, and resets the count towards its restart limit. This also works for a child that is
+   * waiting for a restart or was given up.
    *
-   * @param name a child's name
-   * @throws NoSuchChildException if there is no such child
-   * @throws NotExecutedException if it surely was not restarted, as when its state cannot be saved
-   * @throws OutcomeUnknownException if that is not known, after {@code supervised.call.deadline} and the time that the child may take
-   *     to stop
-   * @throws IllegalArgumentException if the name can't be one
+   * <p>This method returns once the old instance has stopped; later calls wait for the new one. If
+   * invoked by the child itself, or in a call for which the child is waiting, it returns
+   * immediately, and the child restarts when its current call returns.
+   *
+   * @param name the child's name
+   * @throws NoSuchChildException if the child does not exist
+   * @throws NotExecutedException if the child certainly was not restarted, for example because its
+   *     state cannot be saved
+   * @throws OutcomeUnknownException if there is no confirmation within
+   *     {@code supervised.call.deadline} plus the child's shutdown timeout
+   * @throws IllegalArgumentException if the name is invalid
    */
   void restartChild(String name);
 
   /**
-   * Moves a running child to a node, with its state, and binds it there as {@link ChildSpec.Builder#onNode} does: while that node is away
-   * it runs elsewhere, and it returns when the node is back. Calls wait meanwhile; none of them fails for it. Does nothing if the child
-   * is bound to that node already. It returns once the child has stopped where it was, and every member knows that it goes on in the
-   * other place, where it starts at once. {@link #whereIs} then names the new node, on other nodes as soon as they are told, unless the
-   * child takes longer to start than a call may take, or fails to. Whatever nodes die meanwhile, it goes on at one place, the old or the
-   * new one, with what it had acknowledged.
+   * Moves a child with its state to a node, which becomes its preferred node as with
+   * {@link ChildSpec.Builder#onNode}. Does nothing if it already is. Calls wait during the move,
+   * within their deadlines. If nodes fail meanwhile, the child continues in either the old or the
+   * new placement with its acknowledged state. Concurrent moves of one child run in sequence.
    *
-   * <p>From then on its specification says {@code onNode}; a start under its name that says nothing of a place finds it there. Two moves
-   * of one child follow each other. Within the child itself, or within a call for which it waits, it returns once every member knows: the
-   * child moves when its running call has returned.
+   * <p>This method returns once the old instance has stopped and the new placement is replicated.
+   * {@link #whereIs} then returns the new node (on other nodes after the replication delay), unless
+   * the start fails or exceeds the call deadline. If invoked by the child itself, or in a call for
+   * which the child is waiting, it returns after replication, and the child moves when its current
+   * call returns.
    *
-   * @param name a child's name
+   * <p>Afterwards the child's specification has the constraint {@code onNode}; a start under the
+   * same name without a constraint finds the child there.
+   *
+   * @param name the child's name
    * @param node the name of a member
-   * @throws NoSuchChildException if there is no such child
-   * @throws NotExecutedException if it surely was not moved, as when its state cannot be saved
-   * @throws OutcomeUnknownException if that is not known, after {@code supervised.call.deadline} and the time that the child may take
-   *     to stop
-   * @throws IllegalArgumentException if the name can't be one; if there is no such node, or it is drained, leaves, or is not eligible;
-   *     or if the child can't be moved: since each node has one of its own, since it was specified to run on one node only, on nodes with a label, or
-   *     near to another child, since others are near to it, or since it was given up
+   * @throws NoSuchChildException if the child does not exist
+   * @throws NotExecutedException if the child certainly was not moved, for example because its
+   *     state cannot be saved
+   * @throws OutcomeUnknownException if there is no confirmation within
+   *     {@code supervised.call.deadline} plus the child's shutdown timeout
+   * @throws IllegalArgumentException if the name is invalid; if the node is not a member, is
+   *     drained, leaving or not eligible, or lacks the bean; or if the child is an
+   *     {@code everyNode} child, has an {@code onlyOn}, {@code withLabel} or {@code nearTo}
+   *     constraint, is the target of a {@code nearTo} constraint, or was given up
    */
   void move(String name, String node);
 
   /**
-   * Where a child runs at this moment, as its owner told the cluster.
+   * Returns the node that runs a child, as last published by that node.
    *
-   * @param name a child's name
-   * @return the node, or empty if no living member runs it
+   * @param name the child's name
+   * @return the node; empty if no current member runs the child
    */
   Optional<ClusterNode> whereIs(String name);
 
   /**
-   * What its owner told of a child.
+   * Returns the last published status of a child.
    *
-   * @param name a child's name
-   * @return empty if there is no such child, it is passivated, or it is declared by a bean and has never started
+   * @param name the child's name
+   * @return the status; empty if the child does not exist, is passivated, or is declared by a bean
+   *     but has never started
    */
   Optional<ChildInfo> find(String name);
 
   /**
-   * What a child was started from.
+   * Returns the specification of a child.
    *
-   * @param name a child's name
-   * @return its specification, by the class of its bean; empty if there is no such child, or its bean is not known on this node
-   * @throws SerializationException if an argument can't be read on this node
+   * @param name the child's name
+   * @return the specification, typed by the bean class; empty if the child does not exist or this
+   *     node lacks its bean
+   * @throws SerializationException if an argument cannot be deserialized on this node
    */
   Optional<ChildSpec<?>> specOf(String name);
 
   /**
-   * The child behind an object.
+   * Returns the status of the child that an object represents.
    *
-   * @param instance a stub or proxy of this supervisor, a {@link Child}, or an instance that runs on this node, such as {@code
-   *     this} within a child
-   * @return empty if it is none of these, or its child has ended
+   * @param instance a stub or proxy of this supervisor, a {@link Child}, or a local instance such
+   *     as {@code this} inside a child
+   * @return the status; empty for any other object, or if the child has ended
    */
   Optional<ChildInfo> whois(Object instance);
 
@@ -211,35 +226,31 @@ public interface Supervisor {
   }
 
   /**
-   * The children of the whole cluster, in the order of their names; true also on a node that has just joined. One that a user has
-   * started is listed from then on, one that a bean declares once it has started for the first time.
+   * Lists the children of the whole cluster, except passivated ones. The list is complete even on a
+   * node that has just joined. An explicitly started child is listed immediately, and a child
+   * declared by a bean after its first start. For many children use {@link #children(String, int)}.
    *
-   * @return an immutable list, made at the call; for clusters of many children see {@link #children(String, int)}
+   * @return an immutable snapshot, sorted by name
    */
   List<ChildInfo> children();
 
   /**
-   * The children of the whole cluster, some at a time. A child that is there from the first page to the last is on exactly one
-   * page; one that starts or ends meanwhile may be on one.
+   * Returns one page of {@link #children()}. A child that is listed throughout the iteration
+   * appears on exactly one page; a child that starts or stops meanwhile may be omitted.
    *
-   * @param from {@link ChildPage#next} of the page before; null for the first page
-   * @param limit how many children a page has at most, at least 1
-   * @return a page
-   * @throws IllegalArgumentException if the limit is less than 1, or {@code from} is not of a page
+   * @param from {@link ChildPage#next} of the previous page; null for the first page
+   * @param limit the maximum page size, at least 1
+   * @return the page
+   * @throws IllegalArgumentException if the limit is less than 1, or {@code from} is not a cursor
    */
   ChildPage children(@Nullable String from, int limit);
 
-  /**
-   * The children of the whole cluster in no particular order, read a page at a time.
-   *
-   * @return a stream
-   */
+  /** {@return an unordered stream of {@link #children()}, read one page at a time} */
   Stream<ChildInfo> streamChildren();
 
   /**
-   * The number of children in the whole cluster, as {@link #children()} lists them.
-   *
-   * @return the number; cost grows with it
+   * {@return the number of children that {@link #children()} lists} The cost grows with the number
+   * of children.
    */
   long countChildren();
 
@@ -285,75 +296,86 @@ public interface Supervisor {
     return 0;
   }
 
-  /**
-   * The names of the children that run on this node.
-   *
-   * @return an immutable set, made at the call
-   */
+  /** {@return an immutable snapshot of the names of the children that run on this node} */
   Set<String> localChildren();
 
   /**
-   * Why a child is where it is.
+   * Explains the placement of a child.
    *
-   * @param name a child's name, whether or not there is such a child
-   * @return an explanation
+   * @param name the child's name; the child need not exist
+   * @return the explanation
    * @throws IllegalStateException if the node has not joined yet
    */
   Explanation explain(String name);
 
   /**
-   * Moves everything that others may have away from this node, child by child, within the limits of {@code
-   * supervised.rebalance.max-concurrent} and {@code supervised.rebalance.pause}; calls wait for moves and don't fail. The node stays a
-   * member that has a vote, and its callers reach all children; it takes nothing more, whoever joins or leaves, until {@link #resume} or
-   * the end of the node. Children that no other node may run stay and go on: those that are to run on this node only, and the ones that
-   * each node has of its own. If all other nodes are gone, or drained too, this one runs again what nobody else can.
+   * Moves all movable children off this node, for all supervisors on it.
+   * {@code supervised.rebalance.max-concurrent} and {@code supervised.rebalance.pause} throttle the
+   * moves, and calls wait for them. A graceful shutdown drains the node first, for at most
+   * {@code supervised.shutdown.drain-timeout}. Suspending the application server does not, so call
+   * this method before suspending it.
    *
-   * <p>It concerns the node as a whole, and so the children of all supervisors on it. {@code close} does the same first, for {@code
-   * supervised.shutdown.drain-timeout} at most.
+   * <p>The node remains a voting member and can still call all children, but accepts no children
+   * until {@link #resume} or a restart. Children that no other node may run, such as {@code onlyOn}
+   * and {@code everyNode} children, keep running here. If all other nodes leave or are drained too,
+   * this node runs children again.
    *
-   * @return completed once nothing that others may have runs here; a second drain, while one is under way or done, ends as and when
-   *     the first does; completed exceptionally with a {@link NotExecutedException} if no other member may take anything, from the beginning or by now, so that the node goes on
-   *     as before; if the state of a child cannot be saved; if {@link #resume} is called meanwhile; or if the node has not joined or leaves. What follows runs on a thread of
-   *     the supervisor's own
+   * <p>The stage fails with {@link NotExecutedException} if:
+   *
+   * <ul>
+   *   <li>no other member can accept children, initially or later; the node then continues
+   *       undrained;
+   *   <li>the state of a child cannot be saved;
+   *   <li>{@link #resume} is called during the drain;
+   *   <li>the node has not joined or is leaving.
+   * </ul>
+   *
+   * @return a stage that completes on a supervisor thread once all movable children have moved; a
+   *     repeated drain shares the outcome of the first
    */
   CompletionStage<Void> drain();
 
   /**
-   * Takes back a {@link #drain}, one that is under way too: this node gets its share again, as if it had just joined, without {@code
-   * supervised.rebalance.delay}. Does nothing if it is not drained.
+   * Cancels a running or completed {@link #drain}. This node receives its share of the children
+   * again, without waiting for {@code supervised.rebalance.delay}. Does nothing if the node is not
+   * drained.
    *
    * @throws IllegalStateException if the node has not joined yet
    */
   void resume();
 
   /**
-   * What moves as soon as the limits let it and no work is interrupted by that, and why; a dry run of {@link #rebalance}. Children that
-   * are where they should be, whose segment is changing hands, or whose bean keeps them by {@link Supervised#rebalance()}, are not among
-   * them. It is what this node knows: the node that leads may know a little more.
+   * Returns the pending moves and their reasons, as a dry run of {@link #rebalance}. They happen
+   * once the rate limits allow and the children are idle. Children whose segment is already being
+   * handed off, or whose bean disables {@link Supervised#rebalance()}, are omitted. The plan
+   * reflects this node's view, which can lag behind the leader's.
    *
-   * @return an immutable list in the order of names; empty if everything is where it should be, or the node has not joined
+   * @return an immutable list, sorted by child name; empty if no move is pending or the node has
+   *     not joined
    */
   List<PlannedMove> planRebalance();
 
   /**
-   * Ends the wait of {@code supervised.rebalance.delay} for all nodes that are members now: what {@link #planRebalance} lists moves,
-   * within the other limits. It does not wait for that, and is asked once: if the leader dies at this moment, it may have to be asked
-   * again.
+   * Starts rebalancing for the current members without waiting for
+   * {@code supervised.rebalance.delay}. The other limits still apply. This method does not wait for
+   * the moves. The request is sent once, so it may have to be repeated if the leader fails at that
+   * moment.
    *
-   * @return what {@link #planRebalance} would have said
+   * @return the result of {@link #planRebalance} at the time of the request
    */
   List<PlannedMove> rebalance();
 
   /**
-   * A child by its name and the type by which to call it. This asks nobody: whether there is such a child is found out by a call.
+   * Returns a reference to a child, without any remote call and without checking that the child
+   * exists.
    *
-   * @param <T> the type
-   * @param type the class of the child's bean, or an interface of it
+   * @param <T> the type through which the child is called
+   * @param type the bean class or one of its interfaces
    * @param name the child's name
-   * @return the child
-   * @throws IllegalArgumentException if the name is null, empty, longer than 500 characters, or has control characters or half of a
-   *     surrogate pair
-   * @throws SupervisedException if the type is a class that no stub can be made of; the message says why
+   * @return the reference
+   * @throws IllegalArgumentException if the name is null, empty or longer than 500 characters, or
+   *     contains control characters or unpaired surrogates
+   * @throws SupervisedException if no stub can be created for the type; the message states why
    */
   <T> Child<T> child(Class<T> type, String name);
 }

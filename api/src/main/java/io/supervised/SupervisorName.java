@@ -11,12 +11,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Says which supervisor is injected: {@code @Inject @SupervisorName("orders") Supervisor orders}. The names are listed by
- * {@code supervised.supervisors}.
+ * Selects a named supervisor for injection:
+ * {@code @Inject @SupervisorName("orders") Supervisor orders}. The deployment fails unless
+ * {@code supervised.supervisors} lists the name.
  *
- * <p>Named supervisors share the nodes of the cluster and the beans of the application, and nothing else: a name of a child means one
- * child in each of them, and none sees, lists, calls or stops the children of another. In messages, events and logs a child of one is
- * called {@code orders:cart-42}. The children that beans declare belong to the supervisor without a name.
+ * <p>Named supervisors share the cluster's nodes and the application's beans. Each has its own
+ * namespace and cannot list, call or stop the children of another. Messages, events and logs
+ * qualify a child's name, as in {@code orders:cart-42}. Children that beans declare belong to the
+ * default supervisor, which has no name.
  */
 @Qualifier
 @Documented

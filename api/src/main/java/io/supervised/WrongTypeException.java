@@ -1,17 +1,18 @@
 package io.supervised;
 
 /**
- * The call did not run, because the child is not of the type by which it was called. Call it by the class of its bean, or by an
- * interface of it; after a change of the bean's methods let all nodes run the new version.
+ * The call did not run, because the child is not of the requested type or lacks the method. Call it
+ * through its bean class or one of its interfaces. If the bean's methods have changed, deploy the
+ * new version on all nodes.
  */
 public class WrongTypeException extends NotExecutedException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Makes an exception.
+   * Creates an exception.
    *
-   * @param message id, fact, value, and what to do
+   * @param message the detail message, starting with a message id
    */
   public WrongTypeException(String message) {
     super(message);

@@ -1,7 +1,9 @@
 /**
- * What an application's code compiles against: the annotation, the supervisor, and what they answer.
+ * The application API of Supervised. Declare children with {@link io.supervised.Supervised}, manage
+ * them with {@link io.supervised.Supervisor}, and call them through {@link io.supervised.Child} or
+ * an injected stub.
  *
- * <p>Nothing here knows how the cluster works; every type is a plain annotation, interface, record or exception.
+ * <p>This package does not depend on the clustering implementation.
  */
 @NullMarked
 package io.supervised;

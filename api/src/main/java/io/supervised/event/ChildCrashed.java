@@ -13,8 +13,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link CrashEvent} that a child has crashed. Fired on the node that ran it, when it is known what becomes of it:
- * whether it starts again, is given up, or is over.
+ * Qualifies the {@link CrashEvent} that is fired on a child's node after a crash, once the
+ * supervisor has decided whether to restart, give up or terminate the child.
  */
 @Qualifier
 @Documented
@@ -22,12 +22,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface ChildCrashed {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<ChildCrashed> implements ChildCrashed {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

@@ -4,11 +4,11 @@ import io.supervised.ClusterNode;
 import io.supervised.Token;
 
 /**
- * Something happened to a child.
+ * Identifies the activation to which a child lifecycle event refers.
  *
  * @param name the child's name
  * @param bean the name of its bean
- * @param node where it happened
- * @param token the fencing token of the activation it happened to
+ * @param node the node of the activation
+ * @param token the fencing token of the activation
  */
 public record ChildEvent(String name, String bean, ClusterNode node, Token token) {}

@@ -13,8 +13,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link GivenUpEvent} that a child has ended by itself too often and does not run until {@link
- * io.supervised.Supervisor#restartChild}. Fired on the node that ran it.
+ * Qualifies the {@link GivenUpEvent} that is fired on a child's node when the child exceeds its
+ * restart limit. It does not run until {@link io.supervised.Supervisor#restartChild} is called or a
+ * node joins.
  */
 @Qualifier
 @Documented
@@ -22,12 +23,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface ChildGivenUp {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<ChildGivenUp> implements ChildGivenUp {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

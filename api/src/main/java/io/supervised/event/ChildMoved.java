@@ -13,8 +13,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link MoveEvent} that a child has become active on another node than the one that ran it before, which has left,
- * died, or handed it over. Fired on the new node, after {@link ChildStarted}.
+ * Qualifies the {@link MoveEvent} that is fired when a child becomes active on a different node
+ * after a handoff or failover. It is fired on the new node, after {@link ChildStarted}.
  */
 @Qualifier
 @Documented
@@ -22,12 +22,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface ChildMoved {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<ChildMoved> implements ChildMoved {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

@@ -13,8 +13,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link ChildEvent} that a child has become active. Fired on the node that runs it, after {@code @PostConstruct}
- * has returned.
+ * Qualifies the {@link ChildEvent} that is fired on a child's node when the child becomes active,
+ * after {@code @PostConstruct} has returned.
  */
 @Qualifier
 @Documented
@@ -22,12 +22,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface ChildStarted {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<ChildStarted> implements ChildStarted {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

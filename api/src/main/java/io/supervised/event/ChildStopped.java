@@ -13,8 +13,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link ChildEvent} that a child is no longer active: it was stopped, moved, or ended by itself. Fired on the node
- * that ran it, after {@code @PreDestroy}; nobody fires it for the children of a node that died.
+ * Qualifies the {@link ChildEvent} that is fired on a child's node after {@code @PreDestroy}, when
+ * the child has stopped, moved away, exited or crashed. If the node itself fails, only
+ * {@link ClusterWide} observers are notified.
  */
 @Qualifier
 @Documented
@@ -22,12 +23,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface ChildStopped {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<ChildStopped> implements ChildStopped {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

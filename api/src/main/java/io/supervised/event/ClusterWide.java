@@ -13,14 +13,22 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Asks for the events of children wherever they run: {@code @Observes @ClusterWide @ChildStarted ChildEvent} hears on this node of
- * every child of the cluster that becomes active, and with {@link ChildStopped} of every one that no longer is; so do {@link ChildCrashed},
- * {@link ChildGivenUp} and {@link ChildMoved} with their events. Without it an observer hears of the children of its own node.
+ * Subscribes an observer to the child events of all nodes, as in
+ * {@code @Observes @ClusterWide @ChildStarted ChildEvent}. It applies to {@link ChildStarted},
+ * {@link ChildStopped}, {@link ChildCrashed}, {@link ChildGivenUp} and {@link ChildMoved}. Without
+ * it, an observer receives only the events of local children.
  *
- * <p>It hears as soon as this node does, in order for each child, each activation once; of activations and crashes that follow
- * each other fast, or while this node was cut off, some may be left out. Of a child that is over after a crash only the stop is told. What runs already when the node joins is not told of. That
- * the children of a node are no longer active is told when the node is a member no more, at the latest when they are active elsewhere.
- * Where nobody observes so, nothing is listened to.
+ * <ul>
+ *   <li>Events are fired when the change reaches this node, in order for each child and at most
+ *       once per activation.
+ *   <li>Events can be missed during rapid restarts or while this node is partitioned.
+ *   <li>If a crash terminates a child, only the stop is reported.
+ *   <li>Children that were already running when this node joined are not reported as started.
+ *   <li>The children of a failed node are reported as stopped when it is evicted, at the latest
+ *       when they become active elsewhere.
+ * </ul>
+ *
+ * <p>A node without such an observer does not listen for these changes.
  */
 @Qualifier
 @Documented
@@ -28,12 +36,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface ClusterWide {
 
-  /** The qualifier as an object. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<ClusterWide> implements ClusterWide {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

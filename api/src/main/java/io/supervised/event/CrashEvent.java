@@ -4,14 +4,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A child has crashed: its constructor, {@code @PostConstruct}, its work loop or a called method has thrown what is not an answer, or it
- * was replaced because a call was stuck.
+ * Describes the crash of a child: its constructor, {@code @PostConstruct} method, work loop or a
+ * called method threw an unexpected exception, or it was replaced because a call was stuck.
  *
- * @param child the child, and the activation that is over
- * @param reason the class and the message of what was thrown, at most 500 characters
- * @param cause what was thrown; empty on other nodes, which hear of it by {@link ClusterWide}
- * @param restarts how often the child was started again before, since a user last started it
- * @param nextAttempt after what time it is started again; empty if it is not, and on other nodes
+ * @param child the activation that crashed
+ * @param reason the class and message of the exception, at most 500 characters
+ * @param cause the exception; empty in {@link ClusterWide} events from other nodes
+ * @param restarts the number of restarts since the child was last started explicitly
+ * @param nextAttempt the backoff before the restart; empty if the child is not restarted, and on
+ *     other nodes
  */
 public record CrashEvent(
     ChildEvent child,

@@ -13,9 +13,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link DuplicateEvent} that a child ran on this node and on another one, and the activation of this node is
- * stopped because the other one is younger. It can happen only with {@code supervised.partition=available}, when the parts of a
- * cluster that was divided have met again. Fired on the node whose activation is stopped.
+ * Qualifies the {@link DuplicateEvent} that is fired on a node that stops its activation of a child
+ * because a newer one runs elsewhere. This happens only with
+ * {@code supervised.partition=available}, when the partitions merge after a split brain.
  */
 @Qualifier
 @Documented
@@ -23,12 +23,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface DuplicateResolved {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<DuplicateResolved> implements DuplicateResolved {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

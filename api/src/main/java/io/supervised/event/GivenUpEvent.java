@@ -1,10 +1,11 @@
 package io.supervised.event;
 
 /**
- * A child was given up.
+ * Describes a child that exceeded its restart limit.
  *
- * @param child the child, and its last activation
- * @param reason why that one ended: the class and the message of what was thrown, at most 500 characters, or that the work loop returned
- * @param restarts how often the child was started again before, since a user last started it
+ * @param child its last activation
+ * @param reason the class and message of the last exception (at most 500 characters), or a note
+ *     that the work loop returned
+ * @param restarts the number of restarts since the child was last started explicitly
  */
 public record GivenUpEvent(ChildEvent child, String reason, long restarts) {}

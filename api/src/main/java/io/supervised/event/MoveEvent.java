@@ -3,9 +3,9 @@ package io.supervised.event;
 import io.supervised.ClusterNode;
 
 /**
- * A child runs on another node than before.
+ * Describes the handoff or failover of a child.
  *
- * @param child the child, the node where it is now, and its activation there
- * @param from the node that ran it before
+ * @param child the activation on the new node
+ * @param from the previous node
  */
 public record MoveEvent(ChildEvent child, ClusterNode from) {}

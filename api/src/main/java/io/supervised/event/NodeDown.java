@@ -13,8 +13,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the event that a {@link io.supervised.ClusterNode} is a member no more: it left, died, or can't be reached. Fired on
- * every node that stays, once for each life of a node, after its {@link NodeUp}.
+ * Qualifies the {@link io.supervised.ClusterNode} event that is fired when a member leaves, fails
+ * or is evicted as unreachable. Every remaining node fires it once per incarnation, after
+ * the corresponding {@link NodeUp}.
  */
 @Qualifier
 @Documented
@@ -22,12 +23,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface NodeDown {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<NodeDown> implements NodeDown {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

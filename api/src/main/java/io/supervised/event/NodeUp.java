@@ -13,9 +13,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the event that a {@link io.supervised.ClusterNode} has become a member. Fired on every node; a node that joins is
- * told of itself and of each member it finds, oldest first. For each life of a node {@code NodeUp} comes once, before its
- * {@link NodeDown}.
+ * Qualifies the {@link io.supervised.ClusterNode} event that is fired on every node when a member
+ * joins. A joining node fires it for itself and for each existing member, oldest first. It is
+ * fired once per incarnation, before {@link NodeDown}.
  */
 @Qualifier
 @Documented
@@ -23,12 +23,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface NodeUp {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<NodeUp> implements NodeUp {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

@@ -4,18 +4,18 @@ import io.supervised.ClusterNode;
 import java.util.List;
 
 /**
- * A node lost the quorum, or is with it again.
+ * Reports that the local node lost or regained quorum.
  *
  * @param node the local node
- * @param members the members it knows, oldest first; while the quorum is lost, those of the time before
+ * @param members the members, oldest first; without quorum, the last known members
  */
 public record QuorumEvent(ClusterNode node, List<ClusterNode> members) {
 
   /**
-   * Copies the list.
+   * Creates an event.
    *
    * @param node the local node
-   * @param members the members it knows
+   * @param members the members, which are copied
    */
   public QuorumEvent {
     members = List.copyOf(members);

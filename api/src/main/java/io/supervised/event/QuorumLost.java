@@ -13,9 +13,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link QuorumEvent} that this node can no longer reach enough of the others: its children are being stopped,
- * so that those who can may take them over, and calls end with {@link io.supervised.QuorumLostException}. Fired on this node
- * alone. The application goes on living; {@link QuorumRegained} follows once enough nodes answer.
+ * Qualifies the {@link QuorumEvent} that is fired locally when this node loses quorum. The node
+ * stops its children so that they can fail over, and calls throw
+ * {@link io.supervised.QuorumLostException}. The application keeps running, and
+ * {@link QuorumRegained} follows once enough nodes are reachable.
  */
 @Qualifier
 @Documented
@@ -23,12 +24,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface QuorumLost {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<QuorumLost> implements QuorumLost {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

@@ -13,8 +13,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link QuorumEvent} that this node is with enough of the others again, after {@link QuorumLost}: children run on it
- * again, those it had before or others. Fired on this node alone.
+ * Qualifies the {@link QuorumEvent} that is fired locally when this node regains quorum after
+ * {@link QuorumLost}. The node runs children again, though not necessarily the same ones.
  */
 @Qualifier
 @Documented
@@ -22,12 +22,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface QuorumRegained {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<QuorumRegained> implements QuorumRegained {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

@@ -13,12 +13,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the {@link StateEvent} that an older state of a child is discarded: this node, which knew it, was cut off for longer than
- * {@code supervised.quorum.wait-for-silent}, while all others ended and began the cluster anew without it. The child has a newer state
- * by now, and keeps that. An observer can join both, for example by a call to the child; what it does not keep is gone.
+ * Qualifies the {@link StateEvent} that is fired when an older state of a child is discarded in
+ * favour of a newer one. This happens if the node that held it was partitioned for longer than
+ * {@code supervised.quorum.wait-for-silent}, or was stopped with the state in its store, while the
+ * other nodes restarted the cluster without it. An observer can merge the two states, for example
+ * by calling the child; otherwise the older one is lost.
  *
- * <p>Fired on the node that was cut off, some seconds after its return or when the child next leaves a state; on none if that node ends
- * before. If several were cut off together, each of them fires it. A state that can't be read is named in the log instead.
+ * <p>Each node that held the older state fires the event a few seconds after it rejoins, or when
+ * the child next saves its state. The event is lost if that node stops first. A state that cannot
+ * be deserialized is reported in the log instead.
  */
 @Qualifier
 @Documented
@@ -26,12 +29,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, PARAMETER, METHOD})
 public @interface StateDiscarded {
 
-  /** The qualifier as an object, to fire or select events by. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<StateDiscarded> implements StateDiscarded {
 
     private static final long serialVersionUID = 1L;
 
-    /** The one instance. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

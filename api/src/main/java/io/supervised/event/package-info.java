@@ -1,11 +1,14 @@
 /**
- * Qualifiers of the CDI events that tell of nodes and children, and the payload of the latter.
+ * Qualifiers and payloads of the CDI events for nodes, quorum and children.
  *
- * <p>Events are delivered in order, on a thread of the supervisor's own, to synchronous and asynchronous observers. Each observer is
- * told by itself: one that throws is logged, and keeps no other from hearing (so where several synchronous observers hear of an event, they are not told
- * {@code EventMetadata} by every container). A synchronous observer that blocks holds up later events,
- * and nothing else; after 10 s a warning in the log shows where it stands. Beyond 100,000 waiting events those of children are dropped,
- * beyond 110,000 those of nodes too, with a message in the log.
+ * <p>A supervisor thread delivers events in order to synchronous and asynchronous observers. An
+ * observer in a supervised bean runs through the mailbox of each local child. An exception of one
+ * observer is logged and does not affect the others. Because observers are notified individually,
+ * some containers provide no {@code EventMetadata} when an event has several synchronous observers.
+ *
+ * <p>A blocked synchronous observer delays only later events; after 10 seconds its stack trace is
+ * logged. Above 100,000 queued events, child events are dropped, and above 110,000 node events too.
+ * Both cases are logged.
  */
 @NullMarked
 package io.supervised.event;

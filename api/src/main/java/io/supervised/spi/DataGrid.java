@@ -13,8 +13,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the Infinispan cache manager in which the node is to keep what the nodes know of each other's children, and over whose
- * JGroups channel it is to send calls. Without such a bean the node starts a manager of its own.
+ * Qualifies an application-provided Infinispan cache manager. The node stores the child registry in
+ * it and sends calls over its JGroups channel. Without such a bean, the node starts its own cache
+ * manager.
  *
  * <pre>{@code
  * @Produces @DataGrid @Singleton
@@ -27,27 +28,31 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>The bean is looked up when the node starts. Its scope is {@code @Dependent} or {@code @Singleton}, since a client proxy can't
- * be used; there is at most one. A {@code @Dependent} producer method may return null, and the node then starts a manager of its own.
- * An object in the scope {@code @Dependent} is destroyed once the node has ended.
+ * <p>The node looks up the bean at startup. There can be at most one, and its scope must be
+ * {@code @Dependent} or {@code @Singleton}, because client proxies are not supported. If a
+ * {@code @Dependent} producer returns null, the node starts its own manager. A {@code @Dependent}
+ * instance is destroyed after the node has stopped.
  *
- * <p>The manager is started if it is not yet. The node adds one cache to it, {@code supervised.children.} and the name of the cluster,
- * and a fork of its channel; at its end it takes both away again. The manager, its channel and its other caches are left alone, so it
- * must be stopped by whoever made it, and after the node.
+ * <p>The node starts the manager if necessary, adds the cache
+ * {@code supervised.children.<cluster name>} and a fork channel, and removes both at shutdown. It
+ * does not stop the manager, its channel or other caches; the application must do that after the
+ * node has stopped.
  *
- * <p>Limits:
+ * <p>Requirements and limits:
  *
  * <ul>
- *   <li>All nodes of a cluster are alike in this: all are given managers of one cluster name that find each other, or none is. A node
- *       that differs is refused when it starts.
- *   <li>Each node in a JVM needs a manager of its own.
- *   <li>The manager has a JGroups channel that is not itself a fork, and is of the same minor version of Infinispan as Supervised is
- *       built with, on all members of its cluster.
- *   <li>How fast the data grid sees that a process has crashed or hangs is up to the manager's JGroups stack. Children are taken over
- *       without it, by the connections between nodes; but until it does, operations like {@code startChild} may have to wait.
- *   <li>Encryption and authentication of data and calls are up to that stack too. The connections by which nodes agree on who runs
- *       what stay those of {@code supervised.transport}.
- *   <li>With authorization in the manager, the node needs permission to start it, and to define, use and remove a cache.
+ *   <li>Either no node of a cluster provides a manager, or all provide managers that have the same
+ *       cluster name and discover each other. A node that differs is refused at startup.
+ *   <li>Each node in a JVM needs its own manager.
+ *   <li>The manager needs a JGroups channel that is not itself a fork. All its members must use the
+ *       Infinispan minor version that Supervised was built with.
+ *   <li>Failure detection in the data grid depends on the manager's JGroups stack. Failover of
+ *       children is independent of it, but operations such as {@code startChild} may wait until the
+ *       grid detects the failure.
+ *   <li>That stack is also responsible for encrypting and authenticating data and calls. Membership
+ *       and ownership still use the connections of {@code supervised.transport}.
+ *   <li>If authorization is enabled, the node needs permission to start the manager and to define,
+ *       use and remove a cache.
  * </ul>
  */
 @Qualifier
@@ -56,12 +61,12 @@ import java.lang.annotation.Target;
 @Target({TYPE, FIELD, METHOD, PARAMETER})
 public @interface DataGrid {
 
-  /** The qualifier as an object. */
+  /** Supports inline instantiation of the qualifier. */
   final class Literal extends AnnotationLiteral<DataGrid> implements DataGrid {
 
     private static final long serialVersionUID = 1L;
 
-    /** The only instance that is needed. */
+    /** The shared instance. */
     public static final Literal INSTANCE = new Literal();
 
     private Literal() {}

@@ -1,4 +1,6 @@
-/** What an application can give the node to use instead of its own. */
+/**
+ * Integration points for application-provided infrastructure and for libraries built on Supervised.
+ */
 @NullMarked
 package io.supervised.spi;
 

@@ -1,4 +1,4 @@
-/** Locks by name, of which each has one holder in the cluster at a time. */
+/** Named cluster-wide locks with fencing tokens; see {@link io.supervised.lock.FencedLocks}. */
 @NullMarked
 package io.supervised.lock;
 
