@@ -24,9 +24,9 @@ final class SpecRules {
         || name.isEmpty()
         || name.length() > LONGEST_NAME
         || name.codePoints().anyMatch(SpecRules::isNoText)) {
-      throw new IllegalArgumentException("SUPV00400: No child can have the name " + quoted(name)
+      throw new IllegalArgumentException("SUPV00400: Invalid child name " + quoted(name)
           + ": a name has 1 to " + LONGEST_NAME
-          + " characters, no control characters, and no half of a surrogate pair");
+          + " characters, without control characters or unpaired surrogates");
     }
     return name;
   }
@@ -38,16 +38,15 @@ final class SpecRules {
 
   static Object argument(@Nullable Object argument, int number) {
     if (argument == null) {
-      throw new IllegalArgumentException("SUPV00401: Argument " + number
-          + " is null, and a child's arguments are not. Give an Optional, or leave it out");
+      throw new IllegalArgumentException(
+          "SUPV00401: Argument " + number + " is null. Pass an Optional, or omit the argument");
     }
     return argument;
   }
 
   static <T> T given(@Nullable T value, String what) {
     if (value == null) {
-      throw new IllegalArgumentException(
-          "SUPV00402: The " + what + " is null. Leave it out, or give one");
+      throw new IllegalArgumentException("SUPV00402: The " + what + " must not be null");
     }
     return value;
   }
@@ -57,49 +56,50 @@ final class SpecRules {
         || limit.isZero()
         || limit.isNegative()
         || limit.compareTo(LONGEST_STOP) > 0) {
-      throw new IllegalArgumentException("SUPV00403: A child can't take " + limit
-          + " to stop. Give a time longer than zero, and not longer than " + LONGEST_STOP);
+      throw new IllegalArgumentException("SUPV00403: Invalid shutdown timeout " + limit
+          + ". Use a positive duration of at most " + LONGEST_STOP);
     }
     return limit;
   }
 
   static void restartLimit(int maxRestarts, @Nullable Duration window) {
     if (maxRestarts != Supervised.UNLIMITED && (maxRestarts < 0 || maxRestarts > MOST_RESTARTS)) {
-      throw new IllegalArgumentException("SUPV00408: A child can't have " + maxRestarts
-          + " restarts in a window. Give 0 to " + MOST_RESTARTS + ", or Supervised.UNLIMITED");
+      throw new IllegalArgumentException("SUPV00408: Invalid restart limit " + maxRestarts
+          + ". Use 0 to " + MOST_RESTARTS + ", or Supervised.UNLIMITED");
     }
     if (window == null
         || window.compareTo(SHORTEST_WINDOW) < 0
         || window.compareTo(LONGEST_WINDOW) > 0) {
-      throw new IllegalArgumentException("SUPV00409: Restarts can't be counted in a window of "
-          + window + ". Give " + SHORTEST_WINDOW + " to " + LONGEST_WINDOW);
+      throw new IllegalArgumentException("SUPV00409: Invalid restart window " + window + ". Use "
+          + SHORTEST_WINDOW + " to " + LONGEST_WINDOW);
     }
   }
 
   static String node(@Nullable String name) {
     if (name == null || !WORD.matcher(name).matches()) {
-      throw new IllegalArgumentException("SUPV00404: No node has the name " + quoted(name)
-          + ": names are 1 to 200 of A-Z a-z 0-9 . _ -");
+      throw new IllegalArgumentException("SUPV00404: Invalid node name " + quoted(name)
+          + ": a name has 1 to 200 of the characters A-Z a-z 0-9 . _ -");
     }
     return name;
   }
 
   static String label(@Nullable String label) {
     if (label == null || !WORD.matcher(label).matches()) {
-      throw new IllegalArgumentException("SUPV00405: No node has the label " + quoted(label)
-          + ": labels are 1 to 200 of A-Z a-z 0-9 . _ -; give several labels one by one");
+      throw new IllegalArgumentException("SUPV00405: Invalid node label " + quoted(label)
+          + ": a label has 1 to 200 of the characters A-Z a-z 0-9 . _ -; call withLabel once"
+          + " for each label");
     }
     return label;
   }
 
   static IllegalArgumentException tooManyLabels() {
-    return new IllegalArgumentException("SUPV00406: A child can ask for at most " + MOST_LABELS
-        + " labels. Give the nodes one label that stands for several");
+    return new IllegalArgumentException("SUPV00406: A child can require at most " + MOST_LABELS
+        + " labels. Combine several node labels into one");
   }
 
   static IllegalArgumentException secondConstraint(Constraint first, Constraint second) {
-    return new IllegalArgumentException("SUPV00407: A child can be " + first + ", or " + second
-        + ", but not both. Say one of them");
+    return new IllegalArgumentException("SUPV00407: A child can run " + first + ", or " + second
+        + ", but not both. Specify one constraint");
   }
 
   /** Short, and without what would break a line of a log. */

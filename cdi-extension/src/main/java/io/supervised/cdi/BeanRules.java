@@ -61,11 +61,11 @@ final class BeanRules {
       Class<? extends Annotation> kind = annotation.annotationType();
       if (kind != Dependent.class && container.isScope(kind)) {
         objections.add("has the scope @" + kind.getSimpleName()
-            + ": the supervisor decides how long it lives; remove it");
+            + ": the supervisor manages its lifecycle; remove the scope");
       }
       if (EJB.contains(kind.getName())) {
         objections.add("is also a @" + kind.getSimpleName()
-            + " EJB: it can be one of both; remove one annotation");
+            + " EJB: the two are mutually exclusive; remove one annotation");
       }
     }
   }
@@ -79,8 +79,9 @@ final class BeanRules {
         hasParameter(method, Observes.class) || hasParameter(method, ObservesAsync.class);
     if (observes && !ClusterObservers.isOfChildren(method)) {
       objections.add("its method " + method.getName()
-          + "() observes events: each node would deliver them; move it to an @ApplicationScoped bean that calls this one. Only"
-          + " @Observes with an event of io.supervised.event and no other parameter can stay");
+          + "() observes events: each node would deliver them; move it to an"
+          + " @ApplicationScoped bean that calls this one. Only @Observes with an event of"
+          + " io.supervised.event and no other parameter is allowed");
     }
     if (hasParameter(method, Disposes.class)) {
       objections.add("its method " + method.getName()
@@ -105,7 +106,7 @@ final class BeanRules {
     }
     if (loops.size() > 1) {
       objections.add(
-          "has " + loops.size() + " methods with @Run: one work loop is all a child has");
+          "has " + loops.size() + " methods with @Run: a child can have only one work loop");
     }
     for (Method loop : loops) {
       int modifiers = loop.getModifiers();
@@ -113,7 +114,7 @@ final class BeanRules {
           || Modifier.isStatic(modifiers)
           || loop.getParameterCount() > 0) {
         objections.add("its @Run method " + loop.getName()
-            + "() must be an instance method without parameters that is not private");
+            + "() must be a non-private instance method without parameters");
       }
     }
   }

@@ -26,7 +26,7 @@ final class EndOfProcess {
       Runtime.getRuntime().addShutdownHook(ending);
       hook = ending;
     } catch (IllegalStateException endsAlready) {
-      ExtensionLog.LOG.trace("the process is ending", endsAlready);
+      ExtensionLog.LOG.trace("the JVM is already shutting down", endsAlready);
     }
   }
 
@@ -40,7 +40,7 @@ final class EndOfProcess {
     try {
       Runtime.getRuntime().removeShutdownHook(waiting);
     } catch (IllegalStateException endsAlready) {
-      ExtensionLog.LOG.trace("the process is ending", endsAlready);
+      ExtensionLog.LOG.trace("the JVM is already shutting down", endsAlready);
     }
   }
 }

@@ -30,7 +30,7 @@ final class LibraryCopies {
           .distinct()
           .toList();
     } catch (IOException unreadable) {
-      ExtensionLog.LOG.debug("the copies of this library can't be counted", unreadable);
+      ExtensionLog.LOG.debug("the copies of this library cannot be counted", unreadable);
       return List.of();
     }
   }

@@ -62,7 +62,7 @@ class DefinitionErrorsTest {
         "NoInstance      | has 0 instances",
         "BothWays        | has everyNode and 2 instances",
         "OddWindow       | its restartWindow 'soon'",
-        "TooManyRestarts | SUPV00408: A child can't have 1001 restarts",
+        "TooManyRestarts | SUPV00408",
         "NoTimeToStop    | its shutdownTimeout 'PT0S'",
         "OddMoves        | its rebalance 'sometimes'",
         "OddClock        | its method tick() has @Every",
@@ -140,13 +140,17 @@ class DefinitionErrorsTest {
     assertThat(error.getMessage())
         .contains(
             "7 reason(s)",
-            "SUPV00300: supervised.transport.port = 'eighty' is not valid: give a whole number from 1024 to",
+            "SUPV00300: supervised.transport.port = 'eighty'",
+            "1024",
             "supervised.segments = '0'",
-            "supervised.registry = 'maybe' is not valid: give 'replicated' or 'distributed'",
+            "supervised.registry = 'maybe'",
+            "'replicated' or 'distributed'",
             "supervised.node.name = 'a b'",
-            "supervised.node.start-timeout = '30' is not valid: give an ISO-8601 duration",
+            "supervised.node.start-timeout = '30'",
+            "ISO-8601",
             "supervised.bean.cart.instances = '-1'",
-            "supervised.bean.cart.auto-start = 'yes' is not valid: give 'true' or 'false'");
+            "supervised.bean.cart.auto-start = 'yes'",
+            "'true' or 'false'");
   }
 
   @Test

@@ -68,16 +68,17 @@ class OnDemandBeansTest {
   @Test
   void who_sleeps_has_a_state_to_wake_with() {
     assertThatThrownBy(() -> Application.start(PORT, Map.of(), Forgetful.class))
-        .hasMessageContaining("has passivateAfter, and no state to wake with");
+        .hasMessageContaining("SUPV00101")
+        .hasMessageContainingAll("passivateAfter", "@Keep");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "Several   | says how many children it has",
-        "OddNames  | its names '[' are no regular expression",
-        "TooSoon   | its expireAfter 'PT0.1S' is not a duration of a second",
+        "Several   | remove one",
+        "OddNames  | regular expression",
+        "TooSoon   | expireAfter 'PT0.1S'",
         "BothWays  | has both expireAfter and passivateAfter",
         "Limited   | has both expireAfter and maxActive",
         "NoneAwake | has maxActive = 0",

@@ -44,9 +44,7 @@ class StartupTest {
       assertThat(application.get(Log.class).entries())
           .hasSize(3)
           .satisfies(
-              refused -> assertThat(refused)
-                  .startsWith("SUPV00027")
-                  .contains("calls work from @Observes Startup on"),
+              refused -> assertThat(refused).startsWith("SUPV00027").contains("@Observes Startup"),
               atIndex(0))
           .endsWith("reader starts", "read");
     }

@@ -97,7 +97,7 @@ class BusyChildrenTest {
     assertThat(jobs).noneMatch(CompletableFuture::isDone);
     assertThat(movable(a).map(name -> a.explain(name).why()))
         .isNotEmpty()
-        .allMatch(why -> why.endsWith("as soon as no work of its segment is interrupted by that"));
+        .allMatch(why -> why.endsWith("idle"));
     end.countDown();
     assertThat(jobs).allSatisfy(job -> assertThat(job).succeedsWithin(SOON).isEqualTo("done"));
     await().atMost(SOON).until(() -> hasOneOf(b, "busy") && movable(a).findAny().isEmpty());

@@ -256,7 +256,7 @@ class DrainTest {
                 move.child(),
                 a.localNode(),
                 b.localNode(),
-                "node 'b' has joined and is to have its share")));
+                "node 'b' has joined and receives its share")));
     assertThat(desks(b)).isEmpty();
     assertThat(b.rebalance()).isEqualTo(plan);
     areAtRest(a, b);

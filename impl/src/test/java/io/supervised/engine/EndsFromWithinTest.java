@@ -53,13 +53,22 @@ class EndsFromWithinTest {
 
   @Test
   void a_child_that_ends_itself_is_told_at_once_and_stops_after_the_call() {
-    Child<Hermit> child = hermit("tired");
-    boolean ended = child.call(Hermit::end);
-    assertThat(ended).isTrue();
-    gone("tired");
-    assertThatThrownBy(() -> child.call(Hermit::restarts)).isInstanceOf(NoSuchChildException.class);
-    await().atMost(SOON).untilAsserted(() -> assertThat(Hermit.DIARY).contains("tired destroyed"));
-    assertThat(Hermit.DIARY).doesNotContain("tired abandoned");
+    LogBook log = new LogBook();
+    try {
+      Child<Hermit> child = hermit("tired");
+      boolean ended = child.call(Hermit::end);
+      assertThat(ended).isTrue();
+      gone("tired");
+      assertThatThrownBy(() -> child.call(Hermit::restarts))
+          .isInstanceOf(NoSuchChildException.class);
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(Hermit.DIARY).contains("tired destroyed"));
+      // a call that waited for its own child to stop would exceed the shutdown timeout
+      assertThat(log.with("SUPV00153")).noneMatch(line -> line.contains("'tired'"));
+    } finally {
+      log.close();
+    }
   }
 
   @Test

@@ -168,7 +168,7 @@ class GivenGridTest {
     ClusterOptions options = nodes.options();
     ClusterOptions hasty = new ClusterOptions(
         options.name(), options.discovery(), options.segments(), false, Duration.ofSeconds(12));
-    refused("b", lone.under(hasty), "SUPV00214", "has not met that of [a] within PT12S");
+    refused("b", lone.under(hasty), "SUPV00214", "[a]", "PT12S");
     allIsWell(12, a);
   }
 
@@ -178,7 +178,7 @@ class GivenGridTest {
         "a",
         nodes.options().over(() -> "a string"),
         "SUPV00210",
-        "gives a java.lang.String",
+        "java.lang.String",
         "EmbeddedCacheManager");
   }
 

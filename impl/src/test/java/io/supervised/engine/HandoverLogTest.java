@@ -39,17 +39,17 @@ class HandoverLogTest {
   @Test
   void of_a_start_a_join_a_leave_and_a_death() {
     ClusterSupervisor a = nodes.start("a", LAMPS);
-    says(COME, "'a' runs more children: 40 that ran nowhere before", "");
+    says(COME, "'a' runs more children: 40 with no previous owner", "");
     ClusterSupervisor b = nodes.start("b", LAMPS);
-    says(COME, "'b' runs ", " from node 'a', as its share");
-    says(GONE, "'a' runs ", " now on node 'b', as their share");
+    says(COME, "'b' runs ", " from node 'a', for rebalancing");
+    says(GONE, "'a' runs ", " now on node 'b', for rebalancing");
     assertThat(log.with(COME, GONE)).hasSize(3);
     a.close();
-    says(COME, "'b' runs ", " from node 'a', which is drained or leaves");
-    says(GONE, "'a' runs ", " now on node 'b', since it is drained or leaves");
+    says(COME, "'b' runs ", " from node 'a', which is drained or leaving");
+    says(GONE, "'a' runs ", " now on node 'b', since it is drained or leaving");
     nodes.start("c", LAMPS);
-    says(COME, "'c' runs ", " from node 'b', as its share");
+    says(COME, "'c' runs ", " from node 'b', for rebalancing");
     FaultInjection.crash(b);
-    says(COME, "'c' runs ", " from node 'b', which has died or was left out");
+    says(COME, "'c' runs ", " from node 'b', which failed or was evicted");
   }
 }

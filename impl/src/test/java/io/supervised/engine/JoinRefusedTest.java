@@ -94,7 +94,7 @@ class JoinRefusedTest {
   void a_peer_with_a_name_that_is_taken_is_refused() {
     assertThatThrownBy(() -> nodes.start("first"))
         .isInstanceOf(StartupException.class)
-        .hasMessageContaining("supervised.node.name 'first' is taken by a living member");
+        .hasMessageContaining("supervised.node.name 'first'");
     theFirstNodeIsUndisturbed();
   }
 

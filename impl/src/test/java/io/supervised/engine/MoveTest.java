@@ -70,7 +70,7 @@ class MoveTest {
       assertThat(asked.nodeFor("x")).map(ClusterNode::name).contains("b");
       assertThat(asked.whereIs("x")).map(ClusterNode::name).contains("b");
       assertThat(asked.specOf("x").flatMap(ChildSpec::constraint)).contains(new OnNode("b"));
-      assertThat(asked.explain("x").why()).contains("on node 'b'", "as the placement has it");
+      assertThat(asked.explain("x").why()).contains("on node 'b'", "matches the placement");
       assertThat(asked.children()).extracting(child -> child.name()).containsExactly("x");
     }
   }

@@ -180,7 +180,7 @@ class NewcomerTest {
           .extracting(ClusterNode::name)
           .containsExactlyInAnyOrder("a", "b", "c");
       assertThat(explanation.child()).map(ChildInfo::node).as(name).contains(node);
-      assertThat(explanation.why()).contains("as the placement has it");
+      assertThat(explanation.why()).contains("matches the placement");
       assertThat(explanation.why().contains("on node")).isEqualTo(name.startsWith("pinned"));
     });
   }

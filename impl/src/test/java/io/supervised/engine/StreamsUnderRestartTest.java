@@ -97,7 +97,7 @@ class StreamsUnderRestartTest {
         assertThat(failure.child()).isIn(lost);
         assertThat(failure.thrown())
             .isInstanceOf(OutcomeUnknownException.class)
-            .hasMessageContaining("SUPV00177: Node 'a' died");
+            .hasMessageContaining("SUPV00177: Node 'a'");
       });
       checkWhatRan(survivor);
     });

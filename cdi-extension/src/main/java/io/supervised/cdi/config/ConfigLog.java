@@ -16,7 +16,7 @@ interface ConfigLog extends BasicLogger {
   ConfigLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), ConfigLog.class, "io.supervised.config");
 
-  @Message(id = 300, value = "%s = '%s' is not valid: give %s")
+  @Message(id = 300, value = "%s = '%s' is not valid: expected %s")
   String invalid(String key, String value, String expected);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -26,36 +26,34 @@ interface ConfigLog extends BasicLogger {
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 302,
-      value =
-          "No implementation of MicroProfile Config was found: system properties and environment variables are read."
-              + " Add one, for instance smallrye-config, to read the application's own configuration")
+      value = "No MicroProfile Config implementation was found, so only system properties and"
+          + " environment variables are read. Add one, such as smallrye-config, to read the"
+          + " application's configuration")
   void noMicroProfileConfig();
 
   @Message(
       id = 303,
-      value =
-          "%s is in %s, so that its keys below 'supervised.' are not understood. Save it in UTF-8 without a byte-order mark")
+      value = "%s is encoded in %s, so its 'supervised.' keys are not recognized. Save it in UTF-8"
+          + " without a byte-order mark")
   String notReadable(String source, String encoding);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 304,
-      value =
-          "The key '%s' has an empty value, which counts as none: its default holds. Give it a value, or remove it")
+      value = "The key '%s' is empty, so its default applies. Set a value, or remove the key")
   void empty(String key);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 305,
-      value = "The key '%s' has no effect without '%s': nodes of one machine are at 127.0.0.1")
+      value = "The key '%s' has no effect without '%s': a single-machine cluster uses 127.0.0.1")
   void withoutHosts(String key, String hosts);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 306,
-      value =
-          "The DNS does not know %s, of which one may be this machine: the node waits for that, for %s at most. Check the names if it"
-              + " does not start")
+      value = "Cannot resolve the hosts %s, one of which may be this machine. The node retries for"
+          + " up to %s. Check the host names if it does not start")
   void unknownHosts(List<String> hosts, Duration patience);
 
   @LogMessage(level = Logger.Level.WARN)

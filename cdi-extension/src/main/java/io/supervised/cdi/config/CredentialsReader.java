@@ -58,7 +58,7 @@ final class CredentialsReader {
       keys.problem(
           SECRET,
           "...",
-          "only one of this, " + SECRET_FILE + ", " + CERTIFICATE + ", " + KEY_STORE);
+          "only one of this key, " + SECRET_FILE + ", " + CERTIFICATE + ", " + KEY_STORE);
     }
     return ways.stream().findFirst();
   }
@@ -73,7 +73,7 @@ final class CredentialsReader {
       return store.map(file -> ServerCertificate.keyStore(file, password));
     }
     store.ifPresent(file -> keys.problem(
-        storeKey, file.toString(), "no value, since " + ADMIN_TLS + "certificate has one"));
+        storeKey, file.toString(), "no value, since " + ADMIN_TLS + "certificate is set"));
     return Optional.of(ServerCertificate.pem(pem.get(0), pem.get(1)));
   }
 
@@ -118,7 +118,7 @@ final class CredentialsReader {
       if (given.contains(key)) {
         path(key).ifPresent(paths::add);
       } else {
-        keys.problem(key, "", PATH + ", since " + given.get(0) + " has one");
+        keys.problem(key, "", PATH + ", since " + given.get(0) + " is set");
       }
     }
     return paths.size() == needed.length ? paths : List.of();
@@ -142,9 +142,7 @@ final class CredentialsReader {
   }
 
   private List<String> peers() {
-    return keys
-        .text(PEERS, "names in certificates, with commas between them", text -> !isQuoted(text))
-        .stream()
+    return keys.text(PEERS, "comma-separated certificate names", text -> !isQuoted(text)).stream()
         .flatMap(names -> Stream.of(names.split(",")))
         .map(String::trim)
         .filter(name -> !name.isEmpty())

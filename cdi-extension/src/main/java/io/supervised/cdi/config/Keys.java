@@ -79,7 +79,7 @@ final class Keys {
     } catch (NumberFormatException notANumber) {
       // told below
     }
-    problem(key, value.get(), "a whole number from " + least + " to " + most);
+    problem(key, value.get(), "an integer from " + least + " to " + most);
     return Optional.empty();
   }
 
@@ -94,7 +94,7 @@ final class Keys {
         key,
         Duration.ofNanos(1),
         Duration.ofDays(1),
-        "an ISO-8601 duration longer than zero and up to a day, for instance PT10S",
+        "a positive ISO-8601 duration of at most one day, such as PT10S",
         fallback);
   }
 
@@ -111,7 +111,7 @@ final class Keys {
     } catch (DateTimeParseException notADuration) {
       // told below
     }
-    problem(key, value.get(), form + "; the units ms, s, m, h and d work too, as in 5s");
+    problem(key, value.get(), form + "; the units ms, s, m, h and d are also accepted, as in 5s");
     return fallback;
   }
 
@@ -120,7 +120,7 @@ final class Keys {
         key,
         Secrets.redact(key, value),
         QUOTE.matcher(value).find()
-            ? expected + ". Leave out the quotes, which are part of the value"
+            ? expected + ". Remove the quotes, which are part of the value"
             : expected));
   }
 
@@ -196,7 +196,7 @@ final class Keys {
     if (written.isBlank()) {
       ConfigLog.LOG.empty(key);
     } else {
-      problem(key, written, "each variable in it a value, or a default as in ${NAME:value}");
+      problem(key, written, "a value for each variable, or a default as in ${NAME:value}");
     }
   }
 }

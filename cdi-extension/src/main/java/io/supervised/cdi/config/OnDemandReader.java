@@ -23,7 +23,7 @@ final class OnDemandReader {
     Optional<Duration> unused = annotated
         .unused()
         .map(usual ->
-            keys.duration(after, SECOND, YEAR, "an ISO-8601 duration of PT1S to P365D", usual));
+            keys.duration(after, SECOND, YEAR, "an ISO-8601 duration from PT1S to P365D", usual));
     int mostAwake = annotated.sleeps()
         ? keys.number(prefix + "max-active", 1, Integer.MAX_VALUE, annotated.mostAwake())
         : annotated.mostAwake();

@@ -40,7 +40,8 @@ final class OwnershipReader {
       keys.problem(
           "supervised.takeover",
           "strict",
-          "'fast', or supervised.transport.hosts: on one machine a refused connection is always true");
+          "'fast', or supervised.transport.hosts: on one machine a refused connection"
+              + " always proves that the node has stopped");
     }
     boolean available =
         keys.choice("supervised.partition", "safe", "available").equals("available");
@@ -71,7 +72,8 @@ final class OwnershipReader {
       keys.problem(
           QUORUM,
           "",
-          "more than half of the nodes that there can be at a time, for instance 2 for 3, since supervised.transport.dns has a value");
+          "a majority of the maximum number of nodes, such as 2 for 3 nodes, since"
+              + " supervised.transport.dns is set");
     }
     int least = discovery.changes() ? 2 : 1;
     int most = discovery.changes() ? MOST_PODS : discovery.places().size();

@@ -14,7 +14,7 @@ final class StateReader {
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
   private static final String INTERVALS =
-      "an ISO-8601 duration of PT0.01S to PT24H, for instance PT5S";
+      "an ISO-8601 duration from PT0.01S to PT24H, such as PT5S";
   private static final Map<String, Durability> WORDS = Map.of(
       "handoff", Durability.HANDOFF, "each-call", Durability.EACH_CALL, "every", Durability.EVERY);
 
@@ -54,8 +54,7 @@ final class StateReader {
     for (String member : new String[] {"durability", "save-every", "checkpoints"}) {
       String key = of(bean, member);
       keys.raw(key)
-          .ifPresent(given ->
-              keys.problem(key, given, "left out, since the bean has no state to be kept"));
+          .ifPresent(given -> keys.problem(key, given, "no value, since the bean has no state"));
     }
   }
 

@@ -31,7 +31,7 @@ final class StoreReader {
         DATA_SOURCE, "the JNDI name of a DataSource, or the name of its bean", StoreReader::isBare);
     boolean force = keys.flag("supervised.store.sync", false);
     if (path.isPresent() && name.isPresent()) {
-      keys.problem(DATA_SOURCE, name.get(), "no value, since " + PATH + " has one");
+      keys.problem(DATA_SOURCE, name.get(), "no value, since " + PATH + " is set");
     }
     FailurePolicy policy = policy();
     Clock clock = Clock.systemUTC();

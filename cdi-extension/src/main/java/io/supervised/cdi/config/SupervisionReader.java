@@ -23,9 +23,9 @@ final class SupervisionReader {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration YEAR = Duration.ofDays(365);
   private static final String UP_TO_A_DAY =
-      "an ISO-8601 duration of PT0.001S to PT24H, for instance PT10S";
+      "an ISO-8601 duration from PT0.001S to PT24H, such as PT10S";
   private static final String UP_TO_A_YEAR =
-      "an ISO-8601 duration longer than zero and up to 365 days, for instance PT10S";
+      "a positive ISO-8601 duration of at most 365 days, such as PT10S";
   private static final String EXECUTOR = "supervised.executor";
   private static final String OFF = "off";
   private static final String UNLIMITED = "unlimited";
@@ -61,7 +61,7 @@ final class SupervisionReader {
             "supervised.names.remember-ended",
             SECOND,
             YEAR,
-            "an ISO-8601 duration of PT1S to P365D, for instance PT1H",
+            "an ISO-8601 duration from PT1S to P365D, such as PT1H",
             defaults.rememberEnded()));
   }
 
@@ -87,7 +87,8 @@ final class SupervisionReader {
       keys.problem(
           EXECUTOR,
           name.orElse(""),
-          "the JNDI name of a ManagedExecutorService, for instance java:comp/DefaultManagedExecutorService; under this name there is "
+          "the JNDI name of a ManagedExecutorService, such as"
+              + " java:comp/DefaultManagedExecutorService; the lookup found "
               + none.getMessage());
       return Optional.empty();
     }
@@ -99,8 +100,7 @@ final class SupervisionReader {
     Duration longest = keys.duration(
         "supervised.restart.backoff-max", SHORTEST, DAY, UP_TO_A_DAY, usual.longest());
     if (first.compareTo(longest) > 0) {
-      keys.problem(
-          key, first.toString(), "no longer than supervised.restart.backoff-max, " + longest);
+      keys.problem(key, first.toString(), "at most supervised.restart.backoff-max, " + longest);
       return usual;
     }
     return new Backoff(first, longest);

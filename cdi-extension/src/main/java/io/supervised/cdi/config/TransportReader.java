@@ -28,8 +28,9 @@ final class TransportReader {
   private static final Pattern HOST =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(?::(\\d{1,5}))?");
   private static final String HOSTS_FORM =
-      "addresses of all nodes, this one included, with commas between them, each with an optional port from 1024 to "
-          + HIGHEST_PORT + ": for instance 10.0.0.1,10.0.0.2:17900";
+      "comma-separated addresses of all nodes, including this one, each with an"
+          + " optional port from 1024 to "
+          + HIGHEST_PORT + ", such as 10.0.0.1,10.0.0.2:17900";
 
   private final Keys keys;
 
@@ -42,11 +43,11 @@ final class TransportReader {
     int range = keys.number("supervised.transport.port-range", 1, 99, Configuration.DEFAULT_RANGE);
     Optional<String> listed = keys.raw(HOSTS);
     Optional<String> bind = keys.raw(BIND);
-    Optional<String> service = keys.text(DNS, "the name of a host", SERVICE.asMatchPredicate());
+    Optional<String> service = keys.text(DNS, "a host name", SERVICE.asMatchPredicate());
     boolean insecure = keys.flag(INSECURE, false);
     if (service.isPresent()) {
       if (listed.isPresent()) {
-        keys.problem(DNS, service.get(), "no value, since " + HOSTS + " has one");
+        keys.problem(DNS, service.get(), "no value, since " + HOSTS + " is set");
       }
       return pods(service.get(), bind, port, insecure);
     }
@@ -73,8 +74,7 @@ final class TransportReader {
       ListedHosts own =
           new ListedHosts(List.of(new NodePorts(bind.get(), port)), InetAddress::getByName);
       if (own.here(patience()).isEmpty() && !own.unknown().isEmpty()) {
-        keys.problem(
-            BIND, bind.get(), "an address of this machine; the DNS does not know this name");
+        keys.problem(BIND, bind.get(), "an address of this machine; DNS cannot resolve this name");
       }
     }
     InetAddress self = OwnAddress.among(service, bind, InetAddress::getAllByName);
@@ -88,7 +88,7 @@ final class TransportReader {
           CredentialsReader.SECRET,
           "",
           SharedSecret.FORM + ". Or set " + INSECURE
-              + "=true if everybody who can reach these hosts may be trusted: messages are neither encrypted nor authenticated then");
+              + "=true on a trusted network: messages are then neither encrypted nor authenticated");
     }
   }
 
@@ -129,7 +129,7 @@ final class TransportReader {
       NodePorts said = new NodePorts(bind.get(), port);
       if (!hosts.places().contains(said)) {
         keys.problem(
-            BIND, bind.get(), "an address that supervised.transport.hosts has, with port " + port);
+            BIND, bind.get(), "an address listed in supervised.transport.hosts, with port " + port);
         return said;
       }
       new ListedHosts(List.of(said), hosts.dns()).here(patience()); // or it can't listen there
@@ -152,10 +152,10 @@ final class TransportReader {
 
   private static String missing(List<String> unknown) {
     String expected = "a list with an address of this machine";
-    return unknown.isEmpty() ? expected : expected + "; the DNS does not know " + unknown;
+    return unknown.isEmpty() ? expected : expected + "; DNS cannot resolve " + unknown;
   }
 
   private static String several(List<NodePorts> here) {
-    return "supervised.transport.bind-address too, since " + here + " are all of this machine";
+    return "supervised.transport.bind-address too, since " + here + " are all on this machine";
   }
 }

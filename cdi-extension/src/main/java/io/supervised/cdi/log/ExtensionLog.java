@@ -19,38 +19,36 @@ public interface ExtensionLog extends BasicLogger {
   ExtensionLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), ExtensionLog.class, "io.supervised.cdi");
 
-  @Message(id = 100, value = "The application can't start, for %d reason(s):%s")
+  @Message(id = 100, value = "The application cannot start, for %d reason(s):%s")
   DefinitionException problems(int count, String list);
 
-  @Message(id = 101, value = "%s can't be @Supervised: %s")
+  @Message(id = 101, value = "%s cannot be @Supervised: %s")
   String notSupervisable(String type, String reason);
 
-  @Message(id = 124, value = "A group of @Supervised beans can't be: %s")
+  @Message(id = 124, value = "Invalid group of @Supervised beans: %s")
   String noGroup(String reason);
 
   @Message(
       id = 102,
-      value =
-          "Two supervised beans have the name '%s': %s and %s. Give one of them another by @Supervised(name = ...)")
+      value = "Two supervised beans have the name '%s': %s and %s. Rename one with @Supervised(name"
+          + " = ...)")
   String sameName(String name, String one, String other);
 
   @Message(
       id = 103,
-      value =
-          "%s asks for a ChildContext, but %s lives longer than a child. Only a supervised bean and its @Dependent"
-              + " collaborators have one")
+      value = "%s injects ChildContext, but %s outlives a child. Inject it only into a supervised"
+          + " bean or its @Dependent collaborators")
   String contextOutOfPlace(String point, String bean);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 104,
-      value =
-          "No supervised bean was found, so this node runs no children. If there should be some: is the archive a bean"
-              + " archive (META-INF/beans.xml)?")
+      value = "No supervised bean was found, so this node runs no children. If this is unexpected,"
+          + " check that the archive is a bean archive (META-INF/beans.xml)")
   void noBeans();
 
   @LogMessage(level = Logger.Level.ERROR)
-  @Message(id = 105, value = "An asynchronous observer of an event of the cluster failed")
+  @Message(id = 105, value = "An asynchronous observer of a cluster event failed")
   void asyncObserverFailed(@Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -62,70 +60,67 @@ public interface ExtensionLog extends BasicLogger {
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 107,
-      value =
-          "Observer %s has failed at %s; the others are told all the same. See what it says, and let it catch what it can do without")
+      value = "Observer %s failed on %s; the other observers are still notified. Correct the cause"
+          + " below, or catch it in the observer")
   void observerFailed(Object observer, Object event, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 108,
-      value =
-          "%s uses %s, but what is injected is a stub, which has none of the child's data: it finds null or 0 there. Give the bean a"
-              + " method for it that is not private")
+      value = "%s uses %s, but the injected object is a stub whose fields are null or 0. Access the"
+          + " child through a non-private method")
   void bypassed(String user, String member);
 
   @Message(
       id = 110,
-      value = "ChildContext is not available here: this code does not run for a child")
+      value = "ChildContext is not available, because the current thread is not running code of a"
+          + " child")
   IllegalStateException noChild();
 
   @Message(
       id = 111,
-      value =
-          "Bean '%s' has %d children, and an injected %s stands for none of them in particular. The call did not run")
+      value = "Bean '%s' has %d children, so an injected %s is ambiguous. The call did not run."
+          + " Select a child with @ChildName")
   NotExecutedException whichOne(String bean, int children, String type);
 
-  @Message(id = 113, value = "No child can be injected into %s: %s")
+  @Message(id = 113, value = "Cannot inject a child into %s: %s")
   String notInjectable(String point, String reason);
 
   @Message(
       id = 114,
-      value =
-          "There is no data source '%s', neither in JNDI nor as a CDI bean. Set supervised.quorum.data-source, or"
-              + " supervised.store.data-source, to the name of one")
+      value = "Data source '%s' was not found in JNDI or as a CDI bean. Check"
+          + " supervised.quorum.data-source and supervised.store.data-source")
   IllegalStateException noDataSource(String name);
 
   @Message(
       id = 115,
-      value =
-          "The stub of bean '%s' stands for several children, and so for none where it would be read. Keep"
-              + " Supervisor.child(Type, name) instead")
+      value = "The stub of bean '%s' cannot be serialized, because the bean has several children."
+          + " Use Supervisor.child(Type, name) instead")
   String notSerializable(String bean);
 
   @Message(
       id = 116,
-      value =
-          "The library is there %d times: %s. Keep one, in the application's WEB-INF/lib or in the server, and not in both")
+      value = "The library is on the class path %d times: %s. Keep one copy, either in the"
+          + " application's WEB-INF/lib or in the server")
   String severalCopies(int copies, String places);
 
   @Message(
       id = 117,
-      value = "There is more than one @DataGrid bean, and a node has one data grid: %s. Keep one")
+      value = "There is more than one @DataGrid bean: %s. A node has one data grid, so remove all"
+          + " but one")
   StartupException severalDataGrids(List<String> beans);
 
   @Message(
       id = 118,
-      value =
-          "The @DataGrid bean is in the scope @%2$s, and so a client proxy, which Infinispan can't be used by: %1$s. Give it the scope"
-              + " @Dependent or @Singleton")
+      value = "The @DataGrid bean has the scope @%2$s, so it is a client proxy, which Infinispan"
+          + " does not support: %1$s. Change its scope to @Dependent or @Singleton")
   StartupException proxiedDataGrid(String bean, String scope);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 119,
-      value =
-          "This node gives OpenTelemetry no metrics: %s. Children run all the same. See the cause; the application and its server"
-              + " must have one version of the OpenTelemetry API")
+      value = "Cannot register OpenTelemetry metrics: %s. Children are not affected. Check that the"
+          + " application and its server use the same version of the OpenTelemetry API")
   void noMetrics(String reason, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)

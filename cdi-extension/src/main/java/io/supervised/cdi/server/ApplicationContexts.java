@@ -19,7 +19,7 @@ public final class ApplicationContexts implements Executor {
     try {
       contextual = ServerContexts.ofThisThread().orElse(null);
     } catch (LinkageError noConcurrency) {
-      ExtensionLog.LOG.trace("the contexts of threads are left alone", noConcurrency);
+      ExtensionLog.LOG.trace("thread contexts are not propagated", noConcurrency);
     }
   }
 

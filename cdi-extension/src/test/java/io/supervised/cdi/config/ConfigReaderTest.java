@@ -187,7 +187,7 @@ class ConfigReaderTest {
         .hasSize(2)
         .anySatisfy(problem -> assertThat(problem).contains("supervised.transport.secret"))
         .anySatisfy(problem ->
-            assertThat(problem).contains("supervised.quorum.size", "more than half of the nodes"));
+            assertThat(problem).contains("supervised.quorum.size", "supervised.transport.dns"));
   }
 
   @Test

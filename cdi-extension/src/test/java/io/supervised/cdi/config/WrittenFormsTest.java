@@ -64,27 +64,27 @@ class WrittenFormsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '%', textBlock = """
-      supervised.cluster.name="shop"       | leave out the quotes
-      supervised.cluster.name='shop'       | leave out the quotes
+      supervised.cluster.name="shop"       | quotes
+      supervised.cluster.name='shop'       | quotes
       supervised.cluster.name=café         | letters a to z
       supervised.cluster.name=my shop      | letters a to z
       supervised.cluster.name=shop # ours  | letters a to z
-      supervised.node.labels="a,b"         | leave out the quotes
-      supervised.transport.hosts="a","b"   | leave out the quotes
-      supervised.transport.hosts=a;b       | with commas between them
-      supervised.transport.hosts=a b       | with commas between them
-      supervised.transport.hosts=http://a  | with commas between them
-      supervised.transport.port=17,800     | a whole number
-      supervised.transport.port=17800.0    | a whole number
-      supervised.call.deadline=5M          | an ISO-8601 duration
-      supervised.call.deadline=5000        | an ISO-8601 duration
+      supervised.node.labels="a,b"         | quotes
+      supervised.transport.hosts="a","b"   | quotes
+      supervised.transport.hosts=a;b       | comma-separated
+      supervised.transport.hosts=a b       | comma-separated
+      supervised.transport.hosts=http://a  | comma-separated
+      supervised.transport.port=17,800     | integer
+      supervised.transport.port=17800.0    | integer
+      supervised.call.deadline=5M          | ISO-8601
+      supervised.call.deadline=5000        | ISO-8601
       supervised.call.stuck-after=none     | or 'off'
-      supervised.call.max-bytes=4MB        | a whole number
+      supervised.call.max-bytes=4MB        | integer
       supervised.registry=replicate        | 'replicated' or 'distributed'
       supervised.transport.insecure=yes    | 'true' or 'false'
-      supervised.cluster.name=${UNSET}     | each variable in it a value
-      supervised.transport.hosts=${UNSET}  | each variable in it a value
-      supervised.transport.port=1${UNSET}  | each variable in it a value
+      supervised.cluster.name=${UNSET}     | ${NAME:value}
+      supervised.transport.hosts=${UNSET}  | ${NAME:value}
+      supervised.transport.port=1${UNSET}  | ${NAME:value}
       """)
   void is_refused(String line, String expected) throws IOException {
     ConfigReader reader = reader(line);
@@ -140,7 +140,7 @@ class WrittenFormsTest {
             () -> assertThat(reader.node()).isEqualTo(Configuration.defaults())))
         .singleElement()
         .asString()
-        .startsWith("SUPV00304: The key 'supervised.transport.hosts' has an empty value");
+        .startsWith("SUPV00304: The key 'supervised.transport.hosts'");
     assertThat(reader.problems()).isEmpty();
   }
 
@@ -154,7 +154,7 @@ class WrittenFormsTest {
     assertThat(reader.problems())
         .singleElement()
         .asString()
-        .contains("SUPV00303", "microprofile-config.properties", "is in UTF-16");
+        .contains("SUPV00303", "microprofile-config.properties", "UTF-16");
   }
 
   @Test

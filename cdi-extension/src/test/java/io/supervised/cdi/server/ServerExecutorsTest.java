@@ -74,7 +74,7 @@ class ServerExecutorsTest {
             "for 2 reason(s)",
             "SUPV00300: supervised.executor = 'java:comp/None'",
             "java:comp/DefaultManagedExecutorService",
-            "there is nothing",
+            "nothing:",
             "supervised.segments");
   }
 

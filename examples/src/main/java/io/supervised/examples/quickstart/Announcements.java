@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Whether the CDI events have told what has happened; they come a little later than the facts. */
+/** Checks that the expected CDI events, which are delivered asynchronously, have arrived. */
 final class Announcements {
 
   private final List<Event> inOrder;
@@ -16,18 +16,21 @@ final class Announcements {
     this.inOrder = inOrder;
   }
 
-  /** What has not been told yet: of living nodes to each other, of killed ones, and of the children's last beginnings. */
+  /**
+   * Lists the missing events: NodeUp of running nodes, NodeDown of killed ones, and ChildStarted of
+   * current activations.
+   */
   List<String> missing(Collection<String> living) {
     List<String> missing = new ArrayList<>();
     for (String node : living) {
       for (String other : living) {
         if (!isTold(node, Event.Kind.UP, other)) {
-          missing.add(node + " was not told @NodeUp of " + other);
+          missing.add(node + " did not observe @NodeUp of " + other);
         }
       }
       for (Event killed : of(Event.Kind.KILLED)) {
         if (wasThere(node, killed) && !isTold(node, Event.Kind.DOWN, killed.subject())) {
-          missing.add(node + " was not told @NodeDown of " + killed.subject());
+          missing.add(node + " did not observe @NodeDown of " + killed.subject());
         }
       }
     }
@@ -48,7 +51,7 @@ final class Announcements {
       }
     }
     return untold.values().stream()
-        .map(begun -> begun.node() + " was not told @ChildStarted of " + begun.subject())
+        .map(begun -> begun.node() + " did not observe @ChildStarted of " + begun.subject())
         .sorted()
         .toList();
   }

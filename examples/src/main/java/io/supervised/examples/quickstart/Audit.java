@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Follows the events in the order of time and remembers each rule that was broken: no child is active twice at one
- * time, and the token of a child grows with each activation.
+ * Replays the events chronologically and checks two invariants: a child has at most one active
+ * instance, and its token increases with each activation.
  *
- * <p>Active means between {@code @PostConstruct} and {@code @PreDestroy}, on a node that has not been killed. The CDI
- * events would not do: they are delivered a little after the fact, and the one that a child has stopped may come when
- * its next owner has already begun.
+ * <p>An instance is active from {@code @PostConstruct} until {@code @PreDestroy} or until its node
+ * is killed. CDI events are unsuitable for this check, because {@code @ChildStopped} can be
+ * delivered after the next instance has started.
  */
 final class Audit {
 
@@ -46,20 +46,20 @@ final class Audit {
 
   private void begin(Event event) {
     if (killed.contains(event.node())) {
-      return; // in the moment between the launcher's stamp and the signal
+      return; // started between the launcher's timestamp and the signal
     }
     String child = event.subject();
     Event other = active.put(child, event);
     if (other != null) {
       violations.add(String.format(
-          "doubled: %s began on %s while it was active on %s, since %d ms",
+          "duplicate: %s started on %s while it was active on %s, since %d ms",
           child, event.node(), other.node(), SharedClock.millis(event.nanos() - other.nanos())));
     }
     Token token = Objects.requireNonNull(event.token());
     Token before = tokens.put(child, token);
     if (before != null && token.compareTo(before) <= 0) {
       violations.add(String.format(
-          "token: %s began on %s with %s, which is not above the one before, %s",
+          "token: %s started on %s with %s, which is not greater than the previous token %s",
           child, event.node(), token, before));
     }
   }

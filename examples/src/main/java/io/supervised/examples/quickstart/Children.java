@@ -14,7 +14,7 @@ record Children(int count) {
     return IntStream.range(0, count).mapToObj(this::name).toList();
   }
 
-  /** A bean with one instance gives it its own name; of several each has its number behind it. */
+  /** A single instance has the bean's name; several instances have an index suffix. */
   String name(int index) {
     return count == 1 ? BEAN : BEAN + "-" + index;
   }
@@ -24,7 +24,7 @@ record Children(int count) {
     return dash < 0 ? 0 : Integer.parseInt(name.substring(dash + 1));
   }
 
-  /** The numbers of some children, with neighbours joined: {@code 0-2 5 7-8}. */
+  /** Formats child indices as ranges: {@code 0-2 5 7-8}. */
   static String numbers(Collection<String> names) {
     var indices = new TreeSet<Integer>(names.stream().map(Children::index).toList());
     StringBuilder text = new StringBuilder();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Each file's tally beside the independent count of the same file. */
+/** Compares each file's tally with an independent count. */
 final class Comparison {
 
   private static final int SHOWN = 5;
@@ -73,7 +73,7 @@ final class Comparison {
     table.row(title, child, node, tally.lines(), tally.words(), tally.bytes());
   }
 
-  /** A long path without its beginning: its end says more. */
+  /** Shortens a long path from the left, to preserve the file name. */
   private static String end(String path) {
     return path.length() <= PATH_SHOWN
         ? path
@@ -93,7 +93,7 @@ final class Comparison {
             .add(String.format("%s: %s, counted %s", texts.title(index), tally, count));
       }
     } catch (IOException e) {
-      changed.add(texts.title(index) + ": can't be read any more, " + e);
+      changed.add(texts.title(index) + ": is no longer readable, " + e);
     }
   }
 

@@ -4,11 +4,11 @@ import io.supervised.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened on a node.
+ * An event on a node.
  *
- * @param nanos when, by the {@link SharedClock}
- * @param node where
- * @param subject the name of the child or node that it happened to
+ * @param nanos the timestamp from {@link SharedClock}
+ * @param node the node name
+ * @param subject the name of the affected child or node
  */
 record Event(
     long nanos,

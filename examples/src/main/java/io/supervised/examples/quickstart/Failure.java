@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends the quick start: a message with an id, and the exit code. The ids SUPV00900 to SUPV00919 are used here alone. */
+/** Aborts the quick start with a message and an exit code. Uses the ids SUPV00900 to SUPV00919. */
 final class Failure extends Exception {
 
   static final int CHECK_FAILED = 1;
@@ -33,19 +33,19 @@ final class Failure extends Exception {
 
   static Failure noSuchFolder(Path folder) {
     return badInput(
-        "SUPV00900: folder '%s' does not exist; nothing was started. Name an existing one: -Dfolder=..."
+        "SUPV00900: folder '%s' does not exist; nothing was started. Specify an existing one: -Dfolder=..."
             .formatted(folder));
   }
 
   static Failure notAFolder(Path folder) {
     return badInput(
-        "SUPV00901: '%s' is not a folder that can be read; nothing was started. Name one: -Dfolder=..."
+        "SUPV00901: '%s' is not a readable folder; nothing was started. Specify one: -Dfolder=..."
             .formatted(folder));
   }
 
   static Failure noText(Path folder) {
     return badInput(
-        "SUPV00902: folder '%s' holds no text file; nothing was started. Name another one: -Dfolder=..."
+        "SUPV00902: folder '%s' holds no text file; nothing was started. Specify another one: -Dfolder=..."
             .formatted(folder));
   }
 
@@ -56,42 +56,45 @@ final class Failure extends Exception {
   }
 
   static Failure notANumber(String key, String value, int least, int most) {
-    return badInput(
-        "SUPV00904: %s is '%s'; nothing was started. Set it to a whole number from %d to %d"
-            .formatted(key, value, least, most));
+    return badInput("SUPV00904: %s is '%s'; nothing was started. Set it to an integer from %d to %d"
+        .formatted(key, value, least, most));
   }
 
   static Failure noPorts(int from, int to) {
     return badInput(
-        "SUPV00905: no block of free ports from %d to %d; nothing was started. Set another start: -Dquick-start.port=..."
+        "SUPV00905: no block of free ports from %d to %d; nothing was started. Set another first port: -Dquick-start.port=..."
             .formatted(from, to));
   }
 
   static Failure logsNotWritable(Path logs) {
     return badInput(
-        "SUPV00913: logs can't be written to '%s'; nothing was started. Name a folder: -Dquick-start.logs=..."
+        "SUPV00913: logs cannot be written to '%s'; nothing was started. Name a folder: -Dquick-start.logs=..."
             .formatted(logs));
   }
 
   static Failure nodeEnded(String node, int exitCode, Path log, Optional<String> trouble) {
-    return checkFailed("SUPV00906: node '%s' ended by itself with exit code %d. See its log %s%s"
-        .formatted(
-            node, exitCode, log, trouble.map(line -> indented(List.of(line))).orElse("")));
+    return checkFailed(
+        "SUPV00906: node '%s' stopped unexpectedly with exit code %d. See its log %s%s"
+            .formatted(
+                node,
+                exitCode,
+                log,
+                trouble.map(line -> indented(List.of(line))).orElse("")));
   }
 
   static Failure nodeSilent(String node, Duration limit, Path log) {
-    return checkFailed("SUPV00907: node '%s' gave no answer in %d s. See its log %s"
+    return checkFailed("SUPV00907: node '%s' did not respond within %d s. See its log %s"
         .formatted(node, limit.toSeconds(), log));
   }
 
   static Failure timeOut(String what, Duration limit, List<String> missing) {
-    return checkFailed("SUPV00908: %s: not so after %d s. What is missing:%s"
+    return checkFailed("SUPV00908: %s: timed out after %d s. Missing:%s"
         .formatted(what, limit.toSeconds(), indented(missing)));
   }
 
   static Failure violations(List<String> violations) {
     return checkFailed(
-        "SUPV00909: a child was active twice at one time, or its token did not grow (%s). Please report it, with the logs:%s"
+        "SUPV00909: a child was active on two nodes at once, or its token did not increase (%s). Please report it, with the logs:%s"
             .formatted(Screen.count(violations.size(), "time"), indented(violations)));
   }
 
@@ -103,8 +106,9 @@ final class Failure extends Exception {
   }
 
   static Failure changedFiles(List<String> files) {
-    return checkFailed("SUPV00911: %s changed during the run and can't be compared. Run it again:%s"
-        .formatted(Screen.count(files.size(), "file"), indented(files)));
+    return checkFailed(
+        "SUPV00911: %s changed during the run and cannot be compared. Run it again:%s"
+            .formatted(Screen.count(files.size(), "file"), indented(files)));
   }
 
   private static Failure badInput(String message) {

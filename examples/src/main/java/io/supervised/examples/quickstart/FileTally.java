@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Tallies one file, on one node of the cluster. There are as many of them as files: {@code fileTally-0}, {@code
- * fileTally-1} and so on, set by {@code supervised.bean.fileTally.instances}.
+ * Counts the lines, words and bytes of one file. {@code supervised.bean.fileTally.instances} is set
+ * to the number of files, which creates {@code fileTally-0}, {@code fileTally-1} and so on.
  */
 @Supervised
 public class FileTally {
@@ -33,7 +33,10 @@ public class FileTally {
     reporter.begun(self);
   }
 
-  /** Runs on a thread of its own. When the child moves, it is interrupted here and begins anew on another node. */
+  /**
+   * Runs on a dedicated thread. When the child moves, the loop is interrupted and starts again on
+   * the new node.
+   */
   @Run
   void tally() throws IOException, InterruptedException {
     Path file = work.file(self.index());
@@ -44,7 +47,7 @@ public class FileTally {
       work.pause();
     }
     reporter.tallied(self, read.tally());
-    new CountDownLatch(1).await(); // nothing more to do; returning would mean to be started again
+    new CountDownLatch(1).await(); // block until stopped; returning would restart the child
   }
 
   @PreDestroy

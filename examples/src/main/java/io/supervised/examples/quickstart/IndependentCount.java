@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The launcher's own count of a file, in one go and by other means than the children's. */
+/** Counts a whole file in the launcher, with a different algorithm from the children's. */
 final class IndependentCount {
 
   private static final Pattern WORD = Pattern.compile("[^ \\t\\n\\x0B\\f\\r]+");

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Collects the events of all nodes. They arrive by several threads, and are handed out in the order of time. */
+/** Collects the events of all nodes and returns them chronologically. Thread-safe. */
 final class Ledger {
 
   private final List<Event> events = new ArrayList<>();
@@ -14,14 +14,14 @@ final class Ledger {
     events.add(event);
   }
 
-  /** Adds an event that the launcher itself brought about, now. */
+  /** Records an action of the launcher at the current time. */
   long note(Event.Kind kind, String node) {
     long now = SharedClock.nanos();
     add(new Event(now, node, kind, node, null, null));
     return now;
   }
 
-  /** When something first happened to a child or node. */
+  /** Returns the time of the first event of a kind for a child or node. */
   long first(Event.Kind kind, String subject) {
     return events().stream()
         .filter(event -> event.kind() == kind && event.subject().equals(subject))
@@ -41,7 +41,7 @@ final class Ledger {
         .toList();
   }
 
-  /** Whether for so long no node has come or gone and no child has begun or ended. */
+  /** Checks that no membership or lifecycle event occurred within the given time. */
   boolean quietFor(Duration time) {
     long since = SharedClock.nanos() - time.toNanos();
     return eventsSince(since).stream().allMatch(event -> event.kind() == Event.Kind.TALLIED);

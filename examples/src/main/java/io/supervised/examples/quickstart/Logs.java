@@ -5,7 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The folder with the log of each node; a temporary one, unless it was named. */
+/** The folder for the node logs; temporary unless the user specified one. */
 record Logs(Path folder, boolean temporary) {
 
   static Logs in(String folder) throws Failure, IOException {
@@ -19,7 +19,7 @@ record Logs(Path folder, boolean temporary) {
     return new Logs(Files.createDirectories(named), false);
   }
 
-  /** Deletes what nobody asked for, once it is not needed. */
+  /** Deletes the folder if it is temporary. */
   void discard() throws IOException {
     if (!temporary) {
       return;

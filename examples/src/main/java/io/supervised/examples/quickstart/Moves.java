@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The children that run on another node than before, each with the moment at which it ran there. */
+/** The children that moved, each with its start time on the new node. */
 record Moves(List<Move> list) {
 
   /** One child's move. */
@@ -39,7 +39,7 @@ record Moves(List<Move> list) {
     return list.stream().map(Move::child).collect(Collectors.toSet());
   }
 
-  /** Adds a row: how many, and the first, median and last start after a moment. */
+  /** Adds a row with the count and the minimum, median and maximum start delay. */
   void addTo(Table table, String title, long moment) {
     List<Long> times = list.stream().map(move -> move.nanos() - moment).sorted().toList();
     int last = times.size() - 1;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How a node's JVM is started: what the user of an application would write on its command line. */
+/** Builds the command line of a node's JVM. */
 record NodeCommand(Settings settings, Path files) {
 
   /** Three nodes start at once, and the machine may be busy. */
@@ -53,7 +53,7 @@ record NodeCommand(Settings settings, Path files) {
     return System.getProperty("java.class.path");
   }
 
-  /** Differs between two quick starts that run at one time. */
+  /** Returns a name that keeps concurrent quick starts in separate clusters. */
   static String clusterName(long launcher) {
     return "quick-start-" + launcher;
   }

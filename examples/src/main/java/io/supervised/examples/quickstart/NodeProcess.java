@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The launcher's end of a node: its process, the questions to it, and the thread that reads what it tells. */
+/** The launcher's handle to a node process: sends status requests and reads its output. */
 final class NodeProcess {
 
   private static final Pattern TROUBLE =
@@ -76,12 +76,12 @@ final class NodeProcess {
     process.destroyForcibly().onExit().join();
   }
 
-  /** Asks the node to leave: the end of its standard input is the sign. */
+  /** Requests a graceful shutdown by closing the node's standard input. */
   void askToEnd() {
     questions.close();
   }
 
-  /** Whether the node ended by itself in time; if not, it is killed. */
+  /** Returns whether the node exited in time, and kills it otherwise. */
   boolean awaitEnd() throws InterruptedException {
     boolean ended = process.waitFor(END_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     kill();
@@ -102,7 +102,7 @@ final class NodeProcess {
     }
   }
 
-  /** The first line of the log that tells of trouble, and the exception below it, if there is one. */
+  /** Returns the first warning or error in the log, with its exception if there is one. */
   Optional<String> trouble() {
     try (Stream<String> lines = Files.lines(log)) {
       return lines

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The nodes that live at the moment. None of them outlives the launcher. */
+/** The running node processes. None outlives the launcher. */
 final class Nodes implements AutoCloseable {
 
-  /** A node that starts answers when it is up. */
+  /** Includes the startup time, because a node responds only after it has started. */
   private static final Duration ANSWER_LIMIT = NodeCommand.START_LIMIT.plusSeconds(30);
 
   private final NodeCommand command;
@@ -51,7 +51,7 @@ final class Nodes implements AutoCloseable {
     return new Placement(statuses);
   }
 
-  /** What the logs tell of trouble, a line of each. */
+  /** Returns the first warning or error of each node. */
   List<String> troubles() {
     List<String> troubles = new ArrayList<>();
     living.forEach(node ->
@@ -68,7 +68,7 @@ final class Nodes implements AutoCloseable {
     return now;
   }
 
-  /** Lets all nodes leave; returns the names of those that had to be killed. */
+  /** Shuts down all nodes gracefully, and returns the names of those that had to be killed. */
   List<String> end() throws InterruptedException {
     living.forEach(NodeProcess::askToEnd);
     List<String> late = new ArrayList<>();

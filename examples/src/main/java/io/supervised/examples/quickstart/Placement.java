@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Which node runs which children, as the living nodes tell it of themselves. */
+/** The placement of the children, as reported by the running nodes. */
 record Placement(Map<String, Status> nodes) {
 
-  /** Each child with its node; of a doubled child, one of them. */
+  /** Maps each child to its node, or to one of its nodes if it is duplicated. */
   Map<String, String> owners() {
     Map<String, String> owners = new HashMap<>();
     nodes.forEach((node, status) -> status.local().forEach(child -> owners.put(child, node)));
@@ -46,12 +46,15 @@ record Placement(Map<String, Status> nodes) {
     return most / mean;
   }
 
-  /** What is not as it must be once nothing moves: each child on one node, and every node knowing that and all nodes. */
+  /**
+   * Lists deviations from the steady state: each child runs once, and all nodes agree on membership
+   * and placement.
+   */
   List<String> problems(List<String> expected) {
     List<String> problems = new ArrayList<>();
     nodes.forEach((node, status) -> {
       if (!status.nodes().equals(nodes.keySet())) {
-        problems.add(node + " sees the nodes " + status.nodes() + ", living are " + nodes.keySet());
+        problems.add(node + " sees the nodes " + status.nodes() + ", expected " + nodes.keySet());
       }
     });
     problems.addAll(misplaced(expected));
@@ -79,7 +82,7 @@ record Placement(Map<String, Status> nodes) {
     }
     runningOn.forEach((child, owners) -> {
       if (owners.size() > 1) {
-        problems.add("doubled: " + child + " on " + String.join(" and ", owners));
+        problems.add("duplicate: " + child + " on " + String.join(" and ", owners));
       }
       if (!expected.contains(child)) {
         problems.add("unknown: " + child + " on " + String.join(" and ", owners));

@@ -9,12 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Starts three nodes as processes of this machine, lets them share the files of a folder, kills one, starts another, and
- * compares what the children counted with a count of its own.
+ * Demonstrates failover and rebalancing. Starts three local node processes that tally the files of
+ * a folder, kills one, starts another, and verifies the results.
  *
- * <p>Exit code 0 if all is well, 1 if a check failed, 2 for bad input. System properties: {@code folder}, {@code
- * quick-start.pace} (milliseconds between two slices), {@code quick-start.heap} (megabytes of a node), {@code
- * quick-start.port} (first of the ports to use), {@code quick-start.logs} (folder for the logs of the nodes).
+ * <p>The exit code is 0 on success, 1 if a check failed, and 2 for invalid input. System
+ * properties: {@code folder}, {@code quick-start.pace} (milliseconds between slices),
+ * {@code quick-start.heap} (megabytes per node), {@code quick-start.port} (first port),
+ * {@code quick-start.logs} (log folder).
  */
 public final class QuickStart {
 
@@ -38,9 +39,9 @@ public final class QuickStart {
   /**
    * Runs the quick start.
    *
-   * @param arguments none; everything is set by system properties
-   * @throws IOException if a file can't be read or a process can't be started
-   * @throws InterruptedException never, for nobody interrupts this thread
+   * @param arguments ignored; use system properties
+   * @throws IOException if a file cannot be read or a process cannot be started
+   * @throws InterruptedException if the thread is interrupted
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Screen screen = Screen.ofThisTerminal();
@@ -81,7 +82,7 @@ public final class QuickStart {
     end();
     screen.verdict(String.format(
         Locale.ROOT,
-        "All is well: %s, %s, %s, %s; no child lost, none doubled; %.1f s",
+        "All is well: %s, %s, %s, %s; no child lost, none duplicated; %.1f s",
         Screen.count(texts.files().size(), "file"),
         Screen.count(total.lines(), "line"),
         Screen.count(total.words(), "word"),
@@ -113,7 +114,7 @@ public final class QuickStart {
   }
 
   private Tally compare() throws Failure, InterruptedException {
-    screen.heading("4  Every file is tallied to its end, and counted again by other means");
+    screen.heading("4  Every file is tallied and checked against an independent count");
     Map<String, Event> results = watch.tallied();
     watch.settled("each child on one node at the end");
     Comparison comparison = Comparison.of(texts, results, start);

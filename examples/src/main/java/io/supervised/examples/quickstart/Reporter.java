@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the launcher what happens on this node: one line on the standard output for each event. */
+/** Reports this node's events to the launcher, one line each on standard output. */
 @ApplicationScoped
 class Reporter {
 
@@ -68,7 +68,9 @@ class Reporter {
     tell(Event.Kind.ENDED, child.name(), child.token(), null);
   }
 
-  /** Answers the launcher's question: which nodes and children this node sees, and how far its own have got. */
+  /**
+   * Reports this node's view of the members and children, and the progress of its local children.
+   */
   void status() {
     Map<String, String> everywhere = new TreeMap<>();
     for (ChildInfo child : supervisor.children()) {

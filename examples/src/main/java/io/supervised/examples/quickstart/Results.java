@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Which tallies count: those of the activations that stand. What an earlier owner read is not asked for. */
+/** Selects the tallies of current activations, ignoring those of earlier ones. */
 final class Results {
 
   private Results() {}
 
-  /** For each child that is done where it runs now, the event that says so. */
+  /** Returns the result event of each child whose current activation has finished. */
   static Map<String, Event> of(List<Event> inOrder) {
     Map<String, Event> current = new HashMap<>();
     Map<String, Event> results = new HashMap<>();

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 
-/** Writes to the terminal; in colours only if it is one, and the user has not set {@code NO_COLOR}. */
+/** Writes to standard output, in colour if it is a terminal and {@code NO_COLOR} is not set. */
 final class Screen {
 
   private static final String INDENT = "     ";
@@ -42,7 +42,7 @@ final class Screen {
     lines.stream().skip(1).forEach(this::print);
   }
 
-  /** A label, and below it words in lines that fit the width of a table. */
+  /** Prints a label, followed by words wrapped to the table width. */
   void list(String label, String words) {
     say("%s", label);
     StringBuilder line = new StringBuilder(INDENT);
@@ -74,7 +74,7 @@ final class Screen {
     return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? one : many);
   }
 
-  /** Says no more: the user has ended the program, and what follows from that is no news. */
+  /** Suppresses further output, because failures are expected after the user aborts the program. */
   void mute() {
     muted = true;
   }

@@ -9,25 +9,22 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * What the quick start was told by system properties.
+ * The settings of the quick start, read from system properties.
  *
- * @param paceMillis pause of a child between two slices
- * @param heapMegabytes greatest heap of a node
- * @param port first of the ports that the nodes may use
+ * @param paceMillis the delay between two slices
+ * @param heapMegabytes the maximum heap per node
+ * @param port the first port that the nodes may use
  */
 record Settings(TextFiles texts, int paceMillis, int heapMegabytes, int port, Logs logs) {
 
-  /** As many ports a node looks at to find the others. */
+  /** The number of ports that a node probes for discovery. */
   static final int PORTS = 9;
 
-  private static final int BLOCK =
-      PORTS + 1; // a node holds the one behind them for a moment, while it starts
-  private static final int BLOCKS =
-      100 / BLOCK; // 100 above each port is one for the failure detection
+  private static final int BLOCK = PORTS + 1; // the extra port is the startup lock
+  private static final int BLOCKS = 100 / BLOCK; // failure detection uses port offset 100
 
   private static final int NODES = 4;
-  private static final int HIGHEST_PORT =
-      32_000; // above begin the ports that Linux gives to outgoing connections
+  private static final int HIGHEST_PORT = 32_000; // below the ephemeral ports of Linux
 
   static Settings of(Properties properties) throws Failure, IOException {
     TextFiles texts = TextFiles.in(folder(properties));
@@ -45,7 +42,10 @@ record Settings(TextFiles texts, int paceMillis, int heapMegabytes, int port, Lo
         : Path.of(folder).toAbsolutePath().normalize();
   }
 
-  /** The outermost folder with a pom.xml, seen from the working directory or the one that Maven works in upwards. */
+  /**
+   * Finds the project root by searching upwards from the working directory or Maven's module
+   * directory.
+   */
   private static Path project(Properties properties) throws Failure {
     Path start = Path.of(properties.getProperty("quick-start.project", "")).toAbsolutePath();
     if (!isProject(start)) {
@@ -73,7 +73,7 @@ record Settings(TextFiles texts, int paceMillis, int heapMegabytes, int port, Lo
         return number;
       }
     } catch (NumberFormatException e) {
-      // reported below, as a number out of bounds is
+      // reported below, like a number out of range
     }
     throw Failure.notANumber(key, value, least, most);
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Shows on the screen who runs what, and what has moved. */
+/** Displays the placement and moves of the children. */
 final class StageView {
 
   private static final int FILES_SHOWN = 3;
@@ -25,15 +25,13 @@ final class StageView {
     String files = Screen.count(texts.files().size(), "text file");
     screen.heading("Supervised: " + files + " of " + texts.folder() + ", a child for each");
     if (texts.found() > TextFiles.MOST) {
-      screen.say(
-          "Of %,d text files found there, the first %d are taken.", texts.found(), TextFiles.MOST);
+      screen.say("Found %,d text files; using the first %d.", texts.found(), TextFiles.MOST);
     }
     screen.say("Logs of the nodes: %s", nodes.logs());
   }
 
   void placement(Placement placement) {
-    Table table =
-        new Table("node", "process", "up after", "children", "read", "files, some of them");
+    Table table = new Table("node", "process", "up after", "children", "read", "sample files");
     placement
         .nodes()
         .forEach((node, status) -> table.row(
@@ -66,8 +64,7 @@ final class StageView {
     orphans.addTo(table, "all children of " + victim, killed);
     screen.show(table);
     after.nodes().keySet().forEach(node -> numbers(orphans, node));
-    screen.say(
-        "Each of them tallies from the start again: the fields of a child are lost with its node.");
+    screen.say("After the failover each restarts its tally, because this bean keeps no state.");
     screen.say("Other children that moved: %d", moves.count() - orphans.count());
     placement(after);
   }
@@ -98,7 +95,8 @@ final class StageView {
     Moves there = moves.only(move -> move.to().equals(node));
     if (there.count() > 0) {
       screen.list(
-          "Numbers of the children that went to " + node + ":", Children.numbers(there.children()));
+          "Numbers of the children that moved to " + node + ":",
+          Children.numbers(there.children()));
     }
   }
 

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Rows in columns, at most 100 characters wide: the widest column gives way, with dots in place of what it loses. */
+/**
+ * A text table of at most 100 characters per line. The widest column is truncated with an ellipsis.
+ */
 final class Table {
 
   static final int WIDTH = 100;
@@ -66,7 +68,7 @@ final class Table {
     return line.toString().stripTrailing();
   }
 
-  /** Numbers, also those with a unit, stand to the right. */
+  /** Numeric columns, with or without a unit, are right-aligned. */
   private boolean isNumeric(int column) {
     return rows.stream()
         .map(row -> row.get(column))

@@ -38,7 +38,7 @@ record TallySlice(Tally tally, boolean startsInWord, boolean endsInWord) {
     return new TallySlice(new Tally(lines, words, bytes.length), startsInWord, inWord);
   }
 
-  /** This slice and the one behind it as one. */
+  /** Combines this slice with the next one. */
   TallySlice then(TallySlice next) {
     if (tally.bytes() == 0) {
       return next;

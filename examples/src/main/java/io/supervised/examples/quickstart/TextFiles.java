@@ -67,7 +67,7 @@ record TextFiles(Path folder, List<Path> files, int found) {
       }
       return false;
     } catch (IOException e) {
-      return true; // it can't be read after all
+      return true; // skip unreadable files
     }
   }
 
@@ -99,7 +99,7 @@ record TextFiles(Path folder, List<Path> files, int found) {
 
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException e) {
-      return FileVisitResult.CONTINUE; // what can't be read is no text file
+      return FileVisitResult.CONTINUE; // skip unreadable files
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for what the nodes do, never for ever: when the time is over, it says what is missing. */
+/** Waits for cluster conditions, and reports what is missing on timeout. */
 final class Watch {
 
   private static final Duration SETTLE_LIMIT = Duration.ofMinutes(2);
@@ -26,8 +26,8 @@ final class Watch {
   }
 
   /**
-   * Waits until each child runs on one node, all nodes agree on it, and nothing has moved for a while; then looks back
-   * whether any child was ever doubled.
+   * Waits until each child runs on one node and the placement is agreed and stable, then checks the
+   * history for duplicates.
    */
   Placement settled(String what) throws Failure, InterruptedException {
     Deadline deadline = new Deadline(what, SETTLE_LIMIT);
@@ -57,7 +57,10 @@ final class Watch {
     }
   }
 
-  /** Waits until each child has read its file to the end where it runs now; returns their last words. */
+  /**
+   * Waits until the current activation of each child has finished its file, and returns the
+   * results.
+   */
   Map<String, Event> tallied() throws Failure, InterruptedException {
     Deadline deadline = new Deadline("all files tallied", WORK_LIMIT);
     while (true) {
@@ -91,7 +94,7 @@ final class Watch {
       this.end = System.nanoTime() + limit.toNanos();
     }
 
-    /** Fails if the time is over; else lets a moment pass. */
+    /** Fails if the deadline has expired; otherwise sleeps for one polling interval. */
     private void check(List<String> missing) throws Failure, InterruptedException {
       if (System.nanoTime() - end > 0) {
         audit();

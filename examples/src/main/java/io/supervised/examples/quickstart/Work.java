@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** What there is to do, the same on every node: the list of files, and the pause between two slices of one. */
+/** The workload, identical on every node: the list of files and the delay between slices. */
 @ApplicationScoped
 class Work {
 
@@ -33,7 +33,7 @@ class Work {
     TimeUnit.MILLISECONDS.sleep(paceMillis);
   }
 
-  /** The list is a text of paths with a NUL between two: the one character that no file name contains. */
+  /** Reads paths separated by NUL, which no file name can contain. */
   static List<Path> read(Path list) throws IOException {
     return Stream.of(Files.readString(list).split("\0", -1)).map(Path::of).toList();
   }

@@ -1,8 +1,9 @@
 /**
- * The quick start: four JVMs on one machine share the work on a folder of text files, and one of them is killed.
+ * The quick start: four JVMs on one machine process a folder of text files, and one of them is
+ * killed.
  *
- * <p>What an application writes is {@code FileTally}, {@code Work} and {@code Reporter}; the rest starts the nodes, shows
- * what they do, and checks it.
+ * <p>{@code FileTally}, {@code Work} and {@code Reporter} are the application code. The other
+ * classes launch, display and verify the cluster.
  */
 @NullMarked
 package io.supervised.examples.quickstart;

@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 
-/** An endpoint that is always there: one node listens, and every node knows where. */
+/** A singleton endpoint with failover: one node listens, and any node can look up its address. */
 @Supervised
 public class Endpoint {
 

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A queue of jobs: what was submitted is done, whichever nodes die meanwhile. A job that dies with its node is done once more. */
+/**
+ * A job queue that survives node failures. Jobs run at least once: an interrupted job is repeated
+ * after failover.
+ */
 @Supervised(durability = Durability.EACH_CALL)
 public class Jobs {
 

@@ -4,7 +4,7 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 
-/** A state machine: each order goes its way step by step, whichever node is asked. */
+/** A state machine per order. Its transitions run one at a time, whichever node requests them. */
 @Supervised(
     onDemand = true,
     names = "order-[0-9]+",
@@ -13,7 +13,7 @@ import io.supervised.Supervised;
     keepOn = IllegalStateException.class)
 public class Order {
 
-  /** Where an order is. */
+  /** The status of an order. */
   public enum Step {
     NEW,
     PAID,

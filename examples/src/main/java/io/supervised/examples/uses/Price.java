@@ -6,7 +6,10 @@ import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import java.time.Instant;
 
-/** A cache: each entry is loaded once in the cluster when somebody asks for it, and forgotten when nobody has asked for long. */
+/**
+ * A cache entry that is loaded once per cluster on first access, and expires after ten idle
+ * minutes.
+ */
 @Supervised(onDemand = true, names = "price-.+", expireAfter = "PT10M")
 public class Price {
 
@@ -16,7 +19,7 @@ public class Price {
   private int cents;
   private Instant loaded = Instant.MIN;
 
-  /** An application asks its database here. */
+  /** A real application would query its database here. */
   @PostConstruct
   void load() {
     cents = 100 * self.name().length();

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A session store: a session is there when it is asked for, and gone when nobody has asked for long. */
+/** A replicated session that is created on first access, and expires after 30 idle minutes. */
 @Supervised(
     onDemand = true,
     names = "session-.+",

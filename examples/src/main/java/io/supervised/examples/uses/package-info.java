@@ -1,4 +1,4 @@
-/** Beans for uses that come up again and again. Each is an application of its own, so the quick start leaves them out. */
+/** Beans for common use cases. Each is a separate application, so the quick start excludes them. */
 @NullMarked
 package io.supervised.examples.uses;
 

@@ -33,7 +33,8 @@ class AnnouncementsTest {
   void a_node_is_told_of_each_other_and_of_itself() {
     assertThat(missing(
             List.of("ann", "bob"), node(1, "ann", Kind.UP, "ann"), node(1, "bob", Kind.UP, "ann")))
-        .containsExactly("ann was not told @NodeUp of bob", "bob was not told @NodeUp of bob");
+        .containsExactly(
+            "ann did not observe @NodeUp of bob", "bob did not observe @NodeUp of bob");
   }
 
   @Test
@@ -43,14 +44,14 @@ class AnnouncementsTest {
             node(1, "ann", Kind.LAUNCHED, "ann"),
             node(2, "ann", Kind.UP, "ann"),
             killed(3, "bob")))
-        .containsExactly("ann was not told @NodeDown of bob");
+        .containsExactly("ann did not observe @NodeDown of bob");
   }
 
   @Test
   void a_start_is_told_for_the_last_beginning() {
     assertThat(missing(
             List.of(), begun(1, "ann", "c", 1), begun(2, "bob", "c", 2), started(3, "ann", "c", 1)))
-        .containsExactly("bob was not told @ChildStarted of c");
+        .containsExactly("bob did not observe @ChildStarted of c");
   }
 
   private static List<String> missing(List<String> living, Event... inOrder) {

@@ -46,7 +46,7 @@ class AuditTest {
     void when_it_begins_while_it_is_active_elsewhere() {
       assertThat(
               violations(begun(1, "ann", "c", 1), begun(4, "bob", "c", 2), ended(5, "ann", "c", 1)))
-          .containsExactly("doubled: c began on bob while it was active on ann, since 3 ms");
+          .containsExactly("duplicate: c started on bob while it was active on ann, since 3 ms");
     }
 
     @Test
@@ -80,7 +80,7 @@ class AuditTest {
               violations(begun(1, "ann", "c", 2), ended(2, "ann", "c", 2), begun(3, "bob", "c", 1)))
           .singleElement()
           .asString()
-          .startsWith("token: c began on bob");
+          .startsWith("token: c started on bob");
     }
 
     @Test

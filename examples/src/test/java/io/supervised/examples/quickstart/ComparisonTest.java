@@ -59,7 +59,7 @@ class ComparisonTest {
     Files.delete(folder.resolve("b"));
 
     assertThatThrownBy(compare(texts, new Tally(1, 2, 10), LATER)::check)
-        .hasMessageContaining("b: can't be read any more");
+        .hasMessageContaining("b: is no longer readable");
   }
 
   private Comparison compare(Tally second, Instant start) throws IOException, Failure {

@@ -32,7 +32,7 @@ class PlacementTest {
   void a_doubled_child_is_a_problem() {
     assertThat(placement(Set.of("fileTally-0", "fileTally-1", "fileTally-2"), Set.of("fileTally-2"))
             .problems(CHILDREN))
-        .contains("doubled: fileTally-2 on ann and bob");
+        .contains("duplicate: fileTally-2 on ann and bob");
   }
 
   @Test

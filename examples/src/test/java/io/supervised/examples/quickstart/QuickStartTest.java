@@ -54,7 +54,7 @@ class QuickStartTest {
     assertThat(output())
         .contains("24 text files", "SIGKILL", "saw NodeDown after", "Moved to dee: ")
         .contains(
-            "All is well: 24 files, 2,760 lines, 8,280 words, 38,640 bytes; no child lost, none doubled");
+            "All is well: 24 files, 2,760 lines, 8,280 words, 38,640 bytes; no child lost, none duplicated");
     assertThat(output().lines())
         .allSatisfy(line ->
             assertThat(line).doesNotContain("\u001b").hasSizeLessThanOrEqualTo(Table.WIDTH + 60));

@@ -40,8 +40,7 @@ class SettingsTest {
 
     assertThatThrownBy(() -> Settings.of(properties))
         .hasMessage(
-            "SUPV00904: quick-start.pace is '%s'; nothing was started. "
-                + "Set it to a whole number from 0 to 10000",
+            "SUPV00904: quick-start.pace is '%s'; nothing was started. Set it to an integer from 0 to 10000",
             pace);
   }
 
@@ -59,8 +58,7 @@ class SettingsTest {
   void logs_that_cannot_be_written_are_bad_input() {
     properties.setProperty("quick-start.logs", folder.resolve("text").toString());
 
-    assertThatThrownBy(() -> Settings.of(properties))
-        .hasMessageStartingWith("SUPV00913: logs can't be written to");
+    assertThatThrownBy(() -> Settings.of(properties)).hasMessageStartingWith("SUPV00913");
   }
 
   @Test

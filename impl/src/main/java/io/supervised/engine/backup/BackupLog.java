@@ -19,7 +19,7 @@ interface BackupLog extends BasicLogger {
 
   @Message(
       id = 1450,
-      value = "The file is not a backup. Give a file that the command 'backup' wrote")
+      value = "The file is not a backup. Specify a file that the command 'backup' wrote")
   IllegalArgumentException notABackup();
 
   @Message(

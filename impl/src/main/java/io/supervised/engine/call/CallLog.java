@@ -30,51 +30,45 @@ interface CallLog extends BasicLogger {
 
   @Message(
       id = 173,
-      value =
-          "The call to child '%s' did not run: this node has lost the quorum, so it neither runs children nor knows who does."
-              + " Try again once it is back, or on another node")
+      value = "The call to child '%s' did not run: this node has lost quorum, so it cannot run or"
+          + " locate children. Retry when it has quorum again, or on another node")
   QuorumLostException quorumLost(String child);
 
   @Message(
       id = 174,
-      value =
-          "The call to child '%s' did not run: no node took it within %s. The child may be starting, moving or stopped."
-              + " Try again, or give the call a later deadline")
+      value = "The call to child '%s' did not run: no node accepted it within %s. The child may be"
+          + " starting, moving or stopped. Retry, or use a longer deadline")
   NotExecutedException notTaken(String child, Duration deadline);
 
   @Message(
       id = 175,
-      value =
-          "The call to child '%s' did not run: it waited on node '%s' for other calls until its deadline of %s. Try again, or"
-              + " give the call a later deadline")
+      value = "The call to child '%s' did not run: it was still queued on node '%s' when its"
+          + " deadline of %s expired. Retry, or use a longer deadline")
   NotExecutedException notBegun(String child, String node, Duration deadline);
 
   @Message(
       id = 176,
-      value =
-          "The call to child '%s' on node '%s' had no answer within %s; it may have run, or still run. Make it again only if that"
-              + " does no harm")
+      value = "The call to child '%s' on node '%s' timed out after %s; it may have run or may still"
+          + " be running. Retry only if it is idempotent")
   OutcomeUnknownException noAnswer(String child, String node, Duration deadline);
 
   @Message(
       id = 177,
-      value =
-          "Node '%s' died or was left out while it had the call to child '%s'; it may have run. Make it again only if that does no"
-              + " harm")
+      value = "Node '%s' failed or was evicted during the call to child '%s'; the call may have"
+          + " run. Retry only if it is idempotent")
   OutcomeUnknownException nodeLost(String node, String child);
 
   @Message(
       id = 178,
-      value =
-          "The call to child '%s' did not run: its mailbox on node '%s' is full, or that node has no thread left for calls. Try"
-              + " again later, with fewer calls at a time; supervised.mailbox.capacity is how many may wait")
+      value = "The call to child '%s' did not run: its mailbox on node '%s' is full, or that node"
+          + " has no free call thread. Retry later with fewer concurrent calls;"
+          + " supervised.mailbox.capacity sets the mailbox size")
   OverloadedException mailboxFull(String child, String node);
 
   @Message(
       id = 179,
-      value =
-          "The call to child '%s' did not run: %d calls of this node to it are under way. Wait for some to end, or raise"
-              + " supervised.mailbox.capacity")
+      value = "The call to child '%s' did not run: %d calls from this node to it are already in"
+          + " flight. Wait for some to complete, or raise supervised.mailbox.capacity")
   OverloadedException tooMany(String child, int capacity);
 
   @Message(
@@ -84,16 +78,15 @@ interface CallLog extends BasicLogger {
 
   @Message(
       id = 181,
-      value =
-          "Child '%s' is a %s, which is not of the type by which it was called, or does not have the method; the call did not run."
-              + " Call it by that class or by an interface of it, and see that all nodes run the same version")
+      value = "Child '%s' is a %s, which does not match the requested type or lacks the method; the"
+          + " call did not run. Call it through that class or one of its interfaces, and check"
+          + " that all nodes run the same version")
   WrongTypeException wrongType(String child, String bean);
 
   @Message(
       id = 182,
-      value =
-          "The call to child '%s' did not run, for it would wait for itself: %s. Make one of these calls a cast, or do not wait for"
-              + " it")
+      value = "The call to child '%s' did not run, because it would deadlock: %s. Make one of these"
+          + " calls a cast, or do not wait for its result")
   CallCycleException cycle(String child, String chain);
 
   @Message(
@@ -103,71 +96,67 @@ interface CallLog extends BasicLogger {
 
   @Message(
       id = 184,
-      value =
-          "The caller was interrupted while it waited for the answer of child '%s'; the call may have run, or still run")
+      value = "The caller was interrupted while waiting for the reply of child '%s'; the call may"
+          + " have run or may still be running")
   OutcomeUnknownException interruptedWaiting(String child);
 
   @Message(
       id = 185,
-      value =
-          "The call to child '%s' did not run, because node '%s' could not read its arguments: %s")
+      value = "The call to child '%s' did not run, because node '%s' could not deserialize its"
+          + " arguments: %s")
   NotExecutedException unreadable(String child, String node, String reason);
 
   @Message(
       id = 199,
-      value =
-          "The call to child '%s' did not run: node '%s' runs another build, and one of both does not know what the other one says (%s)."
-              + " Make it again when all nodes run the same")
+      value = "The call to child '%s' did not run: node '%s' runs another version with an"
+          + " incompatible call protocol (%s). Retry when all nodes run the same version")
   NotExecutedException otherBuild(String child, String node, String what);
 
-  @Message(id = 186, value = "The call to child '%s' ran, but its result can't be sent: %s")
+  @Message(id = 186, value = "The call to child '%s' ran, but its result cannot be serialized: %s")
   String unsendable(String child, String reason);
 
   @Message(
       id = 170,
-      value = "The call to child '%s' ran, but this node can't read what came of it: %s")
+      value = "The call to child '%s' ran, but this node cannot deserialize its result or"
+          + " exception: %s")
   String unreadableEnd(String child, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
-  @Message(id = 187, value = "A cast to child '%s' has failed")
+  @Message(id = 187, value = "A cast to child '%s' failed")
   void castFailed(String child, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 188,
-      value =
-          "A frame from another node was not understood, and is dropped: %s. Further ones are not reported; see that all nodes run"
-              + " the same version")
+      value = "Dropped a malformed frame from another node: %s. Further ones are not logged. Check"
+          + " that all nodes run the same version")
   void malformed(String reason);
 
   @Message(
       id = 189,
-      value =
-          "This node is leaving the cluster; the call to child '%s' did not run here. Try again on"
-              + " another node")
+      value = "This node is leaving the cluster; the call to child '%s' did not run here. Retry on"
+          + " another node")
   NotExecutedException leaving(String child);
 
   @Message(
       id = 190,
-      value =
-          "This node left the cluster while it waited for the answer of child '%s'; the call may"
-              + " have run")
+      value = "This node left the cluster while waiting for the reply of child '%s'; the call may"
+          + " have run")
   OutcomeUnknownException leftWaiting(String child);
 
-  @Message(id = 191, value = "A deadline must be longer than zero, but is %s")
+  @Message(id = 191, value = "A deadline must be positive, but is %s")
   IllegalArgumentException deadlineNotPositive(Duration deadline);
 
   @Message(
       id = 192,
-      value =
-          "The node of child '%s' left the cluster before the call had ended; it has begun, and may still run. Make it again only"
-              + " if that does no harm")
+      value = "The node of child '%s' left the cluster before the call completed; the call has"
+          + " started and may still be running. Retry only if it is idempotent")
   OutcomeUnknownException abandoned(String child);
 
   @Message(
       id = 193,
-      value =
-          "%s has not one @Receive method that takes a %s best; the message is not sent. Its @Receive methods take: %s")
+      value = "%s has no unique most specific @Receive method for a %s; the message was not sent."
+          + " Its @Receive methods accept: %s")
   IllegalArgumentException noReceiver(String type, String message, List<Class<?>> taken);
 
   @Message(id = 194, value = "A message must not be null")
@@ -175,25 +164,23 @@ interface CallLog extends BasicLogger {
 
   @Message(
       id = 198,
-      value =
-          "The call to child '%s' did not run, since the child was given up: it has ended by itself too often (%s). Call"
-              + " Supervisor.restartChild once that is mended")
+      value = "The call to child '%s' did not run, because the child exceeded its restart limit and"
+          + " was given up (%s). Correct the cause, then call Supervisor.restartChild")
   GivenUpException givenUp(String child, String reason);
 
   @Message(
       id = 195,
-      value =
-          "Child '%s' was read from a stream, but no supervisor is found in this thread. Read it within an application that has one")
+      value = "Cannot deserialize the reference to child '%s', because the current thread has no"
+          + " supervisor. Deserialize it on a thread of an application that uses Supervised")
   String noSupervisor(String child);
 
   @Message(
       id = 196,
-      value =
-          "%s has the deadline '%s', which is not a duration longer than zero, for instance 30s or PT30S. Correct its @Deadline,"
-              + " or that of its type")
+      value = "%s has the deadline '%s', which is not a positive duration such as 30s or PT30S."
+          + " Correct @Deadline on the method or its type")
   IllegalArgumentException noDeadline(String method, String deadline);
 
-  @Message(id = 197, value = "%s can't be supervised: %s")
+  @Message(id = 197, value = "%s cannot be supervised: %s")
   StartupException unfit(String bean, String objections);
 
   @Message(

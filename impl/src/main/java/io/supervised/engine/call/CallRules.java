@@ -58,12 +58,11 @@ public final class CallRules {
         && (Modifier.isPrivate(modifiers)
             || Modifier.isStatic(modifiers)
             || method.getParameterCount() != 1)) {
-      objections.add(name
-          + " has @Receive: it must be an instance method with one parameter that is not private");
+      objections.add(
+          name + " has @Receive: it must be a non-private instance method with one parameter");
     }
     if (method.isAnnotationPresent(OneWay.class) && method.getReturnType() != void.class) {
-      objections.add(
-          name + " has @OneWay and returns a result, which nobody waits for: remove one");
+      objections.add(name + " has @OneWay and returns a result: return void, or remove @OneWay");
     }
   }
 
@@ -71,7 +70,7 @@ public final class CallRules {
     Deadline deadline = element.getAnnotation(Deadline.class);
     if (deadline != null && duration(deadline).isEmpty()) {
       objections.add(name + " has the deadline '" + deadline.value()
-          + "', which is not a duration longer than zero, for instance 30s or PT30S");
+          + "', which is not a positive duration, such as 30s or PT30S");
     }
   }
 

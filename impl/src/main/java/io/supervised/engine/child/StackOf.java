@@ -8,7 +8,7 @@ final class StackOf extends Throwable {
   private static final long serialVersionUID = 1L;
 
   private StackOf(Thread thread) {
-    super("thread '" + thread.getName() + "' stands here", null, false, true);
+    super("thread '" + thread.getName() + "' is executing here", null, false, true);
     setStackTrace(thread.getStackTrace());
   }
 

@@ -57,7 +57,11 @@ public final class Thrown {
     private static final long serialVersionUID = 1L;
 
     Unprintable(String type, StackTraceElement[] where) {
-      super(type + ", which can't be printed: see where that failed", null, false, true);
+      super(
+          type + ", which cannot be printed; the stack trace shows where printing failed",
+          null,
+          false,
+          true);
       setStackTrace(where);
     }
   }

@@ -18,8 +18,8 @@ interface TimerLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 128,
-      value =
-          "Ticks of method %s of child '%s' are noted as run until %s, which is more than an hour ahead of now, %s. A clock was wrong; the"
-              + " ticks go on from now. See that all nodes keep the time")
+      value = "The last @Cron tick of method %s of child '%s' is recorded at %s, more than an hour"
+          + " after the current time %s. A clock was wrong; the schedule resumes from now."
+          + " Synchronize the clocks of all nodes")
   void clockWasAhead(String method, String child, Instant noted, Instant now);
 }

@@ -40,7 +40,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
         values[i] = accessors.get(i).invoke(instance);
       }
     } catch (ReflectiveOperationException e) {
-      throw failure("be taken apart", e);
+      throw failure("be read through its accessors", e);
     }
     return values;
   }
@@ -53,7 +53,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     try {
       return constructor.newInstance(arguments(names, values));
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
-      throw failure("be made of what was read", e);
+      throw failure("be constructed from the deserialized values", e);
     }
   }
 

@@ -79,7 +79,7 @@ final class TaggedReader {
         return (int) size;
       }
     }
-    throw new StreamCorruptedException("a length that does not end");
+    throw new StreamCorruptedException("an unterminated length");
   }
 
   void end() throws IOException {

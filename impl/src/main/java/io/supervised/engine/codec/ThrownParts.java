@@ -23,7 +23,7 @@ record ThrownParts(
     List<Throwable> suppressed) {
 
   static ThrownParts of(Throwable thrown, int maxChars) {
-    String message = attempt(thrown::getMessage, "(its message could not be had)");
+    String message = attempt(thrown::getMessage, "(message unavailable)");
     return new ThrownParts(
         shortened(thrown.getClass().getName(), 500),
         message,

@@ -73,7 +73,7 @@ record ArgumentValues(Codec codec) {
     try {
       all = Arrays.deepToString(read(stored)).replaceAll("\\p{Cntrl}", "?");
     } catch (RuntimeException | LinkageError | StackOverflowError unreadable) {
-      return summary(stored) + " that can't be read on this node";
+      return summary(stored) + " that cannot be read on this node";
     }
     return all.length() <= LONGEST_TEXT
         ? all

@@ -36,8 +36,8 @@ public record PlacementExplainer(
     if (segment == Holdings.LOCAL) {
       String node = String.valueOf(names.nodeIn(name));
       List<ClusterNode> candidates = holder.map(List::of).orElse(List.of());
-      String why = "each node has one of its own, and this is the one of node '" + node + "'"
-          + (holder.isEmpty() ? ", which is no member" : "");
+      String why = "it is the everyNode child of node '" + node + "'"
+          + (holder.isEmpty() ? ", which is not a member" : "");
       return new Explanation(name, segment, holder, candidates, List.of(), child, why);
     }
     Optional<String> stored = directory.specOf(name).map(StoredSpec::constraint);
@@ -72,8 +72,8 @@ public record PlacementExplainer(
       return "";
     }
     return child.filter(this::staysForGood).isPresent()
-        ? ", but its bean keeps it where it is"
-        : ", as soon as no work of its segment is interrupted by that";
+        ? ", but its bean disables rebalancing"
+        : ", as soon as its segment is idle";
   }
 
   private boolean staysForGood(ChildInfo child) {
@@ -113,26 +113,28 @@ public record PlacementExplainer(
       Optional<Constraint> constraint,
       Optional<Constraint> ruling) {
     StringBuilder why = new StringBuilder("the name belongs to segment ").append(segment);
-    constraint.ifPresent(where -> why.append(", for it is to run ").append(BeanLabels.text(where)));
+    constraint.ifPresent(
+        where -> why.append(", because it is constrained to run ").append(BeanLabels.text(where)));
     ruling
         .filter(where -> !constraint.equals(ruling))
-        .ifPresent(where -> why.append(", which is to run ").append(BeanLabels.text(where)));
+        .ifPresent(
+            where -> why.append(", which is constrained to run ").append(BeanLabels.text(where)));
     if (holder == null) {
-      why.append("; nobody holds that at the moment");
+      why.append("; the segment currently has no owner");
     } else {
-      why.append("; node '").append(holder.name()).append("' holds that");
+      why.append("; node '").append(holder.name()).append("' owns the segment");
     }
     if (candidates.isEmpty()) {
       why.append(", and no member may run it").append(missing(now, ruling));
     } else if (candidates.get(0).equals(holder)) {
-      why.append(", as the placement has it");
+      why.append(", which matches the placement");
     } else {
-      why.append("; by the placement it goes to node '")
+      why.append("; the placement moves it to node '")
           .append(candidates.get(0).name())
           .append("'");
     }
     if (!now.hasQuorum()) {
-      why.append("; this node is without the quorum, and says what it knew before");
+      why.append("; this node has no quorum, so this information may be stale");
     }
     return why.toString();
   }

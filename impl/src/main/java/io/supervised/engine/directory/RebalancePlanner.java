@@ -81,16 +81,16 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
       if (now.isDraining(from.id())) {
         return "node '" + from.name() + "' is drained";
       } else if (now.isLeaving(from.id())) {
-        return "node '" + from.name() + "' leaves";
+        return "node '" + from.name() + "' is leaving";
       }
       return directory
           .specOf(child.name())
           .map(StoredSpec::constraint)
           .flatMap(ConstraintText::ruling)
-          .map(where -> "it is to run " + BeanLabels.text(where))
+          .map(where -> "it is constrained to run " + BeanLabels.text(where))
           .orElseGet(() -> isShare(segment, from, to)
-              ? "node '" + to.name() + "' has joined and is to have its share"
-              : "it belongs on node '" + to.name() + "' by the hash");
+              ? "node '" + to.name() + "' has joined and receives its share"
+              : "its name hashes to node '" + to.name() + "'");
     }
 
     /** Whether it would stay if the node it goes to were not there. */

@@ -50,7 +50,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
       return true;
     }
     if (!waiting.offer(task)) {
-      throw new RejectedExecutionException(most + " tasks run already");
+      throw new RejectedExecutionException(most + " tasks are already running");
     }
     return false;
   }
@@ -104,7 +104,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
       handOver(task);
       return true;
     } catch (RuntimeException | Error noThread) {
-      ChildLog.LOG.trace("a task has no thread but the one of the task before it", noThread);
+      ChildLog.LOG.trace("no new thread is available, the task reuses the current one", noThread);
       return false;
     }
   }
@@ -113,7 +113,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
     try {
       new InterruptibleTask(task, loader, over -> {}).run();
     } catch (RuntimeException | Error failed) {
-      ChildLog.LOG.debug("a task has failed, and those that wait go on", failed);
+      ChildLog.LOG.debug("a task failed, queued tasks continue", failed);
     }
   }
 

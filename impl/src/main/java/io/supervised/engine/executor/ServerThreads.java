@@ -63,7 +63,7 @@ final class ServerThreads implements AutoCloseable {
         }
       });
     } catch (RuntimeException | Error noThread) {
-      ChildLog.LOG.trace("the threads of the server can't be tried", noThread);
+      ChildLog.LOG.trace("cannot probe the managed executor", noThread);
       later(this::probe, PROBE_MILLIS);
     }
   }
@@ -89,7 +89,8 @@ final class ServerThreads implements AutoCloseable {
     try {
       handing.execute(() -> give(offer, lent));
     } catch (RuntimeException | Error noThread) {
-      ChildLog.LOG.trace("a task can't be given to the server, and is taken back soon", noThread);
+      ChildLog.LOG.trace(
+          "cannot submit a task to the managed executor, the node will run it", noThread);
     }
     if (closed) {
       takeBack();
@@ -107,7 +108,7 @@ final class ServerThreads implements AutoCloseable {
       offer.to(lent);
       return true;
     } catch (RuntimeException | Error refused) {
-      ChildLog.LOG.tracef(refused, "the executor '%s' takes no task", serverExecutor.name());
+      ChildLog.LOG.tracef(refused, "the executor '%s' rejected a task", serverExecutor.name());
       leaveAlone(refused);
       return false;
     }
@@ -139,7 +140,7 @@ final class ServerThreads implements AutoCloseable {
     TaskHandOff oldest = oldest();
     if (oldest != null && oldest.nanos() > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
       leaveAlone(new RejectedExecutionException(
-          "a task has waited for " + PATIENCE_MILLIS + " ms and has not begun"));
+          "a task has waited for " + PATIENCE_MILLIS + " ms and has not started"));
       takeBack();
     }
     if (!offers.isEmpty()) {
@@ -176,8 +177,7 @@ final class ServerThreads implements AutoCloseable {
     try {
       var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException ended) {
-      ChildLog.LOG.trace(
-          "the threads of others are not looked at after the end of the node", ended);
+      ChildLog.LOG.trace("managed executor not checked: the node has stopped", ended);
     }
   }
 

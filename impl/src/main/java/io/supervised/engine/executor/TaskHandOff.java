@@ -39,7 +39,8 @@ final class TaskHandOff implements Runnable {
       offering = null;
     }
     if (sentBack) {
-      throw new RejectedExecutionException("the thread that offers a task was to run it");
+      throw new RejectedExecutionException(
+          "the executor tried to run the task on the submitting thread");
     }
   }
 

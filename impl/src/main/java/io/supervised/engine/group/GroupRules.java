@@ -28,13 +28,13 @@ public final class GroupRules {
 
   private static void ofBean(String group, SupervisedBean bean, List<String> objections) {
     if (bean.everyNode()) {
-      objections.add(
-          of(group) + "'" + bean.name()
-              + "' has everyNode: only children that there are once can be in a group; remove one of both");
+      objections.add(of(group) + "'" + bean.name()
+          + "' has everyNode: a group cannot contain per-node children; remove everyNode or group");
     }
     if (!bean.autoStart()) {
       objections.add(of(group) + "'" + bean.name()
-          + "' has autoStart = false: a group starts by itself, in order; remove one of both");
+          + "' has autoStart = false: a group always starts with the cluster; remove"
+          + " autoStart or group");
     }
   }
 
@@ -46,7 +46,7 @@ public final class GroupRules {
         .add(bean.name()));
     if (strategies.size() > 1) {
       objections.add(of(group) + "it has more than one strategy, " + strategies
-          + ": give all of its beans the same one");
+          + ": use the same one for all its beans");
     }
   }
 
@@ -54,7 +54,7 @@ public final class GroupRules {
     int children = members.stream().mapToInt(SupervisedBean::instances).sum();
     if (children > MOST_CHILDREN) {
       objections.add(of(group) + "it has " + children + " children: at most " + MOST_CHILDREN
-          + " are possible; divide it");
+          + " are allowed; split the group");
     }
   }
 

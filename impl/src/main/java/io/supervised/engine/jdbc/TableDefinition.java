@@ -69,7 +69,7 @@ public record TableDefinition(String probe, UnaryOperator<String> definition) {
         throw new SQLException(
             "the table cannot be read: " + SqlErrors.describe(stillMissing) + "; nor created: "
                 + SqlErrors.describe(refused)
-                + "; if it is missing, or has other columns, make it by: " + making,
+                + "; if it is missing, or has other columns, create it with: " + making,
             refused);
       }
     }

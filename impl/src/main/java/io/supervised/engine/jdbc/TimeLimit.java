@@ -36,7 +36,7 @@ final class TimeLimit {
     late.removeIf(thread -> !thread.isAlive());
     if (late.size() >= MOST_LATE && System.nanoTime() - lastGivenUp < late.size() * DELAY_NANOS) {
       throw new SQLTimeoutException(
-          "the database has not answered " + late.size() + " earlier questions yet");
+          "the database has not answered " + late.size() + " earlier requests yet");
     }
     FutureTask<V> task = new FutureTask<>(work);
     Thread thread = start(task);

@@ -104,7 +104,7 @@ final class FlightEvents {
 
   @Name("supervised.ChildMoved")
   @Label("Child Moved")
-  @Description("A child was moved to this node, or taken over by it")
+  @Description("A child moved or failed over to this node")
   static final class ChildMoved extends OfChild {
 
     @Label("From")
@@ -127,7 +127,7 @@ final class FlightEvents {
     final String reason;
 
     @Label("Restarts")
-    @Description("How often it was started again before")
+    @Description("Number of previous restarts")
     final long restarts;
 
     Failed(ChildEvent event, String reason, long restarts) {
@@ -157,7 +157,7 @@ final class FlightEvents {
 
   @Name("supervised.Call")
   @Label("Call")
-  @Description("A call of a child, from when this node made it until it knew the end")
+  @Description("A call to a child, from invocation to outcome, measured on the calling node")
   @Category("Supervised")
   @Threshold("20 ms")
   static final class Call extends Event {
@@ -169,7 +169,7 @@ final class FlightEvents {
     String method = "";
 
     @Label("Host")
-    @Description("Where the child was when the call had ended; empty if that is not known")
+    @Description("Node of the child when the call completed; empty if unknown")
     String host = "";
 
     @Label("Failure")

@@ -17,18 +17,17 @@ public interface BeanLog extends BasicLogger {
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 70,
-      value =
-          "Nodes %s have other supervised beans than node '%s': beans only there are %s, beans only here %s. Children run where their"
-              + " beans are")
+      value = "Nodes %s have different supervised beans from node '%s': only there %s, only here"
+          + " %s. Children run only on nodes that have their bean")
   void otherBeans(
       Collection<String> nodes, String self, Collection<String> there, Collection<String> here);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 71,
-      value =
-          "Nodes %s of cluster '%s' have no supervised bean in common with node '%s': there are %s, here %s. They seem to be of another"
-              + " application: give each application a supervised.cluster.name of its own")
+      value = "Nodes %s of cluster '%s' have no supervised bean in common with node '%s': they have"
+          + " %s, this node has %s. They probably belong to another application; set a different"
+          + " supervised.cluster.name for each application")
   void otherApplication(
       Collection<String> nodes,
       String cluster,
@@ -39,14 +38,13 @@ public interface BeanLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 72,
-      value =
-          "No member has the bean '%s', so child '%s' and others of that bean do not run, and calls to them wait. Start a node with that"
-              + " bean, or terminate them")
+      value = "No member has the bean '%s', so child '%s' and the bean's other children do not run,"
+          + " and calls to them wait. Start a node with that bean, or terminate them")
   void noMemberHas(String bean, String child);
 
   @Message(
       id = 73,
-      value =
-          "Child '%s' can't be moved to node '%s', which has no bean '%s'. Choose a node with that bean")
+      value = "Child '%s' cannot be moved to node '%s', which has no bean '%s'. Choose a node with"
+          + " that bean")
   IllegalArgumentException nodeWithoutBean(String child, String node, String bean);
 }

@@ -21,127 +21,122 @@ public interface ChildLog extends BasicLogger {
       Logger.getMessageLogger(MethodHandles.lookup(), ChildLog.class, "io.supervised.child");
 
   @LogMessage(level = Logger.Level.WARN)
-  @Message(id = 150, value = "Child '%s' did not start on node '%s' (%s)")
+  @Message(id = 150, value = "Child '%s' failed to start on node '%s' (%s)")
   void startFailed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 151,
-      value = "Child '%s' on node '%s' (%s) has crashed: its work loop has thrown an exception")
+      value = "Child '%s' on node '%s' (%s) crashed: its work loop threw an exception")
   void crashed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 152,
-      value =
-          "Child '%s' on node '%s' (%s) threw an exception while it was stopped; it counts as stopped")
+      value = "Child '%s' on node '%s' (%s) threw an exception while stopping; it is treated as"
+          + " stopped")
   void stopFailed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 153,
-      value =
-          "Child '%s' on node '%s' (%s) did not end within %s; its thread was interrupted and is left to itself, and"
-              + " the child may start elsewhere. Make its code end at an interrupt, or raise its shutdownTimeout or"
-              + " supervised.node.child-stop-timeout")
+      value = "Child '%s' on node '%s' (%s) did not stop within %s; its thread was interrupted and"
+          + " abandoned, and the child may start elsewhere. Make its code respond to interrupts,"
+          + " or raise its shutdownTimeout or supervised.node.child-stop-timeout")
   void abandoned(
       String child, ClusterNode node, Token token, Duration limit, @Cause Throwable stack);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 154,
-      value =
-          "A call to child '%s' could not be answered, for a reason within this process; its caller will call it unknown. See whether"
-              + " memory is short")
+      value = "Internal error while replying to a call to child '%s'; the caller gets"
+          + " OutcomeUnknownException. Check for low memory")
   void callBroken(String child, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 155,
-      value =
-          "Child '%s' on node '%s' (%s) has crashed: a called method has thrown an exception that is no answer. If it is one, name it"
-              + " in @Supervised(keepOn)")
+      value = "Child '%s' on node '%s' (%s) crashed: a called method threw an unchecked exception."
+          + " If the exception is expected, list it in @Supervised(keepOn)")
   void callCrashed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 156,
-      value =
-          "A call to child '%s' on node '%s' (%s) has been running for %s, and others wait for it. See where it stands")
+      value = "A call to child '%s' on node '%s' (%s) has been running for %s and may be blocking"
+          + " other calls. Check the stack trace below")
   void stuck(String child, ClusterNode node, Token token, Duration time, @Cause Throwable stack);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 158,
-      value =
-          "A task that child '%s' on node '%s' (%s) runs by the clock has failed; the child goes on, and so does the clock")
+      value = "A scheduled task of child '%s' on node '%s' (%s) failed; the child and its schedule"
+          + " continue")
   void timerFailed(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 162,
-      value =
-          "There is no thread for the end of child '%s' on node '%s' (%s); it counts as ended when its time to stop is over. See whether"
-              + " threads or memory are short")
+      value = "No thread is available to stop child '%s' on node '%s' (%s); it is treated as"
+          + " stopped when its shutdown timeout expires. Check the thread limit and free memory")
   void noThreadForEnd(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 163,
-      value =
-          "There is no thread for the work loop of child '%s' on node '%s' (%s); the child is ended and tried again. See whether threads"
-              + " or memory are short")
+      value = "No thread is available for the work loop of child '%s' on node '%s' (%s); the child"
+          + " is stopped and its start is retried. Check the thread limit and free memory")
   void noThreadForLoop(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 164,
-      value =
-          "The executor '%s' does not run the code of children at the moment; threads of this node do until it is found to run tasks"
-              + " again. Unless the application is about to end, give it more threads")
+      value = "The executor '%s' is rejecting or delaying tasks; children run on the node's own"
+          + " threads until it recovers. Unless the application is shutting down, increase its"
+          + " pool size")
   void executorNotUsed(String name, @Cause Throwable reason);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 165,
-      value =
-          "The state of child '%s' on node '%s' (%s) could not be kept when it stopped; it goes on from the one that was kept before,"
-              + " if there is any. Correct its snapshot")
+      value = "The state of child '%s' on node '%s' (%s) could not be saved when it stopped; the"
+          + " next instance restores the last saved state, if any. Correct its snapshot")
   void stateNotKept(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 166,
-      value =
-          "Child '%s' on node '%s' (%s) is ended: its state could not be kept after a call, and what the call has changed is undone with"
-              + " it. Correct its snapshot")
+      value = "Child '%s' on node '%s' (%s) crashed, because its state could not be saved after a"
+          + " call. The call's changes to the state are discarded. Correct its snapshot")
   void stateNotKeptAfterCall(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @Message(
       id = 167,
-      value =
-          "The call to child '%s' has run on node '%s', but it is not known whether the state that it has left is kept: %s")
+      value = "The call to child '%s' ran on node '%s', but its state may not have been replicated:"
+          + " %s")
   OutcomeUnknownException notKept(String child, ClusterNode node, String why);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 168, value = "'%s' failed %d more times with the same error (logged once a minute)")
   void repeated(String child, int times);
 
-  @Message(id = 159, value = "A task can't be scheduled after %s. Give a time of at most %s")
+  @Message(id = 159, value = "Cannot schedule a task with a delay of %s. The maximum is %s")
   IllegalArgumentException noDelay(@Nullable Duration delay, Duration longest);
 
-  @Message(id = 160, value = "A task can't be scheduled every %s. Give a period of %s to %s")
+  @Message(
+      id = 160,
+      value = "Cannot schedule a task with a period of %s. Use a period from %s to %s")
   IllegalArgumentException noPeriod(@Nullable Duration period, Duration shortest, Duration longest);
 
-  @Message(id = 161, value = "No task was given that could be scheduled")
+  @Message(id = 161, value = "The task to schedule must not be null")
   IllegalArgumentException noTask();
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 157,
-      value =
-          "Child '%s' on node '%s' (%s) is replaced, since a call has been running for %s, which is longer than"
-              + " supervised.call.abandon-after. Its thread is interrupted, and then left to itself")
+      value = "Child '%s' on node '%s' (%s) is being replaced, because a call has been running for"
+          + " %s, which exceeds supervised.call.abandon-after. Its thread is interrupted and then"
+          + " abandoned")
   void replaced(String child, ClusterNode node, Token token, Duration time, @Cause Throwable stack);
 
   @Message(

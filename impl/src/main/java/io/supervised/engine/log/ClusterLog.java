@@ -27,17 +27,16 @@ public interface ClusterLog extends BasicLogger {
 
   @Message(
       id = 203,
-      value =
-          "Infinispan does not use the channel it was given but '%s': the node does not run on a transport that is not"
-              + " its own. Check that no other Infinispan version is on the class path")
+      value = "Infinispan uses the channel '%s' instead of the one that the node created, so the"
+          + " node cannot start. Check that no other Infinispan version is on the class path")
   StartupException foreignChannel(String other);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 206,
-      value =
-          "The node has not connected to cluster '%s' from %s in %s, attempt %d of %d: a member may have died while it answered."
-              + " If all attempts fail, raise supervised.node.start-timeout")
+      value = "Connecting to cluster '%s' from %s timed out after %s (attempt %d of %d); a member"
+          + " may have failed during the join. If all attempts fail, raise"
+          + " supervised.node.start-timeout")
   void connectingHangs(String cluster, NodePorts place, Duration patience, int attempt, int of);
 
   @LogMessage(level = Logger.Level.WARN)
@@ -47,72 +46,70 @@ public interface ClusterLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 208,
-      value =
-          "Infinispan %s is on the class path, and this version of Supervised was built and tested with %s. If the application needs"
-              + " its own, give it the same minor version, or keep it in another archive: %s")
+      value = "Infinispan %s is on the class path, but this version of Supervised was built and"
+          + " tested with %s. If the application needs its own copy, use the same minor version"
+          + " or move it to another archive: %s")
   void otherGridLibrary(String found, String built, List<String> copies);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 209,
-      value =
-          "Infinispan is several times on the class path; %s is used, and classes of the others may get mixed in. Remove all but one"
-              + " of %s")
+      value = "Infinispan is on the class path more than once; %s is used, but classes may be"
+          + " loaded from the other copies. Remove all but one of %s")
   void severalGridLibraries(String found, List<String> copies);
 
   @Message(
       id = 210,
-      value =
-          "The @DataGrid bean gives a %s, loaded by %s. It must be an EmbeddedCacheManager of the Infinispan that Supervised"
-              + " uses, itself and not a proxy: produce a DefaultCacheManager in the scope @Dependent or @Singleton, and keep one"
-              + " Infinispan on the class path")
+      value = "The @DataGrid bean is a %s, loaded by %s. It must be an unproxied"
+          + " EmbeddedCacheManager from the Infinispan that Supervised uses. Produce a"
+          + " DefaultCacheManager with the scope @Dependent or @Singleton, and keep one"
+          + " Infinispan on the class path")
   StartupException notACacheManager(String type, String loader);
 
   @Message(
       id = 211,
-      value =
-          "The cache manager '%s' of the @DataGrid bean is local, and can't hold what several nodes share. Give it a transport"
-              + " (GlobalConfigurationBuilder.defaultClusteredBuilder()), or remove the bean, so that the node starts one of its"
-              + " own")
+      value = "The cache manager '%s' of the @DataGrid bean is not clustered. Configure a transport"
+          + " (GlobalConfigurationBuilder.defaultClusteredBuilder()), or remove the bean so that"
+          + " the node starts its own cache manager")
   StartupException localCacheManager(String manager);
 
   @Message(
       id = 212,
-      value =
-          "The cache manager of the @DataGrid bean has no JGroups channel of its own for calls between nodes, but %s. Give one with"
-              + " a JGroups stack of its own, or remove the bean, so that the node starts one of its own")
+      value = "The cache manager of the @DataGrid bean needs its own JGroups channel for remote"
+          + " calls, but uses %s. Configure a JGroups stack for it, or remove the bean so that"
+          + " the node starts its own cache manager")
   StartupException otherTransport(String transport);
 
   @Message(
       id = 213,
-      value =
-          "The cache manager of the @DataGrid bean has a cache '%s' already: another node of cluster '%s' uses it. Give each node in"
-              + " a JVM a cache manager of its own, or another supervised.cluster.name")
+      value = "The cache manager of the @DataGrid bean already has a cache '%s', which another node"
+          + " of cluster '%s' uses. Use a separate cache manager for each node in a JVM, or a"
+          + " different supervised.cluster.name")
   StartupException cacheTaken(String cache, String cluster);
 
   @Message(
       id = 214,
-      value =
-          "The data grid of the @DataGrid bean has not met that of %s within %s, although they are members of cluster '%s'; it"
-              + " sees %s. Give the cache managers of all nodes one cluster name, and JGroups stacks that find each other")
+      value = "The cache manager of the @DataGrid bean did not discover those of %s within %s,"
+          + " although these nodes are members of cluster '%s'; its view is %s. Configure all"
+          + " cache managers with the same cluster name and with JGroups stacks that discover"
+          + " each other")
   StartupException gridsApart(
       Set<String> members, Duration timeout, String cluster, List<?> present);
 
   @Message(
       id = 215,
-      value =
-          "The cache manager '%s' of the @DataGrid bean has ended (%s). Give one that runs, or has yet to be started, and stop it after"
-              + " the node")
+      value = "The cache manager '%s' of the @DataGrid bean has stopped (%s). Provide one that is"
+          + " running or not yet started, and stop it after the node")
   StartupException endedCacheManager(String manager, Enum<?> status);
 
   @Message(
       id = 216,
-      value =
-          "Cluster '%s' refuses the node: supervised.segments is %d and supervised.registry is %s here, and there they are %d and %s. Give all"
-              + " nodes the same values, then start the node again")
+      value = "Cluster '%s' refused the node: supervised.segments is %d and supervised.registry is"
+          + " %s here, but the cluster has %d and %s. Set the same values on all nodes, then"
+          + " restart this node")
   StartupException otherData(
       String cluster, int segments, String registry, int segmentsThere, String registryThere);
 
-  @Message(id = 207, value = "The node can't send calls over the channel of the data grid: %s")
+  @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noFrames(String reason, @Cause Throwable cause);
 }

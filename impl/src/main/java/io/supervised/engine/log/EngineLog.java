@@ -46,116 +46,109 @@ public interface EngineLog extends BasicLogger {
   void left(ClusterNode node, String cluster);
 
   @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 3, value = "Members of the cluster: %s; gone: %s, come: %s")
+  @Message(id = 3, value = "Cluster membership changed to %s; left: %s, joined: %s")
   void membersChanged(List<ClusterNode> members, List<ClusterNode> gone, List<ClusterNode> come);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 4,
-      value =
-          "Node '%s' leaves although some of its children did not stop within %s; they count as abandoned")
+      value = "Node '%s' is leaving although some of its children did not stop within %s; they are"
+          + " abandoned")
   void leavesUntidily(String node, Duration limit);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 5,
-      value = "An input could not be processed and has no effect: %s. Please report this")
+      value = "Internal error: the protocol input %s could not be processed and was ignored. Please"
+          + " report this")
   void stepFailed(Input.Event input, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
-  @Message(id = 10, value = "Something that was decided could not be done: %s. Please report this")
+  @Message(id = 10, value = "Internal error: the protocol action %s failed. Please report this")
   void effectFailed(Effect effect, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 11,
-      value =
-          "Node '%s' has lost the quorum: too few of the members %s answer. Its children are stopped until it is back; what it"
-              + " knows of the cluster may be out of date")
+      value = "Node '%s' has lost quorum: too few of the members %s respond. Its children are"
+          + " stopped until it regains quorum, and its view of the cluster may be stale")
   void quorumLost(String node, List<ClusterNode> members);
 
   @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 12, value = "Node '%s' is with the quorum again; members: %s")
+  @Message(id = 12, value = "Node '%s' has regained quorum; members: %s")
   void quorumRegained(String node, List<ClusterNode> members);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 13,
-      value =
-          "Node '%s' has stopped its children, and asks to be taken in again: the others went on without it while it was"
-              + " silent, or too few of them are left")
+      value = "Node '%s' has stopped its children and is trying to rejoin: it was evicted while"
+          + " unresponsive, or too few members remain")
   void leftOut(String node);
 
   @LogMessage(level = Logger.Level.ERROR)
-  @Message(
-      id = 6,
-      value = "The listener to events of the cluster failed at one of them; later events are told")
+  @Message(id = 6, value = "The cluster event listener failed; later events are still delivered")
   void listenerFailed(@Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 7,
-      value =
-          "%d events wait for an observer that does not return; events of children are dropped until it does")
+      value = "%d events are queued behind a blocked observer; child events are dropped until it"
+          + " returns")
   void eventsDropped(int waiting);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 8,
-      value =
-          "An observer of an event of the cluster did not return within %s at the end of the node; %d events were not"
-              + " delivered")
+      value = "A cluster event observer did not return within %s during shutdown; %d events were"
+          + " not delivered")
   void listenerStuck(Duration patience, int dropped);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 9,
-      value =
-          "The cluster no longer takes node '%s': %s. It runs no children. Give all nodes the same value, then start the node"
-              + " again")
+      value = "The cluster refused to readmit node '%s': %s. The node runs no children. Correct the"
+          + " setting, then restart the node")
   void refusedLater(String node, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 14,
-      value =
-          "The tie-breaker (%s) could not be asked; while half of the members do not answer, this node runs no children"
-              + " without its vote")
+      value = "The tie-breaker (%s) is unavailable; without its vote, this node runs no children"
+          + " while half of the members are unreachable")
   void tieBreakerSilent(String kind, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 16,
-      value =
-          "The tie-breaker (%s) can't be asked at the start of the node: %s. The node starts without it; if it is still so when"
-              + " half of the members do not answer, neither half runs children. Check supervised.quorum.data-source")
+      value = "The tie-breaker (%s) is unavailable at startup: %s. The node starts without it. If"
+          + " the cluster splits in half while it is unavailable, neither half runs children."
+          + " Check supervised.quorum.data-source")
   void tieBreakerNotReady(String kind, String reason, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 15,
-      value =
-          "Child '%s' ran on node '%s' (%s) and elsewhere while the cluster was divided; the one here is stopped, the younger one"
-              + " (%s or later) stays")
+      value = "Child '%s' ran on node '%s' (%s) and on another node during a network partition"
+          + " (split brain). The local activation is stopped, and the newer one (%s or later)"
+          + " continues")
   void duplicateResolved(String child, String node, Token stopped, Token stays);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 17,
-      value =
-          "A task of the node's timer failed; the timer goes on. See whether threads or memory are short; if not, please report this")
+      value = "An internal timer task failed; the timer continues. Check the thread limit and free"
+          + " memory; if both are sufficient, please report this")
   void timerFailed(@Cause Throwable cause);
 
   @Message(
       id = 20,
-      value =
-          "The cluster refused node '%s': %s. Give all nodes the same value, then start the node again")
+      value = "The cluster refused node '%s': %s. Correct the setting, then restart the node")
   StartupException refused(String node, String reason);
 
   @Message(
       id = 25,
-      value =
-          "The node can't listen at %s for its peers: %s. Stop what listens there, or give an address and a port of this machine")
+      value = "The node cannot listen for peers at %s: %s. Free the port, or configure a local"
+          + " address and a free port")
   StartupException notListening(Address address, String reason, @Cause Throwable cause);
 
   @Message(id = 26, value = "The node could not connect to cluster '%s': %s")
@@ -163,36 +156,35 @@ public interface EngineLog extends BasicLogger {
 
   @Message(
       id = 21,
-      value = "Node '%s' was not taken into cluster '%s' within %s, and can't begin one: %s")
+      value = "Node '%s' could not join cluster '%s' within %s and cannot bootstrap a new one: %s")
   StartupException notTakenIn(String node, String cluster, Duration timeout, String why);
 
-  @Message(id = 22, value = "The start of the node was interrupted")
+  @Message(id = 22, value = "Node startup was interrupted")
   StartupException interrupted();
 
   @Message(
       id = 23,
-      value = "The supervisor has not started yet, or has ended: there is no local node")
+      value = "There is no local node, because the supervisor has not started yet or has stopped")
   IllegalStateException notRunning();
 
   @Message(
       id = 24,
-      value =
-          "Node '%s' could not start its part of the children's data: %s. See that supervised.registry is the same on all nodes; if it is,"
-              + " start the node again, or raise supervised.node.start-timeout")
+      value = "Node '%s' could not start the child registry: %s. Check that supervised.registry is"
+          + " the same on all nodes; if it is, restart the node or raise"
+          + " supervised.node.start-timeout")
   StartupException noData(String node, String reason, @Cause Throwable cause);
 
   @Message(
       id = 27,
-      value =
-          "The supervisor has not started yet, or has ended; the call to child '%s' did not run. In a CDI container calls work"
-              + " from @Observes Startup on, and not yet in @Observes @Initialized(ApplicationScoped.class)")
+      value = "The supervisor has not started yet or has stopped; the call to child '%s' did not"
+          + " run. In a CDI container, call children in @Observes Startup or later, not in"
+          + " @Observes @Initialized(ApplicationScoped.class)")
   NotExecutedException callWithoutNode(String child);
 
   @Message(
       id = 28,
-      value =
-          "No child can have the name '%s': a name has 1 to %d characters, no control characters, and no half of a"
-              + " surrogate pair")
+      value = "Invalid child name '%s': a name has 1 to %d characters, without control characters"
+          + " or unpaired surrogates")
   IllegalArgumentException noName(@Nullable String name, int most);
 
   @Message(
@@ -202,119 +194,113 @@ public interface EngineLog extends BasicLogger {
 
   @Message(
       id = 30,
-      value =
-          "Child '%s' is there already, and is something else: %s; to be started was: %s. Choose another name, or terminate the"
-              + " present one first")
+      value = "Child '%s' already exists with a different specification: %s; requested: %s. Choose"
+          + " another name, or terminate the existing child first")
   ChildConflictException conflict(String child, String present, String wanted);
 
   @Message(
       id = 31,
-      value =
-          "%s was not settled within %s; it may have been done. Try again, which does no harm: what was done is not done twice")
+      value = "%s was not confirmed within %s; it may have taken effect. It is safe to retry")
   OutcomeUnknownException orderUnknown(
       String what, Duration deadline, @Cause @Nullable Throwable last);
 
   @Message(
       id = 32,
-      value =
-          "%s was not begun: this node has lost the quorum, so it can't be known to all members. Try again once it is back, or on"
-              + " another node")
+      value = "%s was not executed: this node has lost quorum. Retry when it has quorum again, or"
+          + " on another node")
   QuorumLostException orderWithoutQuorum(String what);
 
   @Message(
       id = 33,
-      value =
-          "%s was not begun: no node took the order within %s. The child's segment may be changing hands; try again")
+      value = "%s was not executed: no node accepted the request within %s. The child's segment may"
+          + " be moving to another node. It is safe to retry")
   NotExecutedException orderNotTaken(String what, Duration deadline, @Cause Throwable last);
 
   @Message(
       id = 34,
-      value = "The caller was interrupted. %s may have been done; it can be asked for again")
+      value = "The caller was interrupted. %s may have taken effect; it is safe to retry")
   OutcomeUnknownException orderInterrupted(String what);
 
   @Message(
       id = 35,
-      value =
-          "%s is the type of %s, so no child can be started by it; there are %s. Give the class of one bean, or an interface that"
-              + " only one implements")
+      value = "Cannot start a child of type %s, which matches %s; candidates: %s. Use the class of"
+          + " a bean, or an interface that only one bean implements")
   IllegalArgumentException noBeanOf(String type, String howMany, List<String> beans);
 
-  @Message(id = 36, value = "A page has at least 1 child, but the limit is %d")
+  @Message(id = 36, value = "The page size must be at least 1, but is %d")
   IllegalArgumentException emptyPage(int limit);
 
   @Message(
       id = 37,
-      value =
-          "'%s' is not where a page begins; give what the page before says of the next, or null for the first")
+      value = "'%s' is not a page cursor. Pass the value of next() from the previous page, or null"
+          + " for the first page")
   IllegalArgumentException noPage(String from);
 
-  @Message(id = 38, value = "The supervisor has not started yet, or has ended. %s was not begun")
+  @Message(
+      id = 38,
+      value = "The supervisor has not started yet or has stopped. %s was not executed")
   NotExecutedException orderWithoutNode(String what);
 
   @Message(
       id = 39,
-      value =
-          "Child '%s' can't be started %s: a name keeps the place of its first start, and this one was started %s. Choose another"
-              + " name")
+      value = "Child '%s' cannot be started %s: a name keeps the placement of its first start, and"
+          + " this one was started %s. Choose another name")
   ChildConflictException keepsItsPlace(String child, String wanted, String before);
 
   @Message(
       id = 40,
-      value =
-          "There can be no more than %d different constraints of children; there are %s. Use labels instead of the names of nodes")
+      value = "A cluster supports at most %d different placement constraints; in use: %s. Use"
+          + " labels instead of node names")
   IllegalArgumentException tooManyGroups(int most, String present);
 
   @Message(
       id = 41,
-      value =
-          "Child '%s' can't be near to '%s', which is itself or one that each node has of its own. Name another child")
+      value = "Child '%s' cannot be placed near '%s', which is the same child or an everyNode"
+          + " child. Specify another child")
   IllegalArgumentException notNear(String child, String other);
 
   @Message(
       id = 42,
-      value =
-          "There is no supervisor '%s'; there are %s. Add it to supervised.supervisors on all nodes")
+      value = "There is no supervisor '%s'; configured supervisors: %s. Add it to"
+          + " supervised.supervisors on all nodes")
   IllegalArgumentException noSupervisor(String name, Set<String> present);
 
   @Message(
       id = 43,
-      value =
-          "The name '%s' is that of a child of supervisor '%s'; choose another name, or use that supervisor")
+      value = "The name '%s' is reserved for a child of supervisor '%s'. Choose another name, or"
+          + " use that supervisor")
   IllegalArgumentException nameOfAnother(String name, String supervisor);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 44,
-      value =
-          "A change of the segments' holders could not be noted, so Supervisor.explain may not show it. See whether memory is short; if"
-              + " not, please report this")
+      value = "A change of segment ownership could not be recorded, so Supervisor.explain may omit"
+          + " it. Check for low memory; otherwise please report this")
   void observerFailed(@Cause Throwable cause);
 
   @Message(
       id = 45,
-      value =
-          "%s was not begun: too many operations wait at the node that is to carry it out. Try again later, with fewer at a time;"
-              + " supervised.mailbox.capacity is how many may wait")
+      value = "%s was not executed: too many operations are queued on the responsible node. Retry"
+          + " later with fewer concurrent operations; supervised.mailbox.capacity sets the queue"
+          + " size")
   OverloadedException orderOverloaded(String what);
 
   @Message(
       id = 47,
-      value =
-          "Node '%s' can't be drained: no other member may take anything, as they are drained or leave themselves, or are not eligible;"
-              + " members are %s. It goes on as before. Start another node first")
+      value = "Node '%s' cannot be drained: every other member is drained, leaving or not eligible;"
+          + " members: %s. The node keeps its children. Start another node first")
   NotExecutedException nobodyToDrainTo(String node, List<ClusterNode> members);
 
-  @Message(id = 48, value = "The drain of node '%s' ended before everything had moved away: %s")
+  @Message(id = 48, value = "The drain of node '%s' ended before all children had moved: %s")
   NotExecutedException drainEnded(String node, String why);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 49,
-      value =
-          "Node '%s' is drained: nothing that others may have runs here. It stays a member until it leaves, and takes nothing until"
-              + " Supervisor.resume")
+      value = "Node '%s' is drained: all movable children have moved. It remains a member, but"
+          + " accepts no children until Supervisor.resume is called")
   void drained(String node);
 
-  @Message(id = 46, value = "Children can't be supervised as groups: %s")
+  @Message(id = 46, value = "Invalid supervision groups: %s")
   StartupException noGroups(String objections);
 }

@@ -20,38 +20,37 @@ public interface JoinLog extends BasicLogger {
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 290,
-      value =
-          "Node '%s' can't begin cluster '%s' yet, and waits for the nodes at %s; it gives up after %s")
+      value = "Node '%s' cannot bootstrap cluster '%s' yet and is waiting for the nodes at %s;"
+          + " startup fails after %s")
   void waitsForOthers(String node, String cluster, List<String> places, Duration timeout);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 291,
-      value =
-          "Node '%s' waits for the nodes at %s: they do not answer, and may know the children of"
-              + " cluster '%s'. It begins a new cluster without them after %s"
-              + " (supervised.quorum.wait-for-silent)")
+      value = "Node '%s' is waiting for the nodes at %s, which do not respond and may hold children"
+          + " of cluster '%s'. It bootstraps a new cluster without them after %s"
+          + " (supervised.quorum.wait-for-silent)")
   void waitsForSilent(String node, List<String> places, String cluster, Duration patience);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 292,
-      value =
-          "Node '%s' has restored %d entries of children from its store in %d ms, but for those of which the cluster has newer ones")
+      value = "Node '%s' has restored %d entries from its store in %d ms; newer entries in the"
+          + " cluster took precedence")
   void restored(String node, int entries, long millis);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 294,
-      value =
-          "The nodes of cluster '%s' have not sent this one the children's data within %s. It connects anew, once")
+      value = "The state transfer from cluster '%s' did not complete within %s. The node reconnects"
+          + " once")
   void connectsAnew(String cluster, Duration timeout);
 
   @Message(
       id = 293,
-      value =
-          "Node '%s' could not restore %d entries of children from its store within %s, since the data grid does not take them. The store"
-              + " is left as it was. Start the node again, or raise supervised.node.start-timeout")
+      value = "Node '%s' could not restore %d entries from its store within %s, because the data"
+          + " grid did not accept them. The store is unchanged. Restart the node, or raise"
+          + " supervised.node.start-timeout")
   StartupException notRestored(String node, int entries, Duration timeout);
 
   @LogMessage(level = Logger.Level.WARN)

@@ -22,92 +22,83 @@ public interface OperationLog extends BasicLogger {
 
   @Message(
       id = 50,
-      value =
-          "There is no child '%s': no node '%s' is a member, or was one since this node joined; members are %s. Nothing was done."
-              + " Check the name")
+      value = "There is no child '%s': node '%s' has not been a member since this node joined;"
+          + " members: %s. Nothing was executed. Check the name")
   NoSuchChildException noSuchNode(String child, String node, List<String> members);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 51,
-      value =
-          "Child '%s' waits for node '%s', which is not a member; members are %s. Start that node; or, if its name is wrong,"
-              + " terminate the child and start another one")
+      value = "Child '%s' waits for node '%s', which is not a member; members: %s. Start that node."
+          + " If the node name is wrong, terminate the child and start one under another name")
   void waitsForNode(String child, String node, List<String> members);
 
   @Message(
       id = 52,
-      value =
-          "Child '%s' can't be near to '%s', which was never started, so that its place is not settled. Start that one first")
+      value = "Child '%s' cannot be placed near '%s', which has never been started and has no"
+          + " placement yet. Start that child first")
   IllegalArgumentException nearToNobody(String child, String other);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 53,
-      value =
-          "An observer of an event of the cluster has not returned for %s, and %d events wait for it. Make it asynchronous, or let"
-              + " it hand over what takes long. It is at%s")
+      value = "A cluster event observer has been blocked for %s, and %d events are queued. Make it"
+          + " asynchronous, or move slow work to another thread. Stack trace:%s")
   void observerBlocked(Duration time, int waiting, String stack);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 55,
-      value =
-          "Node '%s' stops children that others had not taken over within %s; they start elsewhere once they have stopped. If they take"
-              + " that long to move, raise supervised.shutdown.drain-timeout")
+      value = "Node '%s' is stopping the children whose handoff did not complete within %s; they"
+          + " then start on other nodes. If handoffs need more time, raise"
+          + " supervised.shutdown.drain-timeout")
   void notTakenOver(String node, Duration timeout);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 54,
-      value =
-          "%d events wait for an observer that does not return; events of nodes are dropped too until it does")
+      value = "%d events are queued behind a blocked observer; node events are also dropped until"
+          + " it returns")
   void nodeEventsDropped(int waiting);
 
   @Message(
       id = 56,
-      value =
-          "Child '%s' can't be moved to node '%s', which is not a member; members are %s. Check the name, or start that node first")
+      value = "Child '%s' cannot be moved to node '%s', which is not a member; members: %s. Check"
+          + " the name, or start that node first")
   IllegalArgumentException noNodeToMoveTo(String child, String node, List<String> members);
 
   @Message(
       id = 57,
-      value =
-          "Child '%s' can't be moved to node '%s', which may run no children: supervised.nodes.eligible is %s. Choose one of those, or"
-              + " add that node on all nodes")
+      value = "Child '%s' cannot be moved to node '%s', which is not eligible:"
+          + " supervised.nodes.eligible is %s. Choose an eligible node, or add this one to the"
+          + " setting on all nodes")
   IllegalArgumentException nodeNotEligible(String child, String node, String eligible);
 
   @Message(
       id = 58,
-      value =
-          "Child '%s' can't be moved to node '%s', which is drained or leaves. Choose another node, or call Supervisor.resume there"
-              + " first")
+      value = "Child '%s' cannot be moved to node '%s', which is drained or leaving. Choose another"
+          + " node, or call Supervisor.resume there first")
   IllegalArgumentException nodeDrained(String child, String node);
 
-  @Message(
-      id = 59,
-      value =
-          "Child '%s' can't be moved: each node has one of its own. Only the node can go elsewhere")
+  @Message(id = 59, value = "Child '%s' cannot be moved: an everyNode child is bound to its node")
   IllegalArgumentException movesWithItsNode(String child);
 
   @Message(
       id = 60,
-      value =
-          "Child '%s' can't be moved: it was specified to run %s, and that decides where it is. Change that, or start it under another"
-              + " name without it")
+      value = "Child '%s' cannot be moved: its placement constraint requires it to run %s. Start it"
+          + " under another name without that constraint")
   IllegalArgumentException hasItsPlace(String child, String where);
 
   @Message(
       id = 61,
-      value =
-          "Child '%s' can't be moved: it would leave the children that are to be near to it, %s. Terminate them first, or start all of"
-              + " them elsewhere")
+      value = "Child '%s' cannot be moved, because the children %s must run near it. Terminate them"
+          + " first, or start all of them elsewhere")
   IllegalArgumentException movesWithOthers(String child, List<String> near);
 
   @Message(
       id = 62,
-      value =
-          "Child '%s' can't be moved: it was given up, so there is nothing to move. Call Supervisor.restartChild first")
+      value = "Child '%s' cannot be moved: it was given up and is not running. Call"
+          + " Supervisor.restartChild first")
   IllegalArgumentException givenUpDoesNotMove(String child);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -121,33 +112,32 @@ public interface OperationLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 66,
-      value =
-          "Older states of %d children are discarded, first those of %s: while a node that knew them was partitioned or not started, the others restarted"
-              + " and have newer ones. To join both, observe @StateDiscarded; to have others wait longer for such a node, raise"
-              + " supervised.quorum.wait-for-silent")
+      value = "Discarded the older states of %d children, including %s: while a node that held them"
+          + " was partitioned or stopped, the other nodes restarted and wrote newer states. To"
+          + " merge the states, observe @StateDiscarded; to wait longer for such a node, raise"
+          + " supervised.quorum.wait-for-silent")
   void statesDiscarded(int count, List<String> children);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 67,
-      value =
-          "No observer gets the older state of child '%s', which is discarded: it can't be read here, since %s")
+      value = "The older state of child '%s' is discarded without a @StateDiscarded event, because"
+          + " it cannot be read here: %s")
   void discardedStateUnread(String child, String why, @Cause @Nullable Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 68,
-      value =
-          "The others began anew while this node was cut off, and it could not read which states of children there were. Older ones that"
-              + " it knew may be discarded, and observers of @StateDiscarded are not told of them. To have others wait longer for such a node,"
-              + " raise supervised.quorum.wait-for-silent")
+      value = "The cluster restarted while this node was partitioned, and this node could not read"
+          + " the states that it held. They may be discarded without a @StateDiscarded event. To"
+          + " wait longer for a partitioned node, raise supervised.quorum.wait-for-silent")
   void statesNotRemembered();
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 69,
-      value =
-          "Child '%s' was called, and could not be started: %s. Its callers wait until their deadlines, and have it tried again")
+      value = "Child '%s' could not be started on demand: %s. The waiting calls retry the start"
+          + " until their deadlines")
   void notStartedOnDemand(String child, String why);
 
   @Message(

@@ -16,7 +16,7 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
     State now = state.get();
     Optional<ClusterNode> holder = history.before(segment, now.self().asNode());
     if (holder.isEmpty()) {
-      return "that ran nowhere before";
+      return "with no previous owner";
     }
     if (holder.get().equals(now.self().asNode())) {
       return "that it had stopped";
@@ -26,9 +26,9 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
 
   private static String words(Reason reason) {
     return switch (reason) {
-      case FAILOVER -> "which has died or was left out";
-      case DRAIN -> "which is drained or leaves";
-      case REBALANCE, REQUEST -> "as its share";
+      case FAILOVER -> "which failed or was evicted";
+      case DRAIN -> "which is drained or leaving";
+      case REBALANCE, REQUEST -> "for rebalancing";
     };
   }
 
@@ -50,9 +50,9 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
   public String whyGone() {
     State now = state.get();
     if (!now.hasQuorum()) {
-      return ", since its lease is over";
+      return ", since its lease expired";
     }
-    return givesUpAll(now, now.self()) ? ", since it is drained or leaves" : ", as their share";
+    return givesUpAll(now, now.self()) ? ", since it is drained or leaving" : ", for rebalancing";
   }
 
   @Override
@@ -63,6 +63,6 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
         .flatMap(now::member)
         .filter(member -> !member.equals(now.self()))
         .map(member -> "now on node '" + member.name() + "'")
-        .orElse("now on no node that it knows of");
+        .orElse("with no known new owner");
   }
 }

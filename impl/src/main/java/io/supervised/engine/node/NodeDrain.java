@@ -80,7 +80,7 @@ public final class NodeDrain {
 
   /** The node takes its share again. */
   public synchronized void resume() {
-    end("it was taken back");
+    end("the node was resumed");
     loop.post(new Drain(false));
   }
 

@@ -174,7 +174,7 @@ public record ChildOperations(
         .directory()
         .specOf(child)
         .map(Specifications::where)
-        .orElseGet(() -> "as segment " + reply.detail() + " has it");
+        .orElseGet(() -> "in the placement group that segment " + reply.detail() + " belongs to");
   }
 
   /** Stops a child for good; false if there is none. */
@@ -184,7 +184,7 @@ public record ChildOperations(
   }
 
   private static String whatEnds(String child) {
-    return "The end of child '" + child + "'";
+    return "The termination of child '" + child + "'";
   }
 
   /** Stops a child and starts it again; one that was given up together with all others of its group. */

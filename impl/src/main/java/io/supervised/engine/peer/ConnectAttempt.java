@@ -86,7 +86,7 @@ record ConnectAttempt(
 
   private static ConnectAttempt hungUp(Sockets sockets) {
     return sockets.areSecure()
-        ? distrusted("it hangs up, as a node does that does not encrypt")
+        ? distrusted("it closed the connection, probably because it does not use TLS")
         : without(Outcome.FOREIGN);
   }
 

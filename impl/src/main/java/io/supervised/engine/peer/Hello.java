@@ -39,7 +39,7 @@ record Hello(String cluster, int wire, NodeId node, Address address) {
   /** Reads a hello, and nothing of what comes after it. */
   static Hello readFrom(DataInputStream in) throws IOException {
     if (in.readInt() != MAGIC) {
-      throw new Stranger("it speaks another protocol");
+      throw new Stranger("it uses another protocol");
     }
     int wire = in.readInt();
     FrameReader fields = new FrameReader(in, LONGEST);

@@ -57,6 +57,7 @@ public record HostsDiscovery(NodePorts self, List<NodePorts> places) implements 
 
   @Override
   public String trust() {
-    return "Messages are neither encrypted nor authenticated: everybody who can reach the port is trusted";
+    return "Messages are neither encrypted nor authenticated: any client that can reach the"
+        + " port is trusted";
   }
 }

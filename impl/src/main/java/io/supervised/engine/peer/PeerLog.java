@@ -22,96 +22,90 @@ interface PeerLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 273,
-      value =
-          "Port %d, which starting nodes hold in turn, was taken for %s; this node starts without waiting longer."
-              + " Choose another supervised.transport.port if something else listens there")
+      value = "Port %d, which starting nodes use as a lock, has been in use for %s; this node"
+          + " starts without the lock. If another program listens there, change"
+          + " supervised.transport.port")
   void gateShut(int port, Duration patience);
 
   @Message(
       id = 274,
-      value =
-          "No free port for this node on 127.0.0.1: each of %d to %d, or the port %d or %d above it, is taken."
-              + " Stop what listens there, or set supervised.transport.port or supervised.transport.port-range")
+      value = "No free port for this node on 127.0.0.1: for each port from %d to %d, the port"
+          + " itself or the one at offset %d or %d is in use. Free the ports, or set"
+          + " supervised.transport.port or supervised.transport.port-range")
   StartupException noFreePort(int first, int last, int detector, int life);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 270,
-      value =
-          "The node at %s speaks version %d of the messages, and this one version %d: they can't be in one cluster, and no"
-              + " cluster begins while both are there. Stop one of them")
+      value = "The node at %s uses protocol version %d, but this node uses version %d. They cannot"
+          + " form a cluster, and no cluster bootstraps while both are running. Stop one of them")
   void otherVersion(Address address, int theirs, int ours);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 271,
-      value =
-          "A message from %s was not understood, and the connection is closed: %s. Further ones are not"
-              + " reported; see that all nodes run the same version")
+      value = "Closed the connection from %s after a malformed message: %s. Further ones are not"
+          + " logged. Check that all nodes run the same version")
   void unreadable(Address address, String reason);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 275,
-      value =
-          "The node at %s could not be called, for a reason within this process; it will be tried again. If this comes again, see"
-              + " whether threads or memory are short")
+      value = "Internal error while connecting to the node at %s; this node will retry. If the"
+          + " error recurs, check the thread limit and free memory")
   void dialFailed(Address address, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 276,
-      value =
-          "A connection from %s could not be served, for a reason within this process; the other end will call again. If this"
-              + " comes again, see whether threads or memory are short")
+      value = "Internal error while serving a connection from %s; the peer will reconnect. If the"
+          + " error recurs, check the thread limit and free memory")
   void notServed(SocketAddress from, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 277,
-      value =
-          "This node can accept no connections, and tries again ten times a second; until it can, the others do not hear whether it"
-              + " lives. See whether threads, memory or open files are short")
+      value = "This node cannot accept connections and retries ten times per second; meanwhile its"
+          + " peers cannot confirm that it is alive. Check free memory and the limits on threads"
+          + " and open files")
   void notAccepted(@Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 278,
-      value =
-          "The node that answers at %s says that it is at %s: something between passes connections on, so what answers proves"
-              + " nothing. List each node in supervised.transport.hosts by the address at which it is itself")
+      value = "The node reached at %s reports its address as %s. A proxy or NAT forwards the"
+          + " connection, so it is unusable for failure detection. List each node's own address"
+          + " in supervised.transport.hosts")
   void answersForAnother(Address address, Address said);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 279,
-      value =
-          "This node can't be in a cluster with what listens at %s: %s. See that all nodes have the same supervised.transport.secret, or"
-              + " certificates that the others accept")
+      value = "Mutual TLS authentication with %s failed: %s. Check that all nodes have the same"
+          + " supervised.transport.secret, or certificates that the others trust")
   void distrusted(Address address, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 280,
-      value =
-          "A connection from %s was refused: %s. If a node runs there, see that it has the same supervised.transport.secret, or a"
-              + " certificate that this one accepts")
+      value = "A connection from %s was refused: %s. If it came from a node, check that the node"
+          + " has the same supervised.transport.secret, or a certificate that this node trusts")
   void strangerRefused(String host, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 281,
-      value =
-          "More connections are refused than are reported; see whether somebody else should reach the ports of this node")
+      value = "Further refused connections are not logged. Check which hosts can reach the ports of"
+          + " this node")
   void moreStrangersRefused();
 
   @LogMessage(level = Logger.Level.INFO)
-  @Message(id = 282, value = "The node at %s has proved itself by a certificate for '%s'")
+  @Message(id = 282, value = "The node at %s authenticated with a certificate for '%s'")
   void proved(Address address, String name);
 
   @Message(
       id = 1150,
-      value =
-          "The DNS does not know the name '%s', so this node finds no other yet. If that lasts, check supervised.transport.dns")
+      value = "Cannot resolve the DNS name '%s', so this node has not discovered any peers yet. If"
+          + " this persists, check supervised.transport.dns")
   String unknownService(String name);
 }

@@ -17,7 +17,7 @@ final class RejectedConnectionLog {
    * @param host at the other end; null if it has gone
    */
   void refused(@Nullable InetAddress host, String reason) {
-    String from = host == null ? "a host that has gone" : host.getHostAddress();
+    String from = host == null ? "a disconnected host" : host.getHostAddress();
     if (told.size() > MOST || !told.add(from + reason)) {
       return;
     }

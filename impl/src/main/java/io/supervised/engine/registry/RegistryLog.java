@@ -17,8 +17,7 @@ interface RegistryLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 250,
-      value =
-          "The entries of %d children could not be written, and will be tried again; until then other nodes do not see what has"
-              + " become of them. The data grid may be busy with the loss of a node")
+      value = "The registry entries of %d children could not be written; other nodes see stale"
+          + " entries until a retry succeeds. The data grid may be recovering from a node failure")
   void notWritten(int children);
 }

@@ -21,9 +21,8 @@ public interface SegmentLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 350,
-      value =
-          "What is known of the children in segment %d could not be read; it is tried again, and they do not run until then. The"
-              + " data grid may be busy with the loss of a node")
+      value = "The registry entries of segment %d could not be read; its children do not run until"
+          + " a retry succeeds. The data grid may be recovering from a node failure")
   void notLoaded(int segment, @Cause Throwable cause);
 
   // 351 is retired
@@ -31,37 +30,34 @@ public interface SegmentLog extends BasicLogger {
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 354,
-      value =
-          "Child '%s' is given up: it has ended by itself once more than it may, which is %s. The last reason: %s. It does not run until"
-              + " Supervisor.restartChild is called, or a node joins")
+      value = "Child '%s' is given up: it exceeded its limit of %s. Last reason: %s. It does not"
+          + " run until Supervisor.restartChild is called or a node joins")
   void givenUp(String child, RestartLimit limit, String reason);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 355,
-      value =
-          "Child '%s' is given up, since %s. It does not run until Supervisor.restartChild is called for any child of the group, or a node joins")
+      value = "Child '%s' is given up: %s. It does not run until Supervisor.restartChild is called"
+          + " for any child of the group, or a node joins")
   void givenUpWithGroup(String child, String reason);
 
   @LogMessage(level = Logger.Level.ERROR)
-  @Message(
-      id = 352,
-      value = "Something that concerns children could not be processed. Please report this")
+  @Message(id = 352, value = "Internal error while supervising children. Please report this")
   void failed(@Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
       id = 353,
-      value =
-          "The start of child '%s' could not be begun, and is tried again. See whether memory or threads are short")
+      value = "Internal error while starting child '%s'; the start will be retried. Check the"
+          + " thread limit and free memory")
   void notStarted(String child, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 356,
-      value =
-          "What was last decided about child '%s' can't be read: a node of a newer build has written it. It is left alone; it does not run"
-              + " here, and orders for it wait. Upgrade this node, or stop it, so that a newer one takes over")
+      value = "The registry entry of child '%s' was written by a newer version and cannot be read."
+          + " The entry is unchanged, the child does not run here, and operations on it wait."
+          + " Upgrade this node, or stop it so that a newer node takes over")
   void unread(String child);
 
   @Message(

@@ -24,7 +24,7 @@ record JournalDirectory(
     try {
       create(directory.toAbsolutePath());
       if (!Files.isWritable(directory)) {
-        throw new IOException("it can't be written");
+        throw new IOException("it is not writable");
       }
       former.read();
     } catch (IOException unusable) {

@@ -19,22 +19,22 @@ interface StoreLog extends BasicLogger {
 
   @Message(
       id = 420,
-      value =
-          "supervised.store.path is %s, which can't be used: %s. Name a directory that this process may write to, and that has no journals of other system users")
+      value = "supervised.store.path is %s, which cannot be used: %s. Specify a directory that this"
+          + " process can write to and that has no journals of other system users")
   StartupException unusable(Path directory, String reason, @Cause Throwable cause);
 
   @Message(
       id = 421,
-      value =
-          "What is stored in %s was written by a later version of Supervised, in format %d; this one reads formats up to %d. Start that"
-              + " version, or move it away if its children may be forgotten")
+      value = "The data in %s was written by a newer version of Supervised, in format %d; this"
+          + " version reads formats up to %d. Run the newer version, or move the data away to"
+          + " discard its children")
   StartupException laterFormat(Object where, int format, int known);
 
   @Message(
       id = 422,
-      value =
-          "What is stored in %s was written with supervised.segments=%d, and this node has %d. Set it back on all nodes, or move it away"
-              + " if its children may be forgotten")
+      value = "The data in %s was written with supervised.segments=%d, but this node has %d."
+          + " Restore the previous value on all nodes, or move the data away to discard its"
+          + " children")
   StartupException otherSegments(Object where, int segments, int present);
 
   @Message(
@@ -64,9 +64,9 @@ interface StoreLog extends BasicLogger {
 
   @Message(
       id = 426,
-      value =
-          "The database of supervised.store.data-source can't be used: %s. Check the name, that the database runs, and that its user"
-              + " has SELECT, INSERT, UPDATE and DELETE on table supervised_entry")
+      value = "The database of supervised.store.data-source cannot be used: %s. Check the name,"
+          + " that the database is running, and that its user has SELECT, INSERT, UPDATE and"
+          + " DELETE on table supervised_entry")
   StartupException noDatabase(String reason, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.INFO)
@@ -97,10 +97,11 @@ interface StoreLog extends BasicLogger {
 
   @Message(
       id = 1004,
-      value =
-          "A second cluster with the same name has written to %s, or this node is partitioned from its cluster: the row of child '%s'"
-              + " is newer than this node's entry, and is not overwritten. %s. Stop the other cluster and change its supervised.cluster.name, then follow"
-              + " 'A second cluster' in the store manual before you restart any node")
+      value = "A second cluster with the same name has written to %s, or this node is"
+          + " partitioned from its cluster: the row of child '%s' is newer than this node's"
+          + " entry, and is not overwritten. %s. Stop the other cluster and change its"
+          + " supervised.cluster.name, then follow 'A second cluster' in store.md before you"
+          + " restart any node")
   String secondCluster(StoreBackend medium, String child, String consequence);
 
   @Message(

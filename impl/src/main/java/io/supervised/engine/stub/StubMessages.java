@@ -15,26 +15,26 @@ interface StubMessages {
 
   @Message(
       id = 130,
-      value = "%s cannot have a stub: %s does not open its package to this library."
-          + " Add 'opens %s;' to its module-info, or start Java with --add-opens %s")
+      value = "Cannot create a stub for %s: %s does not open its package to Supervised. Add 'opens"
+          + " %s;' to its module-info, or start Java with --add-opens %s")
   SupervisedException notOpen(
       Class<?> type, Module module, String name, String opening, @Cause Throwable cause);
 
-  @Message(id = 131, value = "%s cannot have a stub: %s")
+  @Message(id = 131, value = "Cannot create a stub for %s: %s")
   SupervisedException notExtensible(Class<?> type, String objections);
 
   @Message(
       id = 132,
-      value =
-          "The stub of %s could not be made: %s. Check that the application has no class named like it with"
-              + " $$SupervisedStub at the end, and only one copy of each type in its methods")
+      value = "Cannot define the stub class of %s: %s. Check that the application has no class of"
+          + " that name with the suffix $$SupervisedStub, and only one copy of each type in its"
+          + " method signatures")
   SupervisedException notDefined(Class<?> type, Throwable reason, @Cause Throwable cause);
 
   @Message(
       id = 133,
-      value =
-          "Stubs of classes need sun.reflect.ReflectionFactory, which this Java has not loaded."
-              + " Start it with --add-modules jdk.unsupported, or add that module to the run-time image")
+      value = "Stubs of classes need sun.reflect.ReflectionFactory, which is not available in this"
+          + " JVM. Start it with --add-modules jdk.unsupported, or add that module to the runtime"
+          + " image")
   SupervisedException noReflectionFactory(@Cause Throwable cause);
 
   @Message(
@@ -45,14 +45,13 @@ interface StubMessages {
 
   @Message(
       id = 135,
-      value = "The lambda must make exactly one call on the child, but called %s and then %s."
-          + " Make one call for each, or give the child a method that does both")
+      value = "The lambda must make exactly one call on the child, but called %s and then %s. Make"
+          + " two separate calls, or add a method that does both")
   IllegalArgumentException secondCall(String first, String second);
 
   @Message(
       id = 136,
-      value =
-          "The lambda must make exactly one call on the child and nothing more, but used what %s returned;"
-              + " there is no result before the call was made: %s")
+      value = "The lambda must make exactly one call on the child, but also used the result of %s,"
+          + " which is not available inside the lambda: %s")
   IllegalArgumentException usedResult(String call, Throwable reason, @Cause Throwable cause);
 }

@@ -69,7 +69,7 @@ public final class StubRules {
           name + " is declared inside a method: make it a top-level class or a static nested one");
     } else if (type.isMemberClass() && !Modifier.isStatic(modifiers)) {
       objections.add(
-          name + " is an inner class, bound to an object of the outer one: make it static");
+          name + " is an inner class, which needs an enclosing instance: make it static");
     }
   }
 
@@ -89,9 +89,9 @@ public final class StubRules {
         .filter(field -> Modifier.isPublic(field.getModifiers()))
         .filter(field -> !Modifier.isStatic(field.getModifiers()))
         .sorted(Comparator.comparing(Field::getName))
-        .map(
-            field -> "field " + nameOf(field)
-                + " is public, and through a stub callers would see the stub's own: make it private and add a method")
+        .map(field -> "field " + nameOf(field)
+            + " is public, so callers would access the field of the stub: make it private and"
+            + " add an accessor")
         .forEach(objections::add);
   }
 

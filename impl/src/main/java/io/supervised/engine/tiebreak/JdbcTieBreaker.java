@@ -64,7 +64,7 @@ public final class JdbcTieBreaker implements TieBreaker {
         }
       }
       throw new SQLException(
-          "the row of the tie-breaker was changed by others " + ATTEMPTS + " times in a row");
+          "the row of the tie-breaker was modified concurrently " + ATTEMPTS + " times in a row");
     });
   }
 

@@ -82,15 +82,16 @@ final class TieBreakerTable {
   }
 
   private SQLException takenForAnother(String other) {
-    return new SQLException("the database takes cluster '" + cluster + "' for '" + other
-        + "', whose rows are in table supervised_tie_breaker. Give one of them another name, or column cluster_name a collation that"
-        + " tells upper from lower case");
+    return new SQLException(
+        "the database does not distinguish cluster '" + cluster + "' from '" + other
+            + "', whose rows are in table supervised_tie_breaker. Rename one cluster, or use a"
+            + " case-sensitive collation for column cluster_name");
   }
 
   private SQLException notWhole() {
-    return new SQLException(
-        "what table supervised_tie_breaker holds of cluster '" + cluster
-            + "' is not whole. If it was changed by hand, stop all nodes of the cluster and delete its rows");
+    return new SQLException("the data in table supervised_tie_breaker for cluster '" + cluster
+        + "' is incomplete. If it was edited manually, stop all nodes of the cluster and"
+        + " delete its rows");
   }
 
   /** Writes the text if nobody has written since the row was read; false if somebody has. */

@@ -25,7 +25,7 @@ final class CredentialFiles {
       throw new IOException(
           Files.isDirectory(file)
               ? file + " is a directory, not a file"
-              : "file " + file + " can't be read by this process",
+              : "file " + file + " cannot be read by this process",
           unreadable);
     }
   }

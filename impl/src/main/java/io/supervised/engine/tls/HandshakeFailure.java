@@ -31,13 +31,13 @@ public final class HandshakeFailure {
     }
     String message = String.valueOf(failed.getMessage());
     if (message.startsWith(ALERT)) {
-      return Optional.of("it refuses this node, with '" + message.substring(ALERT.length())
-          + "'; its log says why");
+      return Optional.of("it rejected this node with '" + message.substring(ALERT.length())
+          + "'; its log has the reason");
     }
     if (isEnd(failed)) {
       return Optional.empty();
     }
-    return Optional.of(isNoise(message) ? "it does not encrypt" : message);
+    return Optional.of(isNoise(message) ? "it does not use TLS" : message);
   }
 
   /** Whether the other end has hung up. */

@@ -42,7 +42,7 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
     }
     if (aliases.size() != 1) {
       throw new GeneralSecurityException(
-          "key store " + keys + " has the keys " + aliases + ", where one is needed");
+          "key store " + keys + " has the keys " + aliases + ", but must have exactly one");
     }
     String alias = aliases.get(0);
     List<X509Certificate> chain = Stream.of(own.getCertificateChain(alias))
@@ -56,7 +56,8 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
       return (PrivateKey) own.getKey(alias, keyPassword.toCharArray());
     } catch (UnrecoverableKeyException other) {
       throw new GeneralSecurityException(
-          "key '" + alias + "' in " + keys + " needs a password, which must be that of its store",
+          "key '" + alias + "' in " + keys
+              + " needs a password, which must match the key store password",
           other);
     }
   }
@@ -94,7 +95,7 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
       throw new IOException(
           refused.getCause() instanceof UnrecoverableKeyException
               ? "the password of " + file + (password.isEmpty() ? " is missing" : " is wrong")
-              : file + " is no key store of type PKCS12 or JKS",
+              : file + " is not a key store of type PKCS12 or JKS",
           refused);
     }
   }

@@ -61,7 +61,7 @@ final class PeerNames {
         .noneMatch(name -> accepted.matcher(name).matches()
             || accepted.matcher(canonical(name)).matches())) {
       throw new CertificateException(
-          "its certificate is for " + names + ", and peers are " + patterns);
+          "its certificate is for " + names + ", but the allowed peers are " + patterns);
     }
   }
 

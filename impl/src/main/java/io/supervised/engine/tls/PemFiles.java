@@ -77,7 +77,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
       }
     }
     if (certificates.isEmpty()) {
-      throw new GeneralSecurityException("file " + file + " has no certificate in PEM form");
+      throw new GeneralSecurityException("file " + file + " has no certificate in PEM format");
     }
     return certificates;
   }
@@ -88,7 +88,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
         return key(block);
       }
     }
-    throw new GeneralSecurityException("file " + key + " has no private key in PEM form");
+    throw new GeneralSecurityException("file " + key + " has no private key in PEM format");
   }
 
   private PrivateKey key(Block block) throws GeneralSecurityException {
@@ -117,7 +117,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
       }
     }
     throw new GeneralSecurityException(
-        "the key in " + key + " is damaged, or for none of " + ALGORITHMS);
+        "the key in " + key + " is damaged, or its algorithm is not one of " + ALGORITHMS);
   }
 
   /** The JDK reads keys in the form of PKCS #8 alone, which says what an older form leaves to the label. */

@@ -106,7 +106,7 @@ final class SecretAuthority {
   private void check(X509Certificate[] chain, Clock clock) throws CertificateException {
     X509Certificate shown = chain[0];
     if (!isOurs(shown)) {
-      throw new CertificateException("it has another secret, or another cluster name");
+      throw new CertificateException("it has a different secret or cluster name");
     }
     shown.checkValidity(Date.from(clock.instant()));
   }

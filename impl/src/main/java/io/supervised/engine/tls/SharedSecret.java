@@ -21,7 +21,8 @@ public final class SharedSecret implements Credentials {
 
   /** What a secret has to be, in words. */
   public static final String FORM = "at least " + LEAST_LENGTH
-      + " characters without spaces, the same on all nodes; 'openssl rand -base64 32' prints good ones";
+      + " characters without spaces, the same on all nodes; 'openssl rand -base64 32'"
+      + " generates a suitable value";
 
   private final Text text;
   private final String cluster;

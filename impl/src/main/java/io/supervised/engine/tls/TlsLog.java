@@ -17,18 +17,17 @@ interface TlsLog extends BasicLogger {
   TlsLog LOG = Logger.getMessageLogger(MethodHandles.lookup(), TlsLog.class, "io.supervised.tls");
 
   @LogMessage(level = Logger.Level.DEBUG)
-  @Message(id = 380, value = "Node '%s' shows a new certificate from now on")
+  @Message(id = 380, value = "Node '%s' now presents a new certificate")
   void renewed(String node);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 381,
-      value =
-          "The new credentials of node '%s' can't be used, and it goes on with the former ones: %s. They are looked at again as"
-              + " connections are made")
+      value = "The new credentials of node '%s' cannot be used, so it keeps the previous ones: %s."
+          + " The node checks them again on new connections")
   void notRenewed(String node, String why);
 
-  @Message(id = 382, value = "Node '%s' can't prove to others who it is: %s. See %s")
+  @Message(id = 382, value = "Node '%s' cannot load its TLS credentials: %s. Check %s")
   StartupException unusable(String node, String why, String keys, @Cause Throwable cause);
 
   @Message(

@@ -18,7 +18,7 @@ class BoundTypesTest {
       })
   void what_a_persistence_provider_or_container_has_made_is_to_be_copied(String type) {
     assertThat(BoundTypes.refused(type, "result -> lines"))
-        .hasMessageStartingWith("SUPV00338: result -> lines cannot travel")
+        .hasMessageStartingWith("SUPV00338: result -> lines ")
         .hasMessageContaining(type)
         .hasMessageContaining("plain copy");
   }

@@ -51,7 +51,8 @@ class HostileBytesTest {
     @Test
     void with_more_values_than_bytes_is_refused() {
       assertThat(refusalOf((byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 7))
-          .hasMessageStartingWith("SUPV00337: argument cannot be read from 5 bytes")
+          .hasMessageStartingWith("SUPV00337: argument ")
+          .hasMessageContaining(" 5 bytes")
           .hasMessageContaining("2147483647 bytes expected where 0 are left");
     }
 
@@ -68,7 +69,7 @@ class HostileBytesTest {
     void with_a_length_that_does_not_end_is_refused() {
       byte[] frame = new byte[100];
       Arrays.fill(frame, (byte) 0x80);
-      assertThat(refusalOf(frame)).hasMessageContaining("a length that does not end");
+      assertThat(refusalOf(frame)).hasMessageContaining("unterminated length");
     }
 
     @Test

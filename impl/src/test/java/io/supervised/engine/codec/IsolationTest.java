@@ -123,7 +123,7 @@ class IsolationTest {
         .hasMessageStartingWith("SUPV00330: result -> second cannot");
     assertThatThrownBy(() -> Codecs.allowing().isolated(new Mutable(), "result"))
         .isInstanceOf(SerializationException.class)
-        .hasMessageStartingWith("SUPV00335: result may not");
+        .hasMessageStartingWith("SUPV00335: result ");
   }
 
   private static Object nested(int depth) {

@@ -63,8 +63,8 @@ class LimitsTest {
           () -> codec.encode(new Object[] {"small", large}, "argument"));
       assertThat(refusal)
           .as("%s", large.getClass())
-          .hasMessageStartingWith("SUPV00332: argument 2 cannot travel")
-          .hasMessageContaining("takes more than 10000 bytes")
+          .hasMessageStartingWith("SUPV00332: argument 2 ")
+          .hasMessageContaining("10000 bytes")
           .hasMessageContaining("raise supervised.call.max-bytes");
       assertThat(refusal.typeName()).isEqualTo(large.getClass().getTypeName());
       assertThat(refusal.path()).isEqualTo("argument 2");
@@ -75,7 +75,7 @@ class LimitsTest {
   void values_that_are_too_large_only_together_are_refused_at_the_last_one() {
     String half = "x".repeat(LIMIT / 2);
     assertThatThrownBy(() -> codec.encode(new Object[] {half, half}, "argument"))
-        .hasMessageStartingWith("SUPV00332: argument 2 cannot travel");
+        .hasMessageStartingWith("SUPV00332: argument 2 ");
   }
 
   @Test

@@ -108,7 +108,7 @@ class ArgumentValuesTest {
     ArgumentValues strict = new ArgumentValues(codec(List.of()));
     assertThatThrownBy(() -> strict.equal(one, other)).isInstanceOf(SerializationException.class);
     assertThat(strict.equal(one, one.clone())).isTrue();
-    assertThat(strict.text(one)).contains("bytes", "can't be read on this node");
+    assertThat(strict.text(one)).contains("bytes", "cannot be read");
   }
 
   @Test

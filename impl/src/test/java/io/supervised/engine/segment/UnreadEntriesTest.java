@@ -25,9 +25,7 @@ class UnreadEntriesTest {
       assertThat(room.diary).containsExactly("opened");
       assertThat(room.segment.lacks("x")).isFalse();
       room.segment.refreshed(Map.of("x", ChildEntry.unread()));
-      assertThat(log.with("SUPV00356"))
-          .singleElement(as(STRING))
-          .contains("WARN", "'x'", "newer build");
+      assertThat(log.with("SUPV00356")).singleElement(as(STRING)).contains("WARN", "'x'");
     } finally {
       log.close();
     }

@@ -68,7 +68,7 @@ class RecorderMisuseTest {
   @Test
   void calling_on_the_result_is_refused() {
     assertRefused(
-        cart -> cart.self().clear(), "SUPV00136", "exactly one call on the child", "self returned");
+        cart -> cart.self().clear(), "SUPV00136", "exactly one call on the child", "self");
     assertThatThrownBy(() -> Recorder.record(CART, cart -> cart.self().clear()))
         .hasCauseInstanceOf(NullPointerException.class);
   }

@@ -42,7 +42,8 @@ class StubModuleTest {
     Class<?> bean = inModule("exports shop;");
     assertThatThrownBy(() -> StubClass.of(bean))
         .isInstanceOf(SupervisedException.class)
-        .hasMessageStartingWith("SUPV00130: class shop.Cart ")
+        .hasMessageStartingWith("SUPV00130")
+        .hasMessageContaining("class shop.Cart")
         .hasMessageContaining("module com.example")
         .hasMessageContaining("'opens shop;'")
         .hasMessageContaining("--add-opens com.example/shop=ALL-UNNAMED");
@@ -52,7 +53,8 @@ class StubModuleTest {
   void a_class_gets_none_if_it_belongs_to_the_jdk() {
     assertThatThrownBy(() -> StubClass.of(ArrayList.class))
         .isInstanceOf(SupervisedException.class)
-        .hasMessageStartingWith("SUPV00130: class java.util.ArrayList ")
+        .hasMessageStartingWith("SUPV00130")
+        .hasMessageContaining("class java.util.ArrayList")
         .hasMessageContaining("module java.base");
   }
 

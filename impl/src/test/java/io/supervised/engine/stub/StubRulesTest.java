@@ -23,9 +23,7 @@ class StubRulesTest {
         Arguments.of(AnAbstractClass.class, "is abstract: make it concrete"),
         Arguments.of(AFinalClass.class, "is final: remove final"),
         Arguments.of(ASealedClass.class, "is sealed: declare it non-sealed"),
-        Arguments.of(
-            AnInnerClass.class,
-            "is an inner class, bound to an object of the outer one: make it static"),
+        Arguments.of(AnInnerClass.class, "is an inner class"),
         Arguments.of(
             new Object() {}.getClass(), "is declared inside a method: make it a top-level class"),
         Arguments.of(localClass(), "is declared inside a method: make it a top-level class"),

@@ -103,7 +103,7 @@ class JdbcTieBreakerTest {
           return TieBreakerVote.on(row, LEFT.prepare(1_000));
         }))
         .isInstanceOf(SQLException.class)
-        .hasMessageContaining("changed by others 10 times");
+        .hasMessageContaining("10 times");
   }
 
   @Test

@@ -103,7 +103,7 @@ class TieBreakerTableTest {
     assertThatThrownBy(() -> table.read(there))
         .isInstanceOf(SQLException.class)
         .hasMessageContaining("cluster 'shop'")
-        .hasMessageContaining("is not whole");
+        .hasMessageContaining("incomplete");
   }
 
   @Test
@@ -126,7 +126,7 @@ class TieBreakerTableTest {
     table.replace(here, table.read(here), "ours");
     assertThatThrownBy(() -> new TieBreakerTable("Shop").read(there))
         .isInstanceOf(SQLException.class)
-        .hasMessageContaining("takes cluster 'Shop' for 'shop'");
+        .hasMessageContaining("'Shop' from 'shop'");
     assertThat(table.read(here)).isEqualTo(new Row(1, "ours"));
   }
 
@@ -136,7 +136,7 @@ class TieBreakerTableTest {
     database.execute("DELETE FROM supervised_tie_breaker WHERE part = 0");
     assertThatThrownBy(() -> table.read(there))
         .isInstanceOf(SQLException.class)
-        .hasMessageContaining("is not whole");
+        .hasMessageContaining("incomplete");
   }
 
   @Test

@@ -35,20 +35,20 @@ class SharedSecretTest {
   @Test
   void a_node_with_another_secret_is_refused_and_told_so() throws Exception {
     Talk talk = Talk.between(node(OTHER, clock), node(SECRET, clock));
-    assertThat(talk.caller()).contains("another secret");
-    assertThat(talk.called()).contains("refuses this node");
+    assertThat(talk.caller()).contains("different secret");
+    assertThat(talk.called()).contains("rejected");
   }
 
   @Test
   void the_same_secret_in_another_cluster_is_another_one() throws Exception {
     TlsSockets bank = TlsSockets.of(SharedSecret.of(SECRET, "bank", clock), "node");
-    assertThat(Talk.between(bank, node(SECRET, clock)).caller()).contains("another cluster name");
+    assertThat(Talk.between(bank, node(SECRET, clock)).caller()).contains("cluster name");
   }
 
   @Test
   void a_node_that_does_not_encrypt_is_refused_by_name() throws Exception {
     assertThat(Talk.between(Sockets.PLAIN, node(SECRET, clock)).called())
-        .isEqualTo("it does not encrypt");
+        .isEqualTo("it does not use TLS");
   }
 
   @Test
@@ -67,7 +67,7 @@ class SharedSecretTest {
     assertThat(Talk.between(node(SECRET, clock), node(SECRET + " " + OTHER, clock)))
         .isEqualTo(GOOD);
     assertThat(Talk.between(changing, node(SECRET + " " + OTHER, clock))).isEqualTo(GOOD);
-    assertThat(Talk.between(changing, node(SECRET, clock)).caller()).contains("refuses this node");
+    assertThat(Talk.between(changing, node(SECRET, clock)).caller()).contains("rejected");
   }
 
   @Test
