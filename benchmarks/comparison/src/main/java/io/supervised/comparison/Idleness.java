@@ -34,7 +34,7 @@ final class Idleness implements Row {
       long processor = cluster.processorNanos();
       TimeUnit.SECONDS.sleep(SECONDS);
       figures.add(
-          "processor time of a node with 50,000, % of a core",
+          "CPU time of a node with 50,000, % of a core",
           (cluster.processorNanos() - processor) / 1e7 / SECONDS);
     }
   }

@@ -25,9 +25,9 @@ final class Starts implements Row {
       long processor = cluster.processorNanos();
       long begun = System.nanoTime();
       cluster.create(WARM, WARM + COUNTERS);
-      figures.add("starts in a second", COUNTERS * 1e9 / (System.nanoTime() - begun));
+      figures.add("starts/s", COUNTERS * 1e9 / (System.nanoTime() - begun));
       figures.add(
-          "processor time of a start, µs", (cluster.processorNanos() - processor) / 1e3 / COUNTERS);
+          "CPU time of a start, µs", (cluster.processorNanos() - processor) / 1e3 / COUNTERS);
     }
   }
 }
