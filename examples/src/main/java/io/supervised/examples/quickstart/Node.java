@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * One node: a CDI container, in which the extension joins the cluster and starts this node's share of the children.
+ * A node process: a CDI container whose extension joins the cluster and runs a share of the
+ * children.
  *
- * <p>The launcher asks by a line on the standard input; its end, also the launcher's death, is the end of the node.
+ * <p>Each line on standard input requests a status. The node shuts down at end of input, which
+ * includes the death of the launcher.
  */
 final class Node {
 
