@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.thread.DaemonThreads;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +30,7 @@ final class Connection {
       throws TimeoutException, InterruptedException, ExecutionException {
     Connection opening = new Connection(grid);
     FutureTask<Connection> connecting = new FutureTask<>(opening::connect, opening);
-    Thread thread = new Thread(connecting, "supervised-" + name + "-connect");
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.create(connecting, "supervised-" + name + "-connect");
     thread.start();
     try {
       return connecting.get(millis, TimeUnit.MILLISECONDS);

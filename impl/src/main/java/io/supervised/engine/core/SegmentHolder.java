@@ -46,6 +46,8 @@ import java.util.TreeMap;
  */
 final class SegmentHolder {
 
+  private static final ExponentialDelay REOPEN_DELAY = new ExponentialDelay(100, 10_000);
+
   private SegmentHolder() {}
 
   static Step granted(State state, NodeId from, Grant grant) {
@@ -194,10 +196,10 @@ final class SegmentHolder {
     if (segment.phase() == Phase.CLOSING) {
       return reconcile(put(state, number, segment.in(Phase.CLOSED)), Set.of(number));
     }
-    int failures = RetryPause.failuresAfter(segment.failures(), openMillis);
+    int failures = REOPEN_DELAY.failuresAfter(segment.failures(), openMillis);
     return Step.of(
         put(state, number, segment.failed(failures)),
-        new RetryAfter(number, token, RetryPause.millis(failures)));
+        new RetryAfter(number, token, REOPEN_DELAY.after(failures)));
   }
 
   static Step retry(State state, int number, Token token) {
