@@ -62,7 +62,9 @@ public final class Cluster {
    * @throws StartupException if the others can't be reached; nothing is left open
    */
   public void connect(NodePorts place, List<NodePorts> places, String name, Sockets sockets) {
-    GridLibrary.here().warn();
+    GridLibrary library = GridLibrary.here();
+    library.warn();
+    InfinispanJars.check(Cluster.class.getClassLoader(), library.built());
     Duration patience = options.startTimeout().dividedBy(ATTEMPTS);
     for (int attempt = 1; attempt <= ATTEMPTS && connection == null; attempt++) {
       try {
