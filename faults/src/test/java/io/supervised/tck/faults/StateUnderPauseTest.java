@@ -74,7 +74,7 @@ class StateUnderPauseTest {
       assertThat(written("n1", EventKind.LEASE_LOST)).isNotEmpty();
       assertThat(written("n1", EventKind.DEA)).hasSameSizeAs(written("n1", EventKind.ACT));
     });
-    assertThat(folder.resolve("n1-1.log")).content().doesNotContain("did not end within");
+    assertThat(folder.resolve("n1-1.log")).content().doesNotContain("SUPV00153");
     await()
         .atMost(LIMIT)
         .untilAsserted(() -> assertThat(written("n1", EventKind.CALL_UNKNOWN)).isNotEmpty());

@@ -60,7 +60,7 @@ final class BinaryDelta {
       if (present == after) {
         return from;
       } else if (present != before) {
-        throw new IllegalStateException("made from another entry than the present one");
+        throw new IllegalStateException("the delta does not apply to the current entry");
       }
       byte[] to = new byte[in.readInt()];
       for (int at = 0; at < to.length; ) {

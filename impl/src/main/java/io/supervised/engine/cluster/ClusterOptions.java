@@ -73,7 +73,7 @@ public record ClusterOptions(
   /** Who is trusted, in words for the log. */
   public String trust() {
     return credentials.isPresent()
-        ? "Messages are encrypted, and nodes prove who they are"
+        ? "Messages are encrypted, and nodes authenticate with mutual TLS"
         : discovery.trust();
   }
 

@@ -48,15 +48,14 @@ public final class AwaitedNodes {
     if (!hosts.needsAll() && areTooFew()) {
       return "a new cluster needs " + hosts.quorum() + " of "
           + hosts.addresses().stream().map(names).toList()
-          + " (supervised.quorum.size), and of these only " + present() + " are there";
+          + " (supervised.quorum.size), and of these only " + present() + " are reachable";
     }
     List<String> silent = uncovered().stream().map(names).toList();
     return silent.isEmpty()
-        ? "a member may be stopped or too busy to answer; start the node again, or raise"
+        ? "a member may be stopped or too busy to respond; restart this node, or raise"
             + " supervised.node.start-timeout"
-        : "nothing is known of " + silent
-            + ", where a node may be running; start the nodes there, or"
-            + " end whatever hangs there";
+        : "no response from " + silent
+            + ", where a node may be running; start the nodes there, or stop any hung process there";
   }
 
   private boolean areTooFew() {

@@ -143,7 +143,7 @@ final class ClusterBootstrap {
     Hosts hosts = state.setup().hosts();
     return waited && !NextEpoch.hasRoom(state, newcomer, staying)
         ? Optional.of("supervised.quorum.size is " + hosts.quorum() + ", which is enough for "
-            + hosts.most() + " nodes, and so many are there")
+            + hosts.most() + " nodes, and the cluster already has that many")
         : Optional.empty();
   }
 

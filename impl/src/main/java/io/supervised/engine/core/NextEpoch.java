@@ -110,7 +110,7 @@ final class NextEpoch {
       }
       if (member.name().equals(candidate.name())) {
         return Optional.of(
-            "supervised.node.name '" + candidate.name() + "' is taken by a living member");
+            "supervised.node.name '" + candidate.name() + "' is taken by a running member");
       }
     }
     return Optional.empty();

@@ -23,7 +23,7 @@ class MissingNodesTest {
     AwaitedNodes nodes = new AwaitedNodes(fresh(3, Map.of(NEXT, VACANT)));
     assertThat(nodes.addresses()).containsExactly(LAST);
     assertThat(nodes.silent()).isEmpty();
-    assertThat(nodes.whatIsMissing(Address::host)).startsWith("nothing is known of [c], ");
+    assertThat(nodes.whatIsMissing(Address::host)).startsWith("no response from [c], ");
   }
 
   @Test
@@ -32,8 +32,8 @@ class MissingNodesTest {
     assertThat(nodes.addresses()).containsExactly(NEXT, LAST);
     assertThat(nodes.silent()).isEmpty();
     assertThat(nodes.whatIsMissing(Address::host))
-        .isEqualTo("a new cluster needs 2 of [a, b, c] (supervised.quorum.size),"
-            + " and of these only 1 are there");
+        .isEqualTo(
+            "a new cluster needs 2 of [a, b, c] (supervised.quorum.size), and of these only 1 are reachable");
   }
 
   @Test
