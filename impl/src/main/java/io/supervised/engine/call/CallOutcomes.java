@@ -92,6 +92,7 @@ final class CallOutcomes {
         case OVERLOADED -> CallLog.LOG.mailboxFull(child, node);
         case EXPIRED -> CallLog.LOG.notBegun(child, node, allowed(call));
         case NO_STORE -> CallLog.LOG.storeUnavailable(node);
+        case NO_REPLICA -> ReplicaMessages.MESSAGES.noReplica(node);
         case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
         case GIVEN_UP -> CallLog.LOG.givenUp(child, detail);
         case CYCLE -> CallLog.LOG.cycle(child, detail);

@@ -15,4 +15,9 @@ public interface Callees {
   default boolean awaitsStore(String name) {
     return false;
   }
+
+  /** Whether no node has a current replica of the segment of a child or a registrar. */
+  default boolean lacksReplica(String name) {
+    return false;
+  }
 }

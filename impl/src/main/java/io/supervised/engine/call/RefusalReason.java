@@ -19,6 +19,8 @@ enum RefusalReason {
 
   /** The store cannot be written, and the node acknowledges nothing without it. */
   NO_STORE(12, false),
+  /** No node has a current replica of the child's segment. */
+  NO_REPLICA(24, false),
 
   /** The time of the call is over. */
   EXPIRED(4, false),

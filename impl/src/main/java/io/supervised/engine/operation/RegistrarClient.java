@@ -4,6 +4,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
+import io.supervised.StateUnavailableException;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
@@ -141,7 +142,8 @@ public final class RegistrarClient {
 
     private void failed(Throwable failure) {
       if (failure instanceof StoreOutcomeUnknownException
-          || (failure instanceof StoreUnavailableException && !doubt)) {
+          || (failure instanceof StoreUnavailableException && !doubt)
+          || (failure instanceof StateUnavailableException && !doubt)) {
         result.completeExceptionally(failure);
       } else if (failure instanceof OutcomeUnknownException) {
         again();

@@ -115,6 +115,11 @@ final class KnownNames {
     return entry;
   }
 
+  void rewriteAll() {
+    Stream.concat(children.keySet().stream(), resting.keySet().stream())
+        .forEach(name -> context.put(name, requireNonNull(entry(name))));
+  }
+
   void forget(List<String> over) {
     over.forEach(resting::remove);
   }
