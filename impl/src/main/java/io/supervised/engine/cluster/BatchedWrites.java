@@ -7,8 +7,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.infinispan.AdvancedCache;
-import org.infinispan.commons.TimeoutException;
-import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.functional.EntryView.ReadWriteEntryView;
 import org.infinispan.functional.FunctionalMap.ReadWriteMap;
 import org.infinispan.functional.Param.LockingMode;
@@ -24,12 +22,9 @@ final class BatchedWrites {
 
   private static final String DONE = "";
 
-  private final AdvancedCache<String, byte[]> cache;
   private final ReadWriteMap<String, byte[]> map;
-  private final RefusingMembers refusing = new RefusingMembers();
 
   BatchedWrites(AdvancedCache<String, byte[]> cache) {
-    this.cache = cache;
     this.map =
         ReadWriteMapImpl.create(FunctionalMapImpl.create(cache)).withParams(LockingMode.TRY_LOCK);
   }
@@ -38,8 +33,7 @@ final class BatchedWrites {
   Set<String> write(Map<String, byte[]> entries) {
     Map<String, byte[]> small = new HashMap<>(entries);
     small.values().removeIf(entry -> entry.length >= PartialWrites.LEAST);
-    LocalizedCacheTopology members = cache.getDistributionManager().getCacheTopology();
-    if (small.isEmpty() || refusing.are(members)) {
+    if (small.isEmpty()) {
       return Set.of();
     }
     Set<String> written = new HashSet<>(small.keySet());
@@ -48,20 +42,8 @@ final class BatchedWrites {
       return written;
     } catch (RuntimeException failed) {
       ClusterLog.LOG.debugf(failed, "%d entries are not written together", small.size());
-      if (!isBusy(failed)) {
-        refusing.remember(members);
-      }
       return Set.of();
     }
-  }
-
-  private static boolean isBusy(Throwable failed) {
-    for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
-      if (cause instanceof TimeoutException) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /**

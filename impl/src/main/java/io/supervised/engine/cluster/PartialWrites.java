@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.infinispan.AdvancedCache;
-import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.functional.EntryView.ReadWriteEntryView;
 import org.infinispan.functional.FunctionalMap.ReadWriteMap;
 import org.infinispan.functional.impl.FunctionalMapImpl;
@@ -16,18 +15,15 @@ import org.infinispan.functional.impl.ReadWriteMapImpl;
 import org.infinispan.util.function.SerializableFunction;
 
 /**
- * Replaces large entries by sending what differs. Each member applies that to the entry that it has, and refuses if it has another one, or is of a
- * build that does not know how. Thread-safe.
+ * Replaces large entries by sending what differs. Each member applies that to the entry that it has, and refuses if it has another one. Thread-safe.
  */
 final class PartialWrites {
 
   /** In bytes; a shorter entry travels as quickly as any message. */
   static final int LEAST = 4_096;
 
-  private final AdvancedCache<String, byte[]> cache;
   private final ReadWriteMap<String, byte[]> map;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
-  private final RefusingMembers refusing = new RefusingMembers();
 
   /** Replaces an entry by sending the whole of the next one; answered with what stands in its way. */
   @FunctionalInterface
@@ -37,7 +33,6 @@ final class PartialWrites {
 
   /** Of a cache that every member has as a whole. */
   PartialWrites(AdvancedCache<String, byte[]> cache) {
-    this.cache = cache;
     this.map = ReadWriteMapImpl.create(FunctionalMapImpl.create(cache));
   }
 
@@ -61,16 +56,13 @@ final class PartialWrites {
 
   /** Whether all members have the next entry; if not, some may. */
   private CompletionStage<Boolean> change(String key, byte[] expected, byte[] next) {
-    LocalizedCacheTopology members = cache.getDistributionManager().getCacheTopology();
-    Optional<byte[]> difference = refusing.are(members) || Arrays.equals(expected, next)
-        ? Optional.empty()
-        : BinaryDelta.between(expected, next);
+    Optional<byte[]> difference =
+        Arrays.equals(expected, next) ? Optional.empty() : BinaryDelta.between(expected, next);
     return difference.isEmpty()
         ? CompletableFuture.completedStage(false)
         : map.eval(key, applying(difference.get())).handle((done, refused) -> {
           if (refused != null) {
             ClusterLog.LOG.debugf(refused, "the whole of '%s' is sent", key);
-            refusing.remember(members);
           }
           return refused == null;
         });

@@ -6,14 +6,11 @@ import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 
 /**
  * What members are asked to run has the names that other builds know. If this fails, members of two builds refuse each other, and get whole entries, one by
  * one. A later compiler may choose other names.
  */
-@EnabledOnJre(JRE.JAVA_17)
 class FunctionNamesTest {
 
   @Test
