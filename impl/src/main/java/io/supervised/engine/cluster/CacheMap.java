@@ -88,15 +88,29 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public void forEach(BiConsumer<String, byte[]> action) {
-    cache.forEach(action);
+    if (replicated) {
+      cache.forEach(action);
+    } else {
+      read(fromOwners().cacheEntrySet().stream(), action);
+    }
+  }
+
+  private static void read(
+      CacheStream<CacheEntry<String, byte[]>> entries, BiConsumer<String, byte[]> action) {
+    try (entries) {
+      entries.iterator().forEachRemaining(entry -> action.accept(entry.getKey(), entry.getValue()));
+    }
+  }
+
+  /** With a shared store, Infinispan would ask only this node and the store, which is write-only. */
+  private AdvancedCache<String, byte[]> fromOwners() {
+    return cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_LOAD);
   }
 
   @Override
   public void forEachHere(BiConsumer<String, byte[]> action) {
-    try (CacheStream<CacheEntry<String, byte[]>> entries =
-        cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).cacheEntrySet().stream()) {
-      entries.iterator().forEachRemaining(entry -> action.accept(entry.getKey(), entry.getValue()));
-    }
+    read(
+        cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).cacheEntrySet().stream(), action);
     if (!cache.getStatus().allowInvocations()) { // a partial snapshot must not replace a journal
       throw new IllegalStateException("the data grid stopped while it was being read");
     }
@@ -104,13 +118,9 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public void forEachIn(int segment, BiConsumer<String, byte[]> action) {
-    AdvancedCache<String, byte[]> read = replicated
-        ? cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL)
-        : cache.getAdvancedCache();
-    try (CacheStream<CacheEntry<String, byte[]>> entries =
-        read.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment))) {
-      entries.iterator().forEachRemaining(entry -> action.accept(entry.getKey(), entry.getValue()));
-    }
+    AdvancedCache<String, byte[]> read =
+        replicated ? cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL) : fromOwners();
+    read(read.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment)), action);
   }
 
   @Override
