@@ -26,6 +26,7 @@ class ChildEventQueueTest {
   @Test
   void what_happens_while_it_starts_comes_in_order_once_it_is_active() throws Exception {
     Method hear = Listening.class.getDeclaredMethod("hear", String.class);
+    hear.setAccessible(true);
     InstanceFactory factory = InstanceFactory.of(() -> new Listening(mayStart, heard));
     try (ChildLab lab =
         new ChildLab(SupervisedBean.of("bean", Listening.class, factory), Map.of(), time)) {

@@ -177,7 +177,9 @@ class CronTimerTest {
 
   private static Method method() {
     try {
-      return Clockwork.class.getDeclaredMethod("tick");
+      Method tick = Clockwork.class.getDeclaredMethod("tick");
+      tick.setAccessible(true);
+      return tick;
     } catch (NoSuchMethodException impossible) {
       throw new AssertionError(impossible);
     }
