@@ -129,7 +129,7 @@ class ArchitectureTest {
     uses.put("call", "bean child codec core jfr stub");
     uses.put("store", "core jdbc registry");
     uses.put("cluster.jgroups", "call core log peer tls");
-    uses.put("cluster", "call cluster.jgroups core log peer registry store tls");
+    uses.put("cluster", "call cluster.jgroups core log peer registry replica store tls");
     uses.put("placement", "core registry");
     uses.put("segment", "bean child core group registry state");
     uses.put("hosting", "bean child core group registry segment state store");
@@ -139,10 +139,10 @@ class ArchitectureTest {
     uses.put("lock", "bean call child codec registry state");
     uses.put("backup", "core directory lock operation placement registry segment state");
     uses.put("passivation", "bean call child codec hosting log operation registry segment state");
-    uses.put("recovery", "bean codec core event log registry state store");
+    uses.put("recovery", "bean codec core event log registry replica state store");
     uses.put(
         "node",
-        "backup bean call child cluster codec core directory event executor group hosting lock log operation options passivation peer placement recovery registry segment state store tiebreak tls");
+        "backup bean call child cluster codec core directory event executor group hosting lock log operation options passivation peer placement recovery registry replica segment state store tiebreak tls");
     uses.put("admin", "admin.cli admin.http backup bean child event lock options tls");
     uses.forEach((user, others) -> keepsTo(user, others).check(classes));
   }
