@@ -7,6 +7,7 @@
     <!-- the extension names its beans itself, and OpenWebBeans would find them a second time -->
     <exclude name="io.supervised.cdi.**"/>
     <exclude name="io.supervised.engine.**"/>
+    <exclude name="io.supervised.rest.**"/>
     <exclude name="io.supervised.shaded.**"/>
     <exclude name="org.**"/>
   </scan>

@@ -33,8 +33,10 @@ public record BeanPolicy(
       Optional.empty(),
       Set.of());
 
-  /** What method validation throws; by name, since the application need not have it. */
-  private static final String INVALID = "jakarta.validation.ConstraintViolationException";
+  /** Standard interceptors reject calls with these exceptions. They are matched by name, because their APIs are optional. */
+  private static final Set<String> REJECTIONS = Set.of(
+      "jakarta.validation.ConstraintViolationException",
+      "org.eclipse.microprofile.faulttolerance.exceptions.FaultToleranceException");
 
   /** Of a bean whose children belong to no group. */
   public BeanPolicy(
@@ -79,12 +81,12 @@ public record BeanPolicy(
     boolean ours = thrown instanceof SupervisedException;
     return unchecked
         && !ours
-        && !isInvalid(thrown.getClass())
+        && !isRejection(thrown.getClass())
         && keepOn.stream().noneMatch(kept -> kept.isInstance(thrown));
   }
 
-  private static boolean isInvalid(Class<?> thrown) {
-    return thrown.getName().equals(INVALID)
-        || (thrown.getSuperclass() != null && isInvalid(thrown.getSuperclass()));
+  private static boolean isRejection(Class<?> thrown) {
+    return REJECTIONS.contains(thrown.getName())
+        || (thrown.getSuperclass() != null && isRejection(thrown.getSuperclass()));
   }
 }

@@ -117,6 +117,7 @@ public final class AllowList {
         || reached.contains(type)
         || patterns.match(type)
         || isOwnException(type)
+        || isStandardException(type)
         || isBesideBeans(type)
         || exceptions.stream().anyMatch(named -> named.isAssignableFrom(type));
   }
@@ -125,6 +126,13 @@ public final class AllowList {
     return !archives.isEmpty()
         && Throwable.class.isAssignableFrom(type)
         && archives.contains(archive(type));
+  }
+
+  /** Whether a class is an exception of a Jakarta EE or MicroProfile API. */
+  public static boolean isStandardException(Class<?> type) {
+    return Throwable.class.isAssignableFrom(type)
+        && (type.getName().startsWith("jakarta.")
+            || type.getName().startsWith("org.eclipse.microprofile."));
   }
 
   private static boolean isOwnException(Class<?> type) {

@@ -3,6 +3,7 @@ package io.supervised.engine.codec;
 import io.supervised.SerializationException;
 import java.util.List;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public final class Codec {
 
   private final Forms forms;
   private final ClassLoader loader;
+  private final int maxBytes;
   private final Immutability immutability;
   private final ValueWriter valueWriter;
   private final ValueReader valueReader;
@@ -38,12 +40,29 @@ public final class Codec {
       throw new IllegalArgumentException("maxBytes must be positive, but is " + maxBytes);
     }
     this.loader = loader;
+    this.maxBytes = maxBytes;
     this.forms = new Forms(allowed, new RecordTypes(), references);
     this.immutability = new Immutability(forms, maxBytes / MOST_TEXTS_OF_ONE_CALL);
     this.valueWriter = new ValueWriter(forms, maxBytes);
     this.valueReader = new ValueReader(forms, loader);
-    this.thrownWriter = new ThrownWriter(forms, maxBytes);
-    this.thrownReader = new ThrownReader(forms, loader);
+    ExceptionAdapter adapter = ServiceLoader.load(
+            ExceptionAdapter.class, Codec.class.getClassLoader())
+        .findFirst()
+        .orElse(null);
+    this.thrownWriter = new ThrownWriter(forms, maxBytes, adapter);
+    this.thrownReader = new ThrownReader(forms, loader, adapter);
+  }
+
+  Forms forms() {
+    return forms;
+  }
+
+  ClassLoader loader() {
+    return loader;
+  }
+
+  int maxBytes() {
+    return maxBytes;
   }
 
   /** The same codec with another size limit. */

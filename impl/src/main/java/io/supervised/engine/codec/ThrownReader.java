@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link ThrownWriter} writes: throwables of their own class, or a {@link ChildFailedException} in their place. */
@@ -18,10 +19,12 @@ final class ThrownReader {
 
   private final Forms forms;
   private final ClassLoader loader;
+  private final @Nullable ExceptionAdapter adapter;
 
-  ThrownReader(Forms forms, ClassLoader loader) {
+  ThrownReader(Forms forms, ClassLoader loader, @Nullable ExceptionAdapter adapter) {
     this.forms = forms;
     this.loader = loader;
+    this.adapter = adapter;
   }
 
   /**
@@ -58,7 +61,7 @@ final class ThrownReader {
     List<Throwable> causes = readAll(in, node, depth);
     Links links =
         new Links(frames, causes.isEmpty() ? null : causes.get(0), readAll(in, node, depth));
-    Throwable thrown = restored(serialized, links);
+    Throwable thrown = restored(serialized, message, links);
     if (thrown != null) {
       return thrown;
     }
@@ -89,16 +92,19 @@ final class ThrownReader {
     return frames;
   }
 
-  private @Nullable Throwable restored(byte[] serialized, Links links) {
+  private @Nullable Throwable restored(byte[] serialized, @Nullable String message, Links links) {
     StreamFilter filter = new StreamFilter(forms.allowed(), serialized.length);
     try (ThrownInput in = new ThrownInput(
         new ByteArrayInputStream(serialized), loader, forms, filter, links.cause())) {
       Object read = in.readObject();
+      if (read instanceof Map<?, ?> description && adapter != null) {
+        read = adapter.rebuild(description, message, links.cause(), loader);
+      }
       return read instanceof Throwable thrown && filter.refused() == null
           ? links.addedTo(thrown)
           : null;
     } catch (IOException
-        | ClassNotFoundException
+        | ReflectiveOperationException
         | RuntimeException
         | LinkageError
         | StackOverflowError notReadable) {

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a throwable into a frame, whatever it is like: the caller waits for an answer. */
 final class ThrownWriter {
@@ -14,6 +16,9 @@ final class ThrownWriter {
    * fit is tried again in less detail. */
 
   private static final int MAX_DEPTH = 16;
+
+  /** Limits each application value in a description, so that one large value does not displace the rest. */
+  private static final int MAX_VALUE_BYTES = 16_384;
 
   /**
    * How much is written.
@@ -34,10 +39,12 @@ final class ThrownWriter {
 
   private final Forms forms;
   private final int maxBytes;
+  private final @Nullable ExceptionAdapter adapter;
 
-  ThrownWriter(Forms forms, int maxBytes) {
+  ThrownWriter(Forms forms, int maxBytes, @Nullable ExceptionAdapter adapter) {
     this.forms = forms;
     this.maxBytes = maxBytes;
+    this.adapter = adapter;
   }
 
   /** The frame of a throwable; an empty one if not even its name fits. */
@@ -113,19 +120,38 @@ final class ThrownWriter {
 
     /** The serialized form, or nothing if there is none that is small enough. */
     private byte[] serialized(Throwable thrown, ThrownParts parts) {
+      byte[] form = serialize(thrown, parts, serializedBytes);
+      if (form.length == 0) {
+        form = described(thrown, parts);
+      }
+      serializedBytes -= form.length;
+      return form;
+    }
+
+    private byte[] described(Throwable thrown, ThrownParts parts) {
+      try {
+        Map<String, ?> description = adapter == null
+            ? null
+            : adapter.describe(
+                thrown, value -> serialize(value, parts, MAX_VALUE_BYTES).length > 0);
+        return description == null ? new byte[0] : serialize(description, parts, serializedBytes);
+      } catch (RuntimeException | LinkageError indescribable) {
+        return new byte[0];
+      }
+    }
+
+    private byte[] serialize(Object value, ThrownParts parts, int limit) {
       Obstacle obstacle = new Obstacle();
-      BoundedOutput form = new BoundedOutput(serializedBytes);
+      BoundedOutput form = new BoundedOutput(limit);
       try (ThrownOutput stream = new ThrownOutput(form, forms, obstacle, parts)) {
-        stream.writeObject(thrown);
+        stream.writeObject(value);
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
         return new byte[0];
       }
       if (obstacle.isFound() || form.isOverflown()) {
         return new byte[0];
       }
-      byte[] whole = form.toByteArray();
-      serializedBytes -= whole.length;
-      return whole;
+      return form.toByteArray();
     }
   }
 }

@@ -201,7 +201,7 @@ class CrashRulesTest {
     }
 
     void invalid() {
-      throw new ConstraintViolationException("must not be blank") {
+      throw new ConstraintViolationException("must not be blank", Set.of()) {
         private static final long serialVersionUID = 1L;
       };
     }

@@ -1,0 +1,19 @@
+package io.supervised;
+
+/**
+ * The call did not run, because {@code @RolesAllowed} or {@code @DenyAll} excludes the caller. The child keeps running. Thrown only if
+ * {@code supervised.context.enforce-roles} is {@code true}.
+ */
+public class CallDeniedException extends NotExecutedException {
+
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * Creates the exception.
+   *
+   * @param message the detail message
+   */
+  public CallDeniedException(String message) {
+    super(message);
+  }
+}
