@@ -8,17 +8,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Calls a method of a supervised bean at the times that a cron expression stands for, on whichever node its child is active: each tick once
- * in the whole cluster.
+ * Runs a method of a supervised bean on a cron schedule, on the node that hosts the child. Each tick runs at most once in the cluster.
  *
- * <p>Before a tick runs, all members know that it does, so that nobody runs it again: not the next owner after a move, nor after the death
- * of the node in the middle of it, when it may have been done in part. A tick comes in its turn in the mailbox, and may be late by that;
- * where several are due by then, they are run as one. What the method throws is a crash or not as {@link Supervised#keepOn()} says; what is
- * no crash is logged, and the next tick comes. Times are those of the wall clocks of the nodes; one that was
- * ahead by more than an hour is not believed once it is put right.
+ * <p>The node replicates a tick before it runs the method, so no other node repeats it. If the node fails during the run, the work may be
+ * incomplete. A tick waits in the mailbox like a call; ticks that become due meanwhile are combined into one run. An exception crashes the
+ * child unless {@link Supervised#keepOn()} exempts it, in which case it is logged and the schedule continues. Nodes use their wall clocks,
+ * and disregard a recorded tick that is more than an hour in the future.
  *
- * <p>The method has no parameters, and is neither private nor static; what it returns is of no interest. Several methods of a bean may
- * carry the annotation. Expressions are read by cron-utils, which the application adds: {@code com.cronutils:cron-utils}.
+ * <p>The method must be a non-private instance method without parameters. Its result is ignored. A bean may have several such methods. The
+ * application must include {@code com.cronutils:cron-utils}.
  */
 @Documented
 @Retention(RUNTIME)
@@ -26,36 +24,40 @@ import java.lang.annotation.Target;
 public @interface Cron {
 
   /**
-   * The times: minute, hour, day of the month, month and day of the week, as crontabs have them. For instance {@code 0 3 * * *} is each
-   * night at three. A time that is left out when clocks are put forward comes at the end of the gap, unless the expression has one in every
-   * hour. An expression that never comes, such as the 30th of February, is an error of the deployment.
+   * The schedule in crontab syntax: minute, hour, day of month, month and day of week. {@code 0 3 * * *} runs daily at 03:00. A time that
+   * daylight saving time skips is due at the end of the gap, unless the expression selects every hour.
    *
-   * @return an expression of five fields
+   * <p>Each node replaces <code>${key}</code> and <code>${key:default}</code> from its configuration at deployment. {@code off} or {@code
+   * disabled} switches the schedule off. An unset key without a default, an invalid expression or a date that does not exist fails the
+   * deployment.
+   *
+   * @return an expression of five fields, or {@code off}
    */
   String value();
 
   /**
-   * The time zone of the expression. Name one where nodes may be set to different zones. Default: that of the JVM.
+   * The time zone of the expression, with placeholders as in {@link #value()}. Set it if nodes may be in different zones. Default: the zone
+   * of the JVM.
    *
    * @return an id such as {@code Europe/Berlin}, or the empty string for the default
    */
   String zone() default "";
 
   /**
-   * What becomes of ticks while the child runs nowhere: between two nodes, while it waits for a restart, is given up, or the cluster has no
-   * quorum. There is none before the child's first start. Default: {@link Missed#RUN_ONCE}.
+   * The policy for ticks that were due while the child was not running, for example during a failover, a restart or a loss of quorum. Ticks
+   * before the child's first start do not count. Default: {@link Missed#RUN_ONCE}.
    *
    * @return the policy
    */
   Missed missed() default Missed.RUN_ONCE;
 
-  /** What becomes of missed ticks. */
+  /** The policies for missed ticks. */
   enum Missed {
 
-    /** However many they are, they are made up for by one run when the child is active again. */
+    /** The method runs once when the child is active again, however many ticks it missed. */
     RUN_ONCE,
 
-    /** They are left out. */
+    /** Missed ticks are dropped. */
     SKIP
   }
 }

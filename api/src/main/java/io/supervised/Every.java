@@ -8,13 +8,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Calls a method of a supervised bean again and again while its child is active, wherever that is: first one period after the child has
- * started, then one period after the method has returned, so that runs never pile up. It is called as by others: in its turn in the
- * mailbox, and what it throws is a crash or not as {@link Supervised#keepOn()} says; what is no crash is logged, and the next run comes.
- * When the mailbox is full, a run is left out.
+ * Runs a method of a supervised bean with a fixed delay while its child is active: one period after the child has started, and then one
+ * period after each run has ended. A run waits in the mailbox like a call, and is skipped if the mailbox is full. An exception crashes the
+ * child unless {@link Supervised#keepOn()} exempts it, in which case it is logged and the schedule continues.
  *
- * <p>The method has no parameters, and is neither private nor static; what it returns is of no interest. Several methods of a bean may
- * carry the annotation. Where a method is overridden, what the overriding one says counts.
+ * <p>The method must be a non-private instance method without parameters. Its result is ignored. A bean may have several such methods. An
+ * overriding method does not inherit the annotation.
  */
 @Documented
 @Retention(RUNTIME)
@@ -22,9 +21,10 @@ import java.lang.annotation.Target;
 public @interface Every {
 
   /**
-   * The period.
+   * The period. Each node replaces <code>${key}</code> and <code>${key:default}</code> from its configuration at deployment. {@code off} or
+   * {@code disabled} switches the schedule off. An unset key without a default or an invalid period fails the deployment.
    *
-   * @return a duration (as in {@code 5s}, or ISO-8601) of at least 1 ms and at most 365 days, for instance {@code PT10S}
+   * @return a duration from 1 ms to 365 days, such as {@code 10s} or {@code PT10S}, or {@code off}
    */
   String value();
 }

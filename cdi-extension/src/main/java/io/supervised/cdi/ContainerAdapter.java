@@ -1,20 +1,24 @@
 package io.supervised.cdi;
 
-import io.supervised.engine.bean.CronMethod;
+import io.supervised.cdi.definition.ScheduleMapper;
 import jakarta.enterprise.event.NotificationOptions;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /** The behaviour of {@link SupervisedRuntime} that depends on the container. The defaults suit a CDI Full container. */
 public interface ContainerAdapter {
 
-  /** Maps the container's own schedule annotations on a bean, and reports what it cannot map. */
-  default List<CronMethod> schedules(Class<?> bean, Consumer<String> objections) {
+  /** The mappers for the container's own schedule annotations. */
+  default List<ScheduleMapper> scheduleMappers() {
     return List.of();
+  }
+
+  /** Whether the container itself enforces {@code @RolesAllowed} on supervised beans. */
+  default boolean enforcesRoles() {
+    return false;
   }
 
   /** Notifies the synchronous observers of a cluster event on the current thread. */

@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
 import io.supervised.ChildContext;
+import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
@@ -25,18 +26,21 @@ final class ContainerInstances<T> implements InstanceFactory {
   private final CreationContext frames;
   private final ApplicationContexts contexts;
   private final RequestContexts requests;
+  private final CallContexts calls;
 
   ContainerInstances(
       BeanManager container,
       Bean<T> bean,
       Class<?> type,
       CreationContext frames,
-      ApplicationContexts contexts) {
+      ApplicationContexts contexts,
+      CallContexts calls) {
     this.container = container;
     this.bean = bean;
     this.type = type;
     this.frames = frames;
     this.contexts = contexts;
+    this.calls = calls;
     this.requests = new RequestContexts(container);
   }
 
@@ -49,8 +53,9 @@ final class ContainerInstances<T> implements InstanceFactory {
       @Override
       public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
           throws IllegalAccessException, InvocationTargetException {
-        return unchecked(() ->
-            frames.running(child, () -> inContexts(() -> method.invoke(made, arguments))));
+        return unchecked(() -> frames.running(
+            child,
+            () -> inContexts(() -> calls.restored(method, () -> method.invoke(made, arguments)))));
       }
 
       @Override

@@ -4,17 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Supervised;
 import io.supervised.cdi.config.ConfigReader;
+import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.definition.Alternatives;
 import io.supervised.cdi.definition.AnnotatedPolicy;
 import io.supervised.cdi.definition.AnnotatedState;
-import io.supervised.cdi.definition.CronMethods;
+import io.supervised.cdi.definition.AnnotationWarnings;
+import io.supervised.cdi.definition.Schedules;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
@@ -104,6 +105,7 @@ final class Deployment {
       BeanManager container,
       CreationContext frames,
       ApplicationContexts contexts,
+      CallContexts calls,
       Consumer<SupervisedBean> replaced) {
     BeanRules rules = new BeanRules(container);
     types.forEach((type, declared) ->
@@ -112,7 +114,8 @@ final class Deployment {
     List<SupervisedBean> configured = new ArrayList<>();
     beans.forEach((type, bean) -> {
       Declaration declared = requireNonNull(types.get(type));
-      InstanceFactory factory = new ContainerInstances<>(container, bean, type, frames, contexts);
+      InstanceFactory factory = calls.withPrincipal(
+          type, new ContainerInstances<>(container, bean, type, frames, contexts, calls));
       if (TransactionalBeans.isTracked(declared.type())) {
         factory =
             TransactionalBeans.tracking(factory, declared.type(), container, contexts::areCaptured);
@@ -163,10 +166,9 @@ final class Deployment {
           type, "has " + member + ", and no state to wake with: use expireAfter, or add @Keep");
     }
     BeanPolicy annotated = AnnotatedPolicy.of(supervised, objection -> objectTo(type, objection));
-    List<CronMethod> crons =
-        new ArrayList<>(CronMethods.of(type, objection -> objectTo(type, objection)));
-    crons.addAll(adapter.schedules(type, objection -> objectTo(type, objection)));
-    return new SupervisedBean(
+    Schedules schedules = Schedules.of(
+        type, config::value, adapter.scheduleMappers(), objection -> objectTo(type, objection));
+    return schedules.applyTo(new SupervisedBean(
         name,
         type,
         instances,
@@ -174,8 +176,9 @@ final class Deployment {
         autoStart,
         factory,
         config.policy(name, annotated, AnnotatedPolicy.saysMostRestarts(supervised)),
-        crons,
-        state);
+        List.of(),
+        List.of(),
+        state));
   }
 
   private void objectTo(Class<?> type, String objection) {
@@ -183,10 +186,11 @@ final class Deployment {
   }
 
   /** Logs what is legal in these beans but puts their state at risk. */
-  void warn(List<SupervisedBean> configured, List<String> allowedClasses) {
+  void warn(List<SupervisedBean> configured, List<String> allowedClasses, boolean rolesEnforced) {
     AllowList allowed = AllowList.of(types(), allowedClasses);
     for (SupervisedBean bean : configured) {
       String type = bean.type().getName();
+      AnnotationWarnings.log(bean.type(), rolesEnforced || adapter.enforcesRoles());
       StateTypes.doubts(bean.type(), allowed)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
       bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));

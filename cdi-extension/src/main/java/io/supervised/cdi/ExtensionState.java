@@ -2,6 +2,7 @@ package io.supervised.cdi;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
 import io.supervised.cdi.inject.PassivatingTarget;
 import io.supervised.cdi.inject.StubbingTarget;
@@ -143,5 +144,9 @@ final class ExtensionState {
 
   private BeanManager container() {
     return requireNonNull(container, "the container has not begun discovery");
+  }
+
+  CallerIdentity callerIdentity() {
+    return runtime.callerIdentity();
   }
 }

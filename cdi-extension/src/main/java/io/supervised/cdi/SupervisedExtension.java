@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
@@ -88,6 +89,11 @@ public class SupervisedExtension implements Extension {
         .types(ChildContext.class, Object.class)
         .scope(ChildScoped.class)
         .createWith(context -> state.childContext());
+    event
+        .addBean()
+        .types(CallerIdentity.class, Object.class)
+        .scope(ApplicationScoped.class)
+        .produceWith(i -> state.callerIdentity());
     event.addContext(new ChildScoped.Always());
   }
 

@@ -2,9 +2,11 @@ package io.supervised.cdi;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
+import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.inject.ChildPoints;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.StubUsers;
@@ -48,6 +50,7 @@ public final class SupervisedRuntime {
   private final Map<Class<?>, SupervisedBean> beans = new ConcurrentHashMap<>();
   private final Map<Class<?>, Object> stubs = new ConcurrentHashMap<>();
   private @Nullable ApplicationDataSources dataSources;
+  private @Nullable CallContexts calls;
   private @Nullable ContainerNode node;
   private @Nullable Telemetry telemetry;
   private List<SupervisedBean> configured = List.of();
@@ -92,11 +95,12 @@ public final class SupervisedRuntime {
       BeanManager container, ClassLoader loader, Consumer<DefinitionException> errors) {
     ApplicationDataSources sources = new ApplicationDataSources(container, contexts);
     dataSources = sources;
-    ConfigReader config =
-        new ConfigReader(Settings.of(loader), sources, new ServerExecutors(contexts));
+    Settings settings = Settings.of(loader);
+    ConfigReader config = new ConfigReader(settings, sources, new ServerExecutors(contexts));
     Configuration configuration = config.node();
+    calls = new CallContexts(config.context(), container, deployment.types());
     Consumer<SupervisedBean> stubbed = bean -> beans.put(bean.type(), bean);
-    configured = deployment.configured(config, container, frames, contexts, stubbed);
+    configured = deployment.configured(config, container, frames, contexts, calls, stubbed);
     configured.forEach(stubbed);
     config.warnOfUnknownKeys();
     configuration = config.withSettings(configuration);
@@ -105,7 +109,9 @@ public final class SupervisedRuntime {
     problems.addAll(childPoints.problems(configured));
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(config.problems());
-    if (configuration.cluster().store().filter(Store::isShared).isEmpty()) {
+    // In a test without the database, transactional state is replicated like any other.
+    if (configuration.cluster().store().filter(Store::isShared).isEmpty()
+        && !settings.isMasked("supervised.store.data-source")) {
       configured.stream()
           .filter(SupervisedBean::hasTransactionalState)
           .forEach(
@@ -117,7 +123,7 @@ public final class SupervisedRuntime {
     } else if (configured.isEmpty()) {
       ExtensionLog.LOG.noBeans();
     } else {
-      deployment.warn(configured, configuration.calls().allowed());
+      deployment.warn(configured, configuration.calls().allowed(), calls.enforcesRoles());
     }
     supervisorNames = configuration.supervisors().keySet();
     createNode(configuration, container, loader);
@@ -130,7 +136,8 @@ public final class SupervisedRuntime {
       ExtensionLog.LOG.trace("OpenTelemetry is not available", noTelemetry);
     }
     node = new ContainerNode(
-        telemetry == null ? configuration : telemetry.traced(configuration),
+        requireNonNull(calls)
+            .addTo(telemetry == null ? configuration : telemetry.traced(configuration)),
         telemetry == null ? configured : telemetry.observed(configured),
         container,
         adapter,
@@ -155,6 +162,7 @@ public final class SupervisedRuntime {
   /** Called on a thread of the application, once its beans can be used. */
   public void initialized() {
     contexts.capture();
+    requireNonNull(calls).start();
     if (telemetry != null) {
       telemetry.begin(supervisor());
     }
@@ -188,6 +196,10 @@ public final class SupervisedRuntime {
 
   private ContainerNode node() {
     return requireNonNull(node, "the container has not finished discovery");
+  }
+
+  public CallerIdentity callerIdentity() {
+    return requireNonNull(calls).identity();
   }
 
   public ChildContext childContext() {

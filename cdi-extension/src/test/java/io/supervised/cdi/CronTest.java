@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Cron;
-import io.supervised.cdi.definition.CronMethods;
 import io.supervised.cdi.definition.CronTimetable;
+import io.supervised.cdi.definition.Schedules;
 import io.supervised.engine.WithoutLibrary;
 import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.bean.Timetable;
 import java.lang.reflect.Method;
 import java.time.Instant;
@@ -15,7 +17,9 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,11 +95,13 @@ class CronTest {
   @Test
   void the_methods_of_a_bean_are_found_and_those_that_can_not_be_are_told() {
     List<String> objections = new ArrayList<>();
-    List<CronMethod> methods = CronMethods.of(Nightly.class, objections::add);
+    List<CronMethod> methods = Schedules.of(Nightly.class, Optional::of, List.of(), objections::add)
+        .applyTo(SupervisedBean.of("nightly", Nightly.class, InstanceFactory.of(Nightly::new)))
+        .crons();
     assertThat(methods)
         .extracting(method -> method.method().getName())
-        .containsExactly("clean", "leap");
-    assertThat(methods).extracting(CronMethod::missed).startsWith(Cron.Missed.SKIP);
+        .containsExactlyInAnyOrder("clean", "leap");
+    assertThat(methods).extracting(CronMethod::missed).containsOnlyOnce(Cron.Missed.SKIP);
     assertThat(objections)
         .satisfiesExactlyInAnyOrder(
             odd -> assertThat(odd)
@@ -103,7 +109,7 @@ class CronTest {
                     "its method odd() has @Cron(\"at three\"), which is not a cron expression"),
             never -> assertThat(never)
                 .isEqualTo(
-                    "its method never() has @Cron(\"0 0 30 2 *\"), a day that no month of it has: correct it"),
+                    "its method never() has @Cron(\"0 0 30 2 *\"), a date that does not exist: correct it"),
             nowhere -> assertThat(nowhere)
                 .startsWith("its method nowhere() has @Cron with the zone 'Europe/Atlantis'"));
   }
@@ -113,12 +119,12 @@ class CronTest {
       throws Exception {
     List<String> objections = new ArrayList<>();
     Consumer<String> told = objections::add;
-    ClassLoader without = new WithoutLibrary("com.cronutils.", "io.supervised.cdi.definition.Cron");
+    ClassLoader without = new WithoutLibrary("com.cronutils.", "io.supervised.cdi.definition.");
     Method of = without
-        .loadClass(CronMethods.class.getName())
-        .getDeclaredMethod("of", Class.class, Consumer.class);
-    of.setAccessible(true);
-    assertThat((List<?>) of.invoke(null, Nightly.class, told)).isEmpty();
+        .loadClass(Schedules.class.getName())
+        .getDeclaredMethod("of", Class.class, Function.class, List.class, Consumer.class);
+    Function<String, Optional<String>> config = Optional::of;
+    of.invoke(null, Nightly.class, config, List.of(), told);
     assertThat(objections)
         .contains("its method clean() has @Cron: add com.cronutils:cron-utils, which reads its"
             + " expression, to the application");

@@ -17,6 +17,18 @@ public final class FaultInjection {
     }
   }
 
+  /**
+   * As {@link #crash}, but without lifecycle callbacks and events on the node.
+   *
+   * @return the action that destroys the instances of its children, to release their resources after a test
+   */
+  public static Runnable kill(ClusterSupervisor supervisor) {
+    Runnable cleanup =
+        supervisor.slot.present().map(NodeFaults::suspendCallbacks).orElse(() -> {});
+    crash(supervisor);
+    return cleanup;
+  }
+
   /** From now on the node and the others hear nothing of each other, and neither side can know what has become of the other. */
   public static void cutOff(ClusterSupervisor supervisor) {
     inject(supervisor, NodeFaults::silence);

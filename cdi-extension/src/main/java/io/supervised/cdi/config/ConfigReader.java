@@ -75,6 +75,16 @@ public final class ConfigReader {
         new AdminReader(keys).admin());
   }
 
+  /** The context that calls carry. */
+  public ContextOptions context() {
+    return ContextOptions.read(keys);
+  }
+
+  /** The value of a key that the application has chosen. */
+  public Optional<String> value(String key) {
+    return keys.raw(key);
+  }
+
   /** The named supervisors, with the deadlines of those that have their own. */
   private Map<String, Optional<Duration>> supervisors(Duration usual) {
     Map<String, Optional<Duration>> supervisors = new TreeMap<>();

@@ -20,7 +20,14 @@ record MicroProfileSettings(Config config) implements Settings {
   /** Empty where the API or an implementation of it is missing. */
   static Optional<Settings> find(ClassLoader application) {
     try {
-      return Optional.of(new MicroProfileSettings(ConfigProvider.getConfig(application)));
+      Config config = ConfigProvider.getConfig(application);
+      Settings settings = new MicroProfileSettings(config);
+      for (ConfigSource source : config.getConfigSources()) {
+        if (source instanceof SettingsMask mask) {
+          settings = new MaskedSettings(settings, mask);
+        }
+      }
+      return Optional.of(settings);
     } catch (IllegalStateException | LinkageError none) {
       ConfigLog.LOG.noMicroProfileConfig();
       return Optional.empty();

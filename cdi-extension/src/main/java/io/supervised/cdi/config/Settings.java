@@ -14,6 +14,11 @@ public interface Settings {
     return Optional.empty();
   }
 
+  /** Whether a {@link SettingsMask} hides the key. */
+  default boolean isMasked(String key) {
+    return false;
+  }
+
   /** All keys that can be enumerated, ours or not, and the names of environment variables. */
   Set<String> keys();
 

@@ -29,7 +29,12 @@ public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) im
    * @throws NoClassDefFoundError if cron-utils is not there
    */
   public static Timetable of(String expression, ZoneId zone) {
-    CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+    return of(expression, CronType.UNIX, zone);
+  }
+
+  /** Reads an expression in the given syntax. */
+  public static Timetable of(String expression, CronType syntax, ZoneId zone) {
+    CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(syntax));
     Cron cron = parser.parse(expression);
     boolean hourly = cron.retrieve(CronFieldName.HOUR).getExpression() instanceof Always;
     return new CronTimetable(ExecutionTime.forCron(cron), hourly, zone);

@@ -6,6 +6,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +16,29 @@ import org.jspecify.annotations.Nullable;
 public final class RequestContexts {
 
   private final BeanManager container;
+  private final RequestProbe probe;
   private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Instance<RequestContextController> controllers;
 
   public RequestContexts(BeanManager container) {
     this.container = container;
+    this.probe = new RequestProbe(container);
+  }
+
+  /** Whether the current thread has a request context. */
+  public boolean isActive() {
+    return probe.isActive();
+  }
+
+  /** As {@link #in}, for work without checked exceptions. */
+  public <V> V get(Supplier<V> work) {
+    try {
+      return in(work::get);
+    } catch (RuntimeException failed) {
+      throw failed;
+    } catch (Exception impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   public <V extends @Nullable Object> V in(Callable<V> work) throws Exception {

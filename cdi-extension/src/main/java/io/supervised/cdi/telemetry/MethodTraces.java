@@ -13,8 +13,6 @@ import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.context.propagation.TextMapPropagator;
 import io.supervised.Caller;
 import io.supervised.ChildContext;
-import io.supervised.Cron;
-import io.supervised.Every;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.ObservedInstance;
 import io.supervised.engine.bean.SupervisedBean;
@@ -98,7 +96,7 @@ final class MethodTraces implements ContextPropagation {
       return new Traced(
           bean.name() + "/" + method.getName(),
           Attributes.of(Telemetry.BEAN, bean.name(), Telemetry.METHOD, method.getName()),
-          method.isAnnotationPresent(Every.class) || method.isAnnotationPresent(Cron.class));
+          bean.isScheduled(method));
     }
 
     Span span(Tracer tracer, SpanKind kind, String child) {
@@ -140,10 +138,13 @@ final class MethodTraces implements ContextPropagation {
   }
 
   @Override
-  public List<String> context() {
+  public List<String> capture(String child, boolean direct) {
     Tracing present = tracing;
+    if (direct || present == null) {
+      return List.of();
+    }
     Context current = Context.current();
-    if (present == null || current == Context.root()) {
+    if (current == Context.root()) {
       return List.of();
     }
     List<String> written = new ArrayList<>();
@@ -156,7 +157,7 @@ final class MethodTraces implements ContextPropagation {
 
   @Override
   @SuppressWarnings("MustBeClosedChecker") // by whoever closes what this returns
-  public Scope enter(List<String> context) {
+  public Scope enter(Class<?> bean, Method method, List<String> context) {
     Tracing present = tracing;
     if (present == null || context.isEmpty()) {
       return () -> {};
@@ -167,7 +168,7 @@ final class MethodTraces implements ContextPropagation {
         .makeCurrent()::close;
   }
 
-  /** Reads what {@link #context} has written. */
+  /** Reads what {@link #capture} has written. */
   private static final class NamesAndValues implements TextMapGetter<List<String>> {
 
     @Override

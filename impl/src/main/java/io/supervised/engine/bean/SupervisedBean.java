@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A bean whose instances the supervisor runs.
@@ -17,7 +18,8 @@ import java.util.stream.IntStream;
  * @param everyNode whether each node has one of its own instead
  * @param autoStart whether they start with the cluster
  * @param policy how they are supervised
- * @param crons what they run by timetables
+ * @param timers their methods with a fixed delay
+ * @param crons their methods with a cron schedule
  * @param state what of them outlives their instances, if anything does
  */
 public record SupervisedBean(
@@ -28,10 +30,12 @@ public record SupervisedBean(
     boolean autoStart,
     InstanceFactory factory,
     BeanPolicy policy,
+    List<TimedMethod> timers,
     List<CronMethod> crons,
     Optional<StateRules> state) {
 
   public SupervisedBean {
+    timers = List.copyOf(timers);
     crons = List.copyOf(crons);
   }
 
@@ -51,6 +55,7 @@ public record SupervisedBean(
         autoStart,
         factory,
         BeanPolicy.DEFAULT,
+        TimedMethod.of(type),
         List.of(),
         Optional.empty());
   }
@@ -62,31 +67,60 @@ public record SupervisedBean(
 
   public SupervisedBean times(int instances) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, crons, state);
+        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state);
   }
 
   /** The same bean under another policy. */
   public SupervisedBean under(BeanPolicy other) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, other, crons, state);
+        name, type, instances, everyNode, autoStart, factory, other, timers, crons, state);
   }
 
   /** The same bean with methods that run by timetables. */
   public SupervisedBean running(List<CronMethod> other) {
+    return scheduled(timers, other);
+  }
+
+  /** The same bean with other schedules. */
+  public SupervisedBean scheduled(List<TimedMethod> otherTimers, List<CronMethod> otherCrons) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, other, state);
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        otherTimers,
+        otherCrons,
+        state);
+  }
+
+  public boolean isScheduled(Method method) {
+    return Stream.concat(
+            timers.stream().map(TimedMethod::method), crons.stream().map(CronMethod::method))
+        .anyMatch(method::equals);
   }
 
   /** The same bean with state. */
   public SupervisedBean keeping(StateRules other) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, factory, policy, crons, Optional.of(other));
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        timers,
+        crons,
+        Optional.of(other));
   }
 
   /** The same bean with other instances. */
   public SupervisedBean made(InstanceFactory other) {
     return new SupervisedBean(
-        name, type, instances, everyNode, autoStart, other, policy, crons, state);
+        name, type, instances, everyNode, autoStart, other, policy, timers, crons, state);
   }
 
   /** The names of its children, by index: the bean's own, or {@code name-0 … name-(n-1)}; not for one on every node. */
@@ -112,14 +146,13 @@ public record SupervisedBean(
 
   /** Whether its children work without being called. */
   public boolean hasOwnWork() {
-    return workLoop().isPresent() || !crons.isEmpty() || !TimedMethod.of(type).isEmpty();
+    return workLoop().isPresent() || !crons.isEmpty() || !timers.isEmpty();
   }
 
   /** The {@code @Every} methods that run so often that a child never counts as unused. */
   public List<String> timersThatKeepItActive() {
     return policy.onDemand().flatMap(OnDemand::unused).stream()
-        .flatMap(unused ->
-            TimedMethod.of(type).stream().filter(timed -> timed.period().compareTo(unused) <= 0))
+        .flatMap(unused -> timers.stream().filter(timed -> timed.period().compareTo(unused) <= 0))
         .map(timed -> timed.method().getName())
         .toList();
   }

@@ -10,10 +10,15 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What can run by the clock, and when. */
+/** Validates scheduled methods, delays and periods. */
 public final class TimerRules {
+
+  /** The valid periods, for messages. */
+  public static final String PERIOD_FORM =
+      "a duration from PT0.001S to 365 days, for instance 10s or PT10S";
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST = Duration.ofDays(365);
@@ -29,9 +34,8 @@ public final class TimerRules {
       String name = nameOf(method);
       AnnotatedMethods.checkCallback(method, Every.class, objections);
       String period = method.getAnnotation(Every.class).value();
-      if (!isPeriod(period)) {
-        objections.add(name + " has @Every(\"" + period
-            + "\"), which is not a duration from PT0.001S to 365 days, for instance 10s or PT10S");
+      if (!hasPlaceholder(period) && !isOff(period) && parsePeriod(period).isEmpty()) {
+        objections.add(name + " has @Every(\"" + period + "\"), which is not " + PERIOD_FORM);
       }
     }
     return objections;
@@ -41,11 +45,22 @@ public final class TimerRules {
     return "its method " + method.getName() + "()";
   }
 
-  private static boolean isPeriod(String text) {
+  /** Whether an annotation value refers to the configuration, which only the container integration can read. */
+  public static boolean hasPlaceholder(String text) {
+    return text.contains("${");
+  }
+
+  /** Whether a value switches its schedule off. */
+  public static boolean isOff(String text) {
+    return text.equalsIgnoreCase("off") || text.equalsIgnoreCase("disabled");
+  }
+
+  /** Empty unless the text is a valid period. */
+  public static Optional<Duration> parsePeriod(String text) {
     try {
-      return isPeriod(Durations.parse(text));
+      return Optional.of(Durations.parse(text)).filter(TimerRules::isPeriod);
     } catch (DateTimeParseException notADuration) {
-      return false;
+      return Optional.empty();
     }
   }
 

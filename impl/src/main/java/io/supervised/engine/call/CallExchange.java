@@ -11,7 +11,6 @@ import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.Request;
 import io.supervised.engine.call.CallFrame.Returned;
 import io.supervised.engine.call.CallFrame.Settled;
-import io.supervised.engine.call.CallFrame.TakesContext;
 import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
@@ -222,8 +221,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       incoming.deadlocked(from, deadlocked.call(), deadlocked.cycle());
     } else if (frame instanceof Settled settled) {
       incoming.settled(from, settled.stream());
-    } else if (frame instanceof TakesContext) {
-      session.takesContext();
+
     } else if (frame instanceof Past past) {
       pasts.receive(from, past.whole(), past.asking(), past.events());
     } else if (frame instanceof Beacon beacon) {
@@ -248,7 +246,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             () -> codec.decode(bytes.array(), bytes.offset(), bytes.length(), "argument"),
             request.deadline(),
             request.chain(),
-            request.context()),
+            request.context(),
+            null),
         reply);
   }
 

@@ -13,7 +13,7 @@ sealed interface CallFrame {
    * @param method by {@link io.supervised.engine.stub.MethodTable#key}
    * @param deadline by the monotonic clock of the host, in nanoseconds; never later than the caller's
    * @param chain the children that wait for this call, the first one first
-   * @param context as in {@link ContextPropagation}; only for nodes that have said {@link TakesContext}
+   * @param context as in {@link ContextPropagation}
    */
   record Request(
       CallId id,
@@ -75,11 +75,11 @@ sealed interface CallFrame {
   /** A call waits for itself, and must not begin any more. */
   record Deadlocked(CallId call, String cycle) implements CallFrame {}
 
-  /** The node reads requests with a context, which the first builds do not. */
+  /** Sent once per session and ignored on receipt. A node of format level 1 omits the context of its requests until it gets this. */
   record TakesContext() implements CallFrame {}
 
   /**
-   * What the node remembers of the past; the first builds take no notice of it.
+   * What the node remembers of the past.
    *
    * @param whole whether it is all that it remembers, and not only how it was itself
    * @param asking whether all that the other one remembers is wanted in return

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.Supervised;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
@@ -31,5 +32,11 @@ final class CallPlans {
         ? List.of(type)
         : beans.stream().filter(type::isAssignableFrom).toList();
     return fitting.size() == 1 ? fitting.get(0) : type;
+  }
+
+  /** Whether a class is annotated as a supervised bean, but is not deployed as one. */
+  boolean isUndiscovered(Class<?> type) {
+    return type.isAnnotationPresent(Supervised.class)
+        && beans.stream().noneMatch(type::isAssignableFrom);
   }
 }

@@ -1,7 +1,9 @@
 package io.supervised.engine.call;
 
+import io.supervised.NoSuchChildException;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.jfr.CallTimer;
 import java.lang.reflect.Method;
@@ -110,6 +112,10 @@ public final class CallRouter {
       return result(child, plans.of(type, method), arguments, within);
     } catch (Throwable thrown) {
       failure = thrown;
+      if (thrown instanceof NoSuchChildException && plans.isUndiscovered(type)) {
+        throw new NoSuchChildException(
+            thrown.getMessage() + ". " + DiscoveryMessages.MESSAGES.undiscovered(type.getName()));
+      }
       throw thrown;
     } finally {
       ended(timer, child, method, failure);
@@ -150,7 +156,10 @@ public final class CallRouter {
         return outcome;
       }
     }
-    PendingCall call = begin(child, plan, arguments, within, chain);
+    // Also for a child that is not local now: it may be starting here, or moving here.
+    CallerThread thread =
+        !plan.later() && local.propagation().needsCallerThread() ? new CallerThread() : null;
+    PendingCall call = begin(child, plan, arguments, within, chain, thread);
     DeadlockDetector.Wait wait = deadlocks.begin(call);
     try {
       return await(call);
@@ -166,12 +175,14 @@ public final class CallRouter {
     if (target == null) {
       throw CallLog.LOG.wrongType(child, type.getName());
     }
+    List<String> context = local.propagation().capture(child, true);
     return new DirectCall(
         child,
         plan,
         target,
         Arguments.of(local.codec(), plan, arguments),
         chain,
+        () -> local.propagation().enter(type, target.method(), context),
         local.chains(),
         endings);
   }
@@ -184,7 +195,7 @@ public final class CallRouter {
       @Nullable Object[] arguments,
       @Nullable Duration within) {
     CallTimer timer = CallTimer.begin();
-    PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of());
+    PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of(), null);
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unused = call.outcome()
         .whenComplete((outcome, never) -> callbacks.execute(() -> complete(result, outcome)));
@@ -212,7 +223,7 @@ public final class CallRouter {
       Method method,
       @Nullable Object[] arguments,
       @Nullable Duration within) {
-    PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of());
+    PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of(), null);
     var unused = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }
 
@@ -229,7 +240,8 @@ public final class CallRouter {
       CallPlan plan,
       @Nullable Object[] arguments,
       @Nullable Duration within,
-      List<String> chain) {
+      List<String> chain,
+      @Nullable CallerThread thread) {
     if (cluster.hasLostQuorum()) {
       throw CallLog.LOG.quorumLost(child);
     }
@@ -244,7 +256,8 @@ public final class CallRouter {
         local.clock().getAsLong(),
         CallOptions.nanos(allowed(plan, within)),
         chain,
-        local.propagation().context());
+        local.propagation().capture(child, false),
+        thread);
     outgoing.add(call);
     return call;
   }
@@ -257,8 +270,20 @@ public final class CallRouter {
     return declared == null ? deadline : declared;
   }
 
+  private void runIfLocal(PendingCall call) throws InterruptedException {
+    CallerThread thread = call.callerThread();
+    if (thread != null) {
+      try {
+        thread.serve(call.deadline() - local.clock().getAsLong());
+      } finally {
+        thread.release();
+      }
+    }
+  }
+
   private Outcome await(PendingCall call) {
     try {
+      runIfLocal(call);
       long left = call.deadline() - local.clock().getAsLong();
       return call.outcome().get(left, TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {

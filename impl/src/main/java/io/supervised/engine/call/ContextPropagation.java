@@ -1,35 +1,41 @@
 package io.supervised.engine.call;
 
+import java.lang.reflect.Method;
 import java.util.List;
 
-/**
- * Takes along what surrounds a call, such as the trace that it belongs to: from the thread that makes it to the one that runs it, on whichever
- * node. Thread-safe, and throws nothing.
- */
+/** Carries the context of a call, such as its trace or its user, from the calling thread to the thread that runs it. Thread-safe. */
 public interface ContextPropagation {
 
-  /** Takes nothing along. */
+  /** Carries nothing. */
   ContextPropagation NONE = new ContextPropagation() {
     @Override
-    public List<String> context() {
+    public List<String> capture(String child, boolean direct) {
       return List.of();
     }
 
     @Override
-    public Scope enter(List<String> context) {
+    public Scope enter(Class<?> bean, Method method, List<String> context) {
       return () -> {};
     }
   };
 
-  /** What surrounds the current thread: names and values in turn, or nothing. */
-  List<String> context();
+  /**
+   * Returns the context of the current thread as alternating names and values. An exception fails the call.
+   *
+   * @param direct whether the call will run on this thread
+   */
+  List<String> capture(String child, boolean direct);
 
-  /** Surrounds the current thread with it, until the scope is closed there. */
-  Scope enter(List<String> context);
+  /** Applies a context to the current thread until the scope is closed. An exception fails the call, but does not crash the child. */
+  Scope enter(Class<?> bean, Method method, List<String> context);
 
-  /** What a thread is in. */
+  /** Whether the current thread has a context that cannot be captured, so that it must run its blocking local calls itself. */
+  default boolean needsCallerThread() {
+    return false;
+  }
+
+  /** An applied context. */
   interface Scope extends AutoCloseable {
-
     @Override
     void close();
   }

@@ -11,6 +11,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A call to a child on this node in the caller's own thread. Not thread-safe: all of it happens in that thread. */
@@ -21,6 +22,7 @@ final class DirectCall implements Delivery {
   private final Target target;
   private final Arguments arguments;
   private final List<String> chain;
+  private final Supplier<ContextPropagation.Scope> context;
   private final CallChains chains;
   private final CallOutcomes endings;
   private @Nullable Outcome outcome;
@@ -31,6 +33,7 @@ final class DirectCall implements Delivery {
       Target target,
       Arguments arguments,
       List<String> chain,
+      Supplier<ContextPropagation.Scope> context,
       CallChains chains,
       CallOutcomes endings) {
     this.child = child;
@@ -38,6 +41,7 @@ final class DirectCall implements Delivery {
     this.target = target;
     this.arguments = arguments;
     this.chain = chain;
+    this.context = context;
     this.chains = chains;
     this.endings = endings;
   }
@@ -57,7 +61,7 @@ final class DirectCall implements Delivery {
     CallChains.Link before =
         chains.enter(chain, child, isConcurrent() ? this : child, DirectCall::sameNode);
     try {
-      Object result = instance.invoke(target.method(), arguments.values());
+      Object result = invoke(instance);
       // copied now: the next call may change what the child has returned
       outcome = plan.byReference() ? () -> result : endings.copied(child, result);
     } catch (InvocationTargetException failed) {
@@ -66,6 +70,16 @@ final class DirectCall implements Delivery {
       outcome = thrown(failed);
     } finally {
       chains.leave(before);
+    }
+  }
+
+  private @Nullable Object invoke(Instance instance)
+      throws IllegalAccessException, InvocationTargetException {
+    ContextPropagation.Scope scope = context.get();
+    try {
+      return instance.invoke(target.method(), arguments.values());
+    } finally {
+      scope.close();
     }
   }
 

@@ -2,6 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.Collection;
@@ -35,6 +36,7 @@ final class Incoming {
    * @param arguments may throw {@link io.supervised.SerializationException}
    * @param deadline by the clock of this node
    * @param context what goes along with it
+   * @param callerThread null unless a local caller wants to run it
    */
   record Arrival(
       NodeId caller,
@@ -45,7 +47,8 @@ final class Incoming {
       Supplier<@Nullable Object[]> arguments,
       long deadline,
       List<String> chain,
-      List<String> context) {}
+      List<String> context,
+      @Nullable CallerThread callerThread) {}
 
   /** Which call it is, of all that come here. */
   private record Caller(NodeId node, CallId call) {}
@@ -78,9 +81,10 @@ final class Incoming {
           reply);
       return;
     }
-    Target target = local.methods().find(child.bean().type(), call.type(), call.method());
+    Class<?> type = child.bean().type();
+    Target target = local.methods().find(type, call.type(), call.method());
     if (target == null) {
-      reply.refused(RefusalReason.WRONG_TYPE, child.bean().type().getName());
+      reply.refused(RefusalReason.WRONG_TYPE, type.getName());
       return;
     }
     IncomingCall.Order order = new IncomingCall.Order(
@@ -89,10 +93,11 @@ final class Incoming {
         call.arguments(),
         call.deadline(),
         call.chain(),
-        () -> local.propagation().enter(call.context()),
+        () -> local.propagation().enter(type, target.method(), call.context()),
         target.concurrent() ? reply : call.child(),
         here -> cluster.callerOf(call.caller()),
-        () -> begins(call, reply));
+        () -> begins(call, reply),
+        call.callerThread());
     reply.concurrent = target.concurrent();
     child.take(new IncomingCall(order, reply, local.chains(), local.clock()));
   }

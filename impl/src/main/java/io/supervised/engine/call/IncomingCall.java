@@ -6,6 +6,7 @@ import io.supervised.SerializationException;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.Refusal;
 import java.lang.reflect.InvocationTargetException;
@@ -41,7 +42,8 @@ final class IncomingCall implements Delivery {
       Supplier<ContextPropagation.Scope> context,
       Object run,
       Function<ClusterNode, Caller> caller,
-      BooleanSupplier begins) {}
+      BooleanSupplier begins,
+      @Nullable CallerThread callerThread) {}
 
   private final Order order;
   private final ReplyTo reply;
@@ -63,6 +65,11 @@ final class IncomingCall implements Delivery {
   @Override
   public boolean isConcurrent() {
     return order.target().concurrent();
+  }
+
+  @Override
+  public @Nullable CallerThread callerThread() {
+    return order.callerThread();
   }
 
   @Override

@@ -227,7 +227,7 @@ final class Outgoing implements CallTransport {
             deadline.getAsLong(),
             call.chain(),
             arguments,
-            session.readable(call.context())));
+            call.context()));
   }
 
   private static Arrival arrival(NodeId self, CallId id, PendingCall call) {
@@ -240,7 +240,8 @@ final class Outgoing implements CallTransport {
         call.arguments()::values,
         call.deadline(),
         call.chain(),
-        call.context());
+        call.context(),
+        call.callerThread());
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.core.NodeId;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -28,7 +27,6 @@ final class PeerSession {
   private long stamp;
   private long heardAt;
   private volatile boolean introduced;
-  private volatile boolean context;
 
   PeerSession(NodeId here, NodeId there, SendQueue queue) {
     this.here = here;
@@ -44,23 +42,13 @@ final class PeerSession {
     return there;
   }
 
-  /** Whether the other one was told what this build reads. */
+  /** Whether {@link CallFrame.TakesContext} was sent. */
   boolean isIntroduced() {
     return introduced;
   }
 
   void introduced() {
     introduced = true;
-  }
-
-  /** The other one reads requests with a context. */
-  void takesContext() {
-    context = true;
-  }
-
-  /** What of a context can be sent there. */
-  List<String> readable(List<String> whole) {
-    return context ? whole : List.of();
   }
 
   /** Whether so much waits for the other one that no more calls should be sent there. */

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
 import java.util.List;
@@ -17,6 +18,7 @@ final class PendingCall {
   private final long allowed;
   private final List<String> chain;
   private final List<String> context;
+  private final @Nullable CallerThread callerThread;
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
   private volatile @Nullable Sending sending;
   private volatile Optional<StartFailure> startFailure = Optional.empty();
@@ -32,6 +34,7 @@ final class PendingCall {
    * @param allowed how long it may take, in nanoseconds
    * @param chain the children that wait for it
    * @param context what goes along with it
+   * @param callerThread runs it if the child is local; null if any thread may
    */
   PendingCall(
       String child,
@@ -40,7 +43,8 @@ final class PendingCall {
       long made,
       long allowed,
       List<String> chain,
-      List<String> context) {
+      List<String> context,
+      @Nullable CallerThread callerThread) {
     this.child = child;
     this.plan = plan;
     this.arguments = arguments;
@@ -48,6 +52,7 @@ final class PendingCall {
     this.allowed = allowed;
     this.chain = chain;
     this.context = context;
+    this.callerThread = callerThread;
   }
 
   String child() {
@@ -78,6 +83,11 @@ final class PendingCall {
     return context;
   }
 
+  @Nullable
+  CallerThread callerThread() {
+    return callerThread;
+  }
+
   void sent(NodeId host, CallId id) {
     sending = new Sending(host, id);
   }
@@ -105,8 +115,9 @@ final class PendingCall {
     return startFailure;
   }
 
+  /** A caller that is running the method cannot leave, so it may as well get the result. */
   boolean isLate(long now) {
-    return now - deadline() >= 0;
+    return now - deadline() >= 0 && (callerThread == null || !callerThread.isRunning());
   }
 
   /** Completed once, on any thread. */
@@ -116,5 +127,8 @@ final class PendingCall {
 
   void ended(Outcome how) {
     outcome.complete(how);
+    if (callerThread != null) {
+      callerThread.release();
+    }
   }
 }

@@ -251,7 +251,7 @@ final class ActivationEnd {
       awaitingCalls = true;
       calls.awaitEnd(() -> !timedOut && !hasCrashed() && host.permission().isValid());
       stopAwaitingCalls();
-      if (ending != null) {
+      if (ending != null && !host.defersEndOf(ending)) {
         child.care().end(ending, keeper);
       }
     } catch (InterruptedException abandoned) {

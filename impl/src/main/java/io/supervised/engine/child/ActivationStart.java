@@ -54,7 +54,7 @@ record ActivationStart(
     child.receive(created);
     boolean active = child.end().permitsActive(() -> {
       host.reports().started(child);
-      timers.begin(host.timed(bean.type()), bean.crons());
+      timers.begin(bean.timers(), bean.crons());
       keepByTheClock();
       host.workLoop(bean).ifPresent(method -> startLoop(created, method));
     });

@@ -37,8 +37,7 @@ final class ChildCalls {
     this.host = host;
     this.log = log;
     this.recent = host.countsCalls() ? new RecentCalls() : null;
-    this.mailbox =
-        new Mailbox(host.mailboxCapacity(), host.threads().calls(), call -> handle(call, true));
+    this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
   }
 
   void take(Delivery call) {
@@ -47,11 +46,34 @@ final class ChildCalls {
 
   /** In the caller's thread; false if it has to wait, or be refused. */
   boolean performNow(Delivery call) {
-    Instance instance = child.callable();
-    if (instance != null && !instance.mayRunOnThisThread()) {
+    if (!mayRunOnThisThread()) {
       return false;
     }
     return call.isConcurrent() ? performBeside(call) : performAlone(call);
+  }
+
+  private boolean mayRunOnThisThread() {
+    Instance instance = child.callable();
+    return instance == null || instance.mayRunOnThisThread();
+  }
+
+  private void dispatch(Delivery call) {
+    CallerThread caller = call.callerThread();
+    CallerThread.Result result =
+        caller == null ? CallerThread.Result.DECLINED : caller.execute(() -> handleAsCaller(call));
+    if (result == CallerThread.Result.DECLINED) {
+      handle(call, true);
+    } else if (result == CallerThread.Result.CALLER_GONE) {
+      call.refuse(Refusal.EXPIRED); // it would run without its request
+    }
+  }
+
+  private boolean handleAsCaller(Delivery call) {
+    boolean permitted = mayRunOnThisThread();
+    if (permitted) {
+      handle(call, false);
+    }
+    return permitted;
   }
 
   private boolean performAlone(Delivery call) {

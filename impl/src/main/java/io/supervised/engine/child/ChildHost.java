@@ -2,8 +2,8 @@ package io.supervised.engine.child;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.bean.TimedMethod;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.executor.ChildThreads;
@@ -15,10 +15,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +40,14 @@ public final class ChildHost {
   private final Instant since;
   private final CallChains chains = new CallChains();
   private final FailureLog failures = new FailureLog(System::nanoTime);
-  private final Map<Class<?>, List<TimedMethod>> timed = new ConcurrentHashMap<>();
+
   private final Map<Class<?>, Optional<Method>> loops = new ConcurrentHashMap<>();
   private final Map<Class<?>, CallModes> modes = new ConcurrentHashMap<>();
   private volatile BooleanSupplier storeRefusing = () -> false;
   private final Map<String, LiveChild> children = new ConcurrentHashMap<>();
   private final NodeCalls calls = new NodeCalls(children.values());
   private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
+  private volatile @Nullable Queue<Instance> undestroyed; // set by a simulated kill
   private volatile boolean called; // since somebody last looked for calls that run
 
   /**
@@ -246,11 +249,6 @@ public final class ChildHost {
     }
   }
 
-  /** What the children of a bean run by the clock; each bean is looked through once. */
-  List<TimedMethod> timed(Class<?> bean) {
-    return timed.computeIfAbsent(bean, TimedMethod::of);
-  }
-
   /** The work loop of a bean; each bean is looked through once. */
   Optional<Method> workLoop(SupervisedBean bean) {
     return loops.computeIfAbsent(bean.type(), type -> bean.workLoop());
@@ -267,6 +265,23 @@ public final class ChildHost {
 
   public boolean isStoreRefusing() {
     return storeRefusing.getAsBoolean();
+  }
+
+  /** Simulates a killed process: stopping children run no callbacks. Returns the action that destroys their instances afterwards. */
+  public Runnable suspendCallbacks() {
+    Queue<Instance> instances = new ConcurrentLinkedQueue<>();
+    undestroyed = instances;
+    return () -> {
+      for (Instance next = instances.poll(); next != null; next = instances.poll()) {
+        next.destroy();
+      }
+    };
+  }
+
+  /** Takes over the instance of a stopped child if callbacks are suspended. */
+  boolean defersEndOf(Instance instance) {
+    Queue<Instance> instances = undestroyed;
+    return instances != null && instances.add(instance);
   }
 
   int mailboxCapacity() {

@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A call that is handed to a child. It is performed once or refused once. */
 public interface Delivery {
@@ -15,6 +16,11 @@ public interface Delivery {
   /** The method that a caller has asked for; empty for work of the node itself. */
   default Optional<Method> method() {
     return Optional.empty();
+  }
+
+  /** The local caller that wants to perform it on its own thread, if any. */
+  default @Nullable CallerThread callerThread() {
+    return null;
   }
 
   /** Whether another instance of the child may perform it, if a call ends this one before. */

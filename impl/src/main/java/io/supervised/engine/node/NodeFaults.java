@@ -30,4 +30,10 @@ public final class NodeFaults {
     node.leaving().stopChildren();
     node.close();
   }
+
+  /** Stops notifying observers and calling lifecycle callbacks. Returns the action that destroys the instances of stopped children. */
+  public static Runnable suspendCallbacks(Node node) {
+    node.parts.events.close();
+    return node.parts.host.suspendCallbacks();
+  }
 }

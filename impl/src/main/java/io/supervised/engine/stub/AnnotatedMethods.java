@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds and checks the methods of a bean that the engine calls because of an annotation. */
 public final class AnnotatedMethods {
@@ -14,13 +16,25 @@ public final class AnnotatedMethods {
 
   /** The methods of a class and of those it extends that carry an annotation, except those that are overridden. */
   public static List<Method> of(Class<?> bean, Class<? extends Annotation> annotation) {
+    return matching(bean, method -> method.isAnnotationPresent(annotation));
+  }
+
+  /** As {@link #of}, for annotations of an optional API, by their class names. */
+  public static List<Method> named(Class<?> bean, Set<String> annotations) {
+    return matching(
+        bean,
+        method -> Stream.of(method.getAnnotations())
+            .anyMatch(each -> annotations.contains(each.annotationType().getName())));
+  }
+
+  private static List<Method> matching(Class<?> bean, Predicate<Method> annotated) {
     List<Method> methods = new ArrayList<>();
     Set<String> overridden = new HashSet<>();
     for (Class<?> type = bean; type != null; type = type.getSuperclass()) {
       for (Method method : type.getDeclaredMethods()) {
         boolean first = method.getParameterCount() > 0
             || overridden.add(method.getName()); // no overloads without
-        if (first && !method.isBridge() && method.isAnnotationPresent(annotation)) {
+        if (first && !method.isBridge() && annotated.test(method)) {
           methods.add(method);
         }
       }
@@ -31,12 +45,17 @@ public final class AnnotatedMethods {
   /** Adds a definition error unless the method can be called without arguments. */
   public static void checkCallback(
       Method method, Class<? extends Annotation> annotation, List<String> objections) {
-    int modifiers = method.getModifiers();
-    if (Modifier.isPrivate(modifiers)
-        || Modifier.isStatic(modifiers)
-        || method.getParameterCount() > 0) {
+    if (!isCallback(method)) {
       objections.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
           + ": it must be an instance method without parameters that is not private");
     }
+  }
+
+  /** Whether the engine can call the method without arguments. */
+  public static boolean isCallback(Method method) {
+    int modifiers = method.getModifiers();
+    return !Modifier.isPrivate(modifiers)
+        && !Modifier.isStatic(modifiers)
+        && method.getParameterCount() == 0;
   }
 }

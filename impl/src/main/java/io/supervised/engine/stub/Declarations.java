@@ -1,6 +1,7 @@
 package io.supervised.engine.stub;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -52,6 +53,14 @@ public record Declarations(List<Method> methods) {
       interfaces.addAll(List.of(next.getInterfaces()));
     }
     return new ArrayList<>(types);
+  }
+
+  /** The annotations of a type, its supertypes and all their methods. */
+  public static Stream<Annotation> annotationsIn(Class<?> type) {
+    return typesOf(type).stream()
+        .flatMap(each ->
+            Stream.<AnnotatedElement>concat(Stream.of(each), Stream.of(each.getDeclaredMethods())))
+        .flatMap(element -> Stream.of(element.getDeclaredAnnotations()));
   }
 
   private static boolean isBridgeTo(Method method, Method bridge) {

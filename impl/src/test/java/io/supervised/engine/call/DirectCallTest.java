@@ -35,6 +35,7 @@ class DirectCallTest {
         new Target(method, false),
         Arguments.of(codec, plan, new Object[0]),
         List.of(),
+        () -> () -> {},
         new CallChains(),
         new CallOutcomes(codec, world.nodes.get(0)));
     call.perform(new Answering());

@@ -32,7 +32,8 @@ class IncomingCallTest {
             () -> () -> {},
             "child",
             here -> new Caller(here, Optional.empty()),
-            () -> true),
+            () -> true,
+            null),
         new Failing(),
         new CallChains(),
         () -> 0);

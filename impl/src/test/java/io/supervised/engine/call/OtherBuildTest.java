@@ -14,6 +14,7 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.core.NodeId;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,12 +74,12 @@ class OtherBuildTest {
   private static final class Trace implements ContextPropagation {
 
     @Override
-    public List<String> context() {
+    public List<String> capture(String child, boolean direct) {
       return CONTEXT;
     }
 
     @Override
-    public Scope enter(List<String> context) {
+    public Scope enter(Class<?> bean, Method method, List<String> context) {
       throw new AssertionError("no call comes here");
     }
   }
@@ -123,13 +124,11 @@ class OtherBuildTest {
   }
 
   @Test
-  void the_context_of_a_call_goes_to_a_build_that_takes_it() throws Exception {
-    light();
-    assertThat(request().context()).isEmpty();
-    receive(frame(2, new TakesContext()));
-    sent.clear();
+  void the_first_call_carries_its_context_and_the_peer_is_invited_to_send_its_own()
+      throws Exception {
     light();
     assertThat(request().context()).isEqualTo(CONTEXT);
+    assertThat(sent).first().isEqualTo(new TakesContext());
   }
 
   @Test

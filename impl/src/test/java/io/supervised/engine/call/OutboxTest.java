@@ -72,7 +72,8 @@ class OutboxTest {
         0,
         1_000,
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 
   /** Keeps what is sent, and what is to happen later. */

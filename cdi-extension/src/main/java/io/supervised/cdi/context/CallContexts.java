@@ -1,0 +1,195 @@
+package io.supervised.cdi.context;
+
+import io.supervised.CallerIdentity;
+import io.supervised.cdi.config.ContextOptions;
+import io.supervised.cdi.server.RequestContexts;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.call.ContextPropagation;
+import io.supervised.engine.options.Configuration;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.spi.CallContextPropagator;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the calls of one application to its propagators and its users. Thread-safe.
+ *
+ * <p>A context is applied in two steps. The engine enters it before the commit of the call begins, which checks the roles. {@link #restored}
+ * runs the propagators later, inside the request context and the server's contexts, which would otherwise hide their values.
+ */
+public final class CallContexts {
+
+  private record Call(Method method, CallContext context) {}
+
+  /** The beans that take part in calls. {@code users} is null unless calls carry the principal. */
+  private record Participants(
+      Propagators propagators, @Nullable IdentityLookup users) {
+    boolean isEmpty() {
+      return users == null && propagators.isEmpty();
+    }
+  }
+
+  private final ContextOptions options;
+  private final BeanManager container;
+  private final Collection<Class<?>> beans;
+  private final RequestContexts requests;
+  private final RoleRules rules = new RoleRules();
+
+  @SuppressWarnings("ThreadLocalUsage") // containers in one JVM must not share it
+  private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
+
+  private volatile @Nullable Participants participants;
+
+  public CallContexts(ContextOptions options, BeanManager container, Collection<Class<?>> beans) {
+    this.options = options;
+    this.container = container;
+    this.beans = beans;
+    this.requests = new RequestContexts(container);
+  }
+
+  public boolean enforcesRoles() {
+    return options.enforceRoles();
+  }
+
+  /** Adds this context to the trace context that a node already propagates. */
+  public Configuration addTo(Configuration node) {
+    return node.with(node.calls().with(new Propagation(node.calls().propagation())));
+  }
+
+  /** Looks up the application's beans, so that a mistake fails the start instead of the first call. */
+  public void start() {
+    var unused = participants();
+  }
+
+  private Participants participants() {
+    Participants known = participants;
+    if (known == null) {
+      known = lookUp();
+      participants = known;
+    }
+    return known;
+  }
+
+  private Participants lookUp() {
+    Instance<Object> all = container.createInstance();
+    Instance<CallContextPropagator> custom =
+        all.select(CallContextPropagator.class, Any.Literal.INSTANCE);
+    List<CallContextPropagator> found = Stream.concat(
+            options.mdcKeys().stream().map(MdcPropagator::new), custom.stream())
+        .toList();
+    // A request-scoped propagator needs a request to report its name.
+    Propagators propagators = custom.isUnsatisfied()
+        ? new Propagators(found)
+        : requests.get(() -> new Propagators(found));
+    if (!options.principal()) {
+      return new Participants(propagators, null);
+    }
+    Set<String> roles = Stream.concat(
+            options.roles().stream(), beans.stream().flatMap(RoleRules::rolesOf))
+        .collect(Collectors.toSet());
+    return new Participants(propagators, new IdentityLookup(all, roles));
+  }
+
+  /** Runs a method of a child, with the caller's values if it is the called method rather than a callback or a timer. */
+  public <V extends @Nullable Object> V restored(Method method, Callable<V> invocation)
+      throws Exception {
+    Propagators propagators = participants().propagators();
+    Call call = propagators.isEmpty() ? null : current.get();
+    return call != null && call.method().equals(method)
+        ? propagators.with(call.context().values(), invocation)
+        : invocation.call();
+  }
+
+  /** A view of the user of whichever thread asks. */
+  public CallerIdentity identity() {
+    return new CallerIdentity() {
+      @Override
+      public Optional<String> name() {
+        return currentIdentity().name();
+      }
+
+      @Override
+      public boolean isInRole(String role) {
+        return currentIdentity().isInRole(role);
+      }
+    };
+  }
+
+  private Identity currentIdentity() {
+    IdentityLookup users = participants().users();
+    if (users == null) {
+      return Identity.ANONYMOUS;
+    }
+    Call call = current.get();
+    return call == null ? users.current() : call.context().identity();
+  }
+
+  /** Makes the {@code Principal} that a bean injects name the caller, if calls carry one. */
+  public InstanceFactory withPrincipal(Class<?> bean, InstanceFactory factory) {
+    List<Field> fields = options.principal() ? CallerPrincipal.fieldsOf(bean) : List.of();
+    fields.forEach(field -> field.setAccessible(true));
+    CallerPrincipal principal = new CallerPrincipal(identity());
+    return child -> {
+      InstanceFactory.Instance instance = factory.create(child);
+      for (Field field : fields) {
+        field.set(instance.target(), principal);
+      }
+      return instance;
+    };
+  }
+
+  private final class Propagation implements ContextPropagation {
+
+    private final ContextPropagation traces;
+
+    Propagation(ContextPropagation traces) {
+      this.traces = traces;
+    }
+
+    @Override
+    public List<String> capture(String child, boolean direct) {
+      List<String> trace = traces.capture(child, direct);
+      // The engine's own commands must not depend on application code.
+      if (RegistrarNames.isOne(child) || participants().isEmpty()) {
+        return trace;
+      }
+      return new CallContext(currentIdentity(), participants().propagators().capture(), trace)
+          .encode();
+    }
+
+    @Override
+    public ContextPropagation.Scope enter(Class<?> bean, Method method, List<String> entries) {
+      if (bean == Registrar.class || participants().isEmpty()) {
+        return traces.enter(bean, method, entries);
+      }
+      CallContext context = CallContext.decode(entries);
+      if (options.enforceRoles()) {
+        rules.check(bean, method, context.identity());
+      }
+      ContextPropagation.Scope trace = traces.enter(bean, method, context.trace());
+      Call outer = current.get();
+      current.set(new Call(method, context));
+      return () -> {
+        current.set(outer);
+        trace.close();
+      };
+    }
+
+    @Override
+    public boolean needsCallerThread() {
+      return requests.isActive();
+    }
+  }
+}

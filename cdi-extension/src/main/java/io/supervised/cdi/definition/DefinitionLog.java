@@ -1,0 +1,36 @@
+package io.supervised.cdi.definition;
+
+import java.lang.invoke.MethodHandles;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Ids 2800 to 2819. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+interface DefinitionLog extends BasicLogger {
+
+  DefinitionLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), DefinitionLog.class, "io.supervised.cdi");
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 2800, value = "The schedule of %s.%s() is switched off by '%s'")
+  void scheduleOff(String bean, String method, String value);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2801,
+      value =
+          "Supervised bean %s has @RolesAllowed or @DenyAll, which is not enforced: every caller can call its children."
+              + " Set supervised.context.enforce-roles=true")
+  void rolesNotEnforced(String bean);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2802,
+      value =
+          "Supervised bean %s has @%s. The container runs such methods, and their runAt schedules, outside the mailbox:"
+              + " concurrently with other calls, and without failover. Remove the annotation, and use callAsync, @OneWay or @Cron")
+  void asynchronous(String bean, String annotation);
+}

@@ -1,0 +1,30 @@
+package io.supervised.cdi.definition;
+
+import io.supervised.Every;
+import io.supervised.engine.bean.TimerRules;
+import io.supervised.engine.stub.AnnotatedMethods;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Maps {@link Every}. */
+final class EveryMapper implements ScheduleMapper {
+
+  @Override
+  public void map(Class<?> bean, Schedules schedules) {
+    for (Method method : AnnotatedMethods.of(bean, Every.class)) {
+      String written = method.getAnnotation(Every.class).value();
+      schedules.resolve(method, written).ifPresent(text -> {
+        Optional<Duration> period = TimerRules.parsePeriod(text);
+        if (period.isPresent()) {
+          schedules.every(method, period.get());
+        } else if (TimerRules.hasPlaceholder(written)) { // TimerRules reports invalid literals
+          schedules.reject(
+              method,
+              "has @Every(" + Schedules.quote(written, text) + "), which is not "
+                  + TimerRules.PERIOD_FORM);
+        }
+      });
+    }
+  }
+}

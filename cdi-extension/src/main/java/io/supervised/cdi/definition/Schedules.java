@@ -1,0 +1,120 @@
+package io.supervised.cdi.definition;
+
+import io.supervised.Cron;
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.bean.TimedMethod;
+import io.supervised.engine.bean.TimerRules;
+import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.stub.AnnotatedMethods;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Collects the scheduled methods of one bean from all {@link ScheduleMapper}s. */
+public final class Schedules {
+
+  /** Annotations of Jakarta Concurrency are recognized by name, because version 3.0 lacks this one. */
+  private static final String CONCURRENCY_SCHEDULE = "jakarta.enterprise.concurrent.Schedule";
+
+  private final Placeholders placeholders;
+  private final Consumer<String> errors;
+  private final List<TimedMethod> timers = new ArrayList<>();
+  private final Map<Method, CronMethod> crons = new LinkedHashMap<>();
+
+  private Schedules(Function<String, Optional<String>> config, Consumer<String> errors) {
+    this.placeholders = new Placeholders(config);
+    this.errors = errors;
+  }
+
+  /**
+   * Reads the schedules of a bean. An invalid schedule is reported to {@code errors} and omitted.
+   *
+   * @param config looks up the keys in placeholders
+   * @param additional mappers for the container's own annotations
+   */
+  public static Schedules of(
+      Class<?> bean,
+      Function<String, Optional<String>> config,
+      List<ScheduleMapper> additional,
+      Consumer<String> errors) {
+    Schedules schedules = new Schedules(config, errors);
+    Stream.concat(
+            Stream.of(new EveryMapper(), new CronMapper(), new EjbScheduleMapper()),
+            additional.stream())
+        .forEach(mapper -> mapper.map(bean, schedules));
+    AnnotatedMethods.named(bean, Set.of(CONCURRENCY_SCHEDULE))
+        .forEach(
+            method -> schedules.reject(
+                method,
+                "has @Schedule of Jakarta Concurrency, which a container runs on every node: use @Cron or jakarta.ejb.Schedule"));
+    return schedules;
+  }
+
+  /** Expands the placeholders in an annotation value. Empty if the schedule is switched off, or was rejected. */
+  public Optional<String> resolve(Method method, String text) {
+    try {
+      String value = placeholders.expand(text).strip();
+      if (!TimerRules.isOff(value)) {
+        return Optional.of(value);
+      }
+      DefinitionLog.LOG.scheduleOff(method.getDeclaringClass().getName(), method.getName(), text);
+    } catch (IllegalArgumentException unresolved) {
+      reject(method, "has the schedule \"" + text + "\", but " + unresolved.getMessage());
+    }
+    return Optional.empty();
+  }
+
+  /** Runs a method with a fixed delay. */
+  public void every(Method method, Duration period) {
+    method.setAccessible(true);
+    timers.add(new TimedMethod(method, period));
+  }
+
+  /**
+   * Runs a method at the given times. Schedules of one method are merged, because the cluster records one last tick per method.
+   *
+   * @param expression identifies the schedule, so that a change is detected
+   */
+  public void at(Method method, Timetable times, Cron.Missed missed, String expression) {
+    method.setAccessible(true);
+    CronMethod other = crons.get(method);
+    if (other == null) {
+      crons.put(method, new CronMethod(method, times, missed, expression));
+    } else if (other.missed() == missed) {
+      Timetable both =
+          after -> Stream.concat(other.times().next(after).stream(), times.next(after).stream())
+              .min(Comparator.naturalOrder());
+      crons.put(
+          method, new CronMethod(method, both, missed, other.expression() + "; " + expression));
+    } else {
+      reject(
+          method,
+          "has schedules that treat missed runs differently: give each a method of its own");
+    }
+  }
+
+  /** Reports a deployment error. {@code why} continues a sentence whose subject is the method. */
+  public void reject(Method method, String why) {
+    errors.accept("its method " + method.getName() + "() " + why);
+  }
+
+  /** Quotes a value for a message, with the placeholder that it came from. */
+  static String quote(String written, String resolved) {
+    return "\"" + written + (written.equals(resolved) ? "" : "\" = \"" + resolved) + "\"";
+  }
+
+  /** Replaces the schedules of a bean. */
+  public SupervisedBean applyTo(SupervisedBean bean) {
+    return bean.scheduled(timers, List.copyOf(crons.values()));
+  }
+}

@@ -1,0 +1,151 @@
+package io.supervised.cdi.definition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.Cron;
+import io.supervised.Every;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.bean.TimedMethod;
+import io.supervised.engine.bean.TimerRules;
+import io.supervised.engine.bean.Timetable;
+import jakarta.ejb.Schedule;
+import jakarta.ejb.Timer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SchedulesTest {
+
+  private static final Instant NOON = Instant.parse("2026-11-25T12:00:00Z");
+
+  private final List<String> errors = new ArrayList<>();
+
+  private SupervisedBean read(Class<?> type, Map<String, String> config) {
+    return Schedules.of(type, key -> Optional.ofNullable(config.get(key)), List.of(), errors::add)
+        .applyTo(SupervisedBean.of("jobs", type, InstanceFactory.of(Object::new)));
+  }
+
+  static class Configured {
+    @Cron(value = "${nightly:0 ${hour:3} * * *}", zone = "${zone:UTC}")
+    void nightly() {}
+
+    @Every("${poll}")
+    void poll() {}
+
+    @Every("off")
+    void never() {}
+  }
+
+  @Test
+  void placeholders_take_the_configured_value_or_their_default() {
+    SupervisedBean bean = read(Configured.class, Map.of("poll", "5s", "zone", "Europe/Berlin"));
+    assertThat(bean.timers())
+        .extracting(TimedMethod::period)
+        .containsExactly(Duration.ofSeconds(5));
+    assertThat(bean.crons().get(0).times().next(NOON))
+        .contains(Instant.parse("2026-11-26T02:00:00Z"));
+    assertThat(bean.crons().get(0).tickKey()).isEqualTo("nightly 0 3 * * * Europe/Berlin");
+    assertThat(errors).isEmpty();
+  }
+
+  @Test
+  void off_removes_a_schedule() {
+    assertThat(
+            read(Configured.class, Map.of("poll", "OFF", "nightly", "disabled")).hasOwnWork())
+        .isFalse();
+    assertThat(errors).isEmpty();
+    assertThat(TimerRules.objections(Configured.class)).isEmpty();
+  }
+
+  @Test
+  void an_unset_key_or_an_invalid_value_is_one_error_that_names_the_key() {
+    read(Configured.class, Map.of());
+    read(Configured.class, Map.of("poll", "soon", "nightly", "at three"));
+    assertThat(errors)
+        .satisfiesExactly(
+            unset -> assertThat(unset).contains("${poll}"),
+            period -> assertThat(period).contains("${poll}", "soon"),
+            cron -> assertThat(cron).contains("${nightly", "at three"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"${", "${}", "${:5s}", "${a:${b:5s}"})
+  void a_malformed_placeholder_is_rejected(String text) {
+    assertThatThrownBy(() -> new Placeholders(Optional::of).expand(text))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  static class Migrated {
+    @Schedule(hour = "18", timezone = "UTC", persistent = false)
+    @Schedule(hour = "6", timezone = "UTC", persistent = false)
+    void twice() {}
+
+    @Schedule
+    void withTimer(Timer timer) {}
+
+    @Schedule(hour = "24")
+    void late() {}
+
+    @Schedule(dayOfMonth = "30", month = "Feb")
+    void never() {}
+
+    @Schedule(timezone = "Atlantis")
+    void nowhere() {}
+  }
+
+  @Test
+  void ejb_schedules_of_a_method_are_merged_and_unmappable_ones_reported() {
+    assertThat(read(Migrated.class, Map.of()).crons()).singleElement().satisfies(twice -> {
+      assertThat(twice.missed()).isEqualTo(Cron.Missed.SKIP);
+      Instant first = twice.times().next(NOON).orElseThrow();
+      assertThat(first).isEqualTo("2026-11-25T18:00:00Z");
+      assertThat(twice.times().next(first)).contains(Instant.parse("2026-11-26T06:00:00Z"));
+    });
+    assertThat(errors)
+        .hasSize(4)
+        .asString()
+        .contains("withTimer()", "late()", "never()", "nowhere()");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      30/10;*;*;*;*;*;*            | 2026-11-25T12:00:50.5+01:00 | 2026-11-25T12:01:30+01:00
+      0;*/14;1, 2;*;*;*;*          | 2026-11-25T01:56+01:00 | 2026-11-25T02:00+01:00
+      0;0;0;Last;Feb;*;2028-2030   | 2026-11-25T12:00+01:00 | 2028-02-29T00:00+01:00
+      0;0;0;-3;*;*;*               | 2026-11-25T12:00+01:00 | 2026-11-27T00:00+01:00
+      0;0;0;-2--1;*;*;*            | 2026-11-29T12:00+01:00 | 2026-12-29T00:00+01:00
+      0;0;0;27-3;*;*;*             | 2026-11-30T12:00+01:00 | 2026-12-01T00:00+01:00
+      0;0;0;2nd Fri;*;*;*          | 2026-11-25T12:00+01:00 | 2026-12-11T00:00+01:00
+      0;0;0;5th Fri;*;*;*          | 2026-11-25T12:00+01:00 | 2027-01-29T00:00+01:00
+      0;0;0;Last Thu;*;*;*         | 2026-11-25T12:00+01:00 | 2026-11-26T00:00+01:00
+      0;0;0;*;*;Fri-Mon;*          | 2026-11-30T12:00+01:00 | 2026-12-04T00:00+01:00
+      0;0;0;*;*;0;*                | 2026-11-25T12:00+01:00 | 2026-11-29T00:00+01:00
+      0;0;0;1;*;7;*                | 2026-11-25T12:00+01:00 | 2026-11-29T00:00+01:00
+      0;30;2;*;*;*;*               | 2027-03-27T12:00+01:00 | 2027-03-28T03:00+02:00
+      0;30;*;*;*;*;*               | 2027-03-28T01:30+01:00 | 2027-03-28T03:30+02:00
+      0;30;2;*;*;*;*               | 2026-10-25T02:10+01:00 | 2026-10-26T02:30+01:00
+      0;30;*;*;*;*;*               | 2026-10-25T02:30+02:00 | 2026-10-25T02:30+01:00
+      """)
+  void calendar_expressions_have_their_ejb_meaning(
+      String fields, OffsetDateTime after, OffsetDateTime next) {
+    Timetable times = new CalendarTimetable(List.of(fields.split(";")), ZoneId.of("Europe/Berlin"));
+    assertThat(times.next(after.toInstant())).contains(next.toInstant());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "60", "*/0", "1,", "1 2", "1-2-3", "-1", "*,1", "Mon"})
+  void an_invalid_attribute_is_rejected_by_name(String minute) {
+    assertThatThrownBy(() -> CalendarField.MINUTE.parse(minute)).hasMessageContaining("minute");
+  }
+}
