@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import io.supervised.cdi.config.SettingsMask;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -7,20 +8,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
-/** What a node of a test is configured with before all that the application is configured with. */
-final class NodeConfiguration implements ConfigSource {
+/** The settings of a test node. They override the application's configuration, and hide what refers to production. */
+final class NodeConfiguration implements ConfigSource, SettingsMask {
 
   private static final int LOWEST_PORT = 12_000;
   private static final int PORTS = 300;
   private static final int RANGES = 16;
 
-  /** Clusters can share a range; but who listens there and is no node would keep the first one waiting. */
+  /** Clusters can share a range, but a foreign listener in it would delay the first node. */
   private static final int FIRST_PORT = ThreadLocalRandom.current()
       .ints(10L * RANGES, 0, RANGES)
       .map(range -> LOWEST_PORT + range * PORTS)
@@ -30,9 +32,9 @@ final class NodeConfiguration implements ConfigSource {
 
   private static final int BEFORE_SYSTEM_PROPERTIES = 1_000;
 
-  /** They lead out of the JVM of the test. */
-  private static final Set<String> WAYS_OUT =
-      Set.of("supervised.transport.hosts", "supervised.transport.dns");
+  /** Settings that refer to other machines, to credentials, or to resources of a server. */
+  private static final Pattern PRODUCTION =
+      Pattern.compile("SUPERVISED_((TRANSPORT|QUORUM|STORE|ADMIN)_.*|EXECUTOR|NODES_ELIGIBLE)");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -53,14 +55,10 @@ final class NodeConfiguration implements ConfigSource {
     });
   }
 
-  /** The application's configuration behind this one, for all that runs with that class loader. */
+  /** Registers these settings and the application's configuration for a class loader. */
   Config register(ClassLoader loader) {
     ConfigProviderResolver resolver = ConfigProviderResolver.instance();
-    Config application = resolver.getConfig(loader);
-    WAYS_OUT.stream()
-        .filter(way -> application.getOptionalValue(way, String.class).isPresent())
-        .forEach(way -> settings.putIfAbsent(way, ""));
-    resolver.releaseConfig(application);
+
     Config all = resolver
         .getBuilder()
         .forClassLoader(loader)
@@ -71,6 +69,12 @@ final class NodeConfiguration implements ConfigSource {
         .build();
     resolver.registerConfig(all, loader);
     return all;
+  }
+
+  @Override
+  public boolean hides(String variable) {
+    return PRODUCTION.matcher(variable).matches()
+        && settings.keySet().stream().map(SettingsMask::variableOf).noneMatch(variable::equals);
   }
 
   @Override

@@ -9,10 +9,16 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives each test of a class a cluster of its own, as a parameter of type {@link TestCluster}. Its nodes share the JVM of the test: each is
- * the application in a CDI container, with its beans and its configuration. No other cluster on the machine sees them.
+ * Starts a new, isolated cluster for each test of a class, and passes it as a parameter of type {@link TestCluster}. Each node runs the
+ * application in its own CDI container inside the JVM of the test. Weld SE and SmallRye Config come with this module.
  *
- * <p>The class path needs a CDI container for Java SE, such as {@code weld-se-core}, and an implementation of MicroProfile Config.
+ * <p>Nodes read the application's configuration, but ignore {@code supervised.transport.*}, {@code quorum.*}, {@code store.*}, {@code
+ * admin.*}, {@code executor} and {@code nodes.eligible} unless {@link #settings()} has the key. A test therefore never opens the
+ * application's store. Settings that refer to an unset variable take their defaults.
+ *
+ * <p>Session beans run as plain CDI beans. Fields with {@code @EJB}, {@code @Resource}, {@code @PersistenceContext} or {@code
+ * @PersistenceUnit}, and injected interfaces of a server, get the bean of their type. Without such a bean, an interface gets a placeholder
+ * that throws {@link IllegalStateException} when it is used.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -22,31 +28,31 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface SupervisedCluster {
 
   /**
-   * How many nodes there are when a test begins. Default: 3.
+   * The number of nodes at the start of each test. Default: 3.
    *
    * @return from 1 to 20
    */
   int nodes() default 3;
 
   /**
-   * Whether the nodes have the beans of the application: those that the container finds, so in archives and folders with a {@code
-   * META-INF/beans.xml}. Default: true.
+   * Whether the container discovers beans: in archives and directories with {@code META-INF/beans.xml}, and in the main classes of a WAR
+   * project with the standard directory layout. Default: true.
    *
-   * @return false for nodes with {@link #beans()} alone
+   * @return false to deploy only {@link #beans()}
    */
   boolean discovery() default true;
 
   /**
-   * More beans, say of the test itself. Default: none.
+   * Additional beans, such as test doubles and their producers. Default: none.
    *
-   * @return their classes
+   * @return the bean classes
    */
   Class<?>[] beans() default {};
 
   /**
-   * Configuration of all nodes, before that of the application. Default: none.
+   * Settings for all nodes. They override the application's configuration. Default: none.
    *
-   * @return each as {@code key=value}
+   * @return entries of the form {@code key=value}
    */
   String[] settings() default {};
 }

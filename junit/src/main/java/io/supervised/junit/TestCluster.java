@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The cluster of a test. Its nodes are called {@code node-0}, {@code node-1} and so on. Thread-safe. */
+/** The cluster of one test. Its nodes are named {@code node-0}, {@code node-1} and so on. Thread-safe. */
 public final class TestCluster {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -31,7 +31,7 @@ public final class TestCluster {
     this.settings = settings;
   }
 
-  /** Starts one more node, and returns when it is a member. */
+  /** Starts another node, and returns it once it has joined. */
   public synchronized TestNode start() {
     TestNode node = new TestNode(
         this,
@@ -43,24 +43,25 @@ public final class TestCluster {
     return node;
   }
 
-  /** All nodes in the order in which they started, also those that have ended. */
+  /** Returns all nodes in start order, including stopped and failed ones. */
   public List<TestNode> nodes() {
     return List.copyOf(nodes);
   }
 
   /**
-   * One of the nodes.
+   * Returns a node by its position in {@link #nodes()}.
    *
-   * @param number from 0, in the order in which they started
+   * @param number zero-based
+   * @throws IndexOutOfBoundsException if there is no such node
    */
   public TestNode node(int number) {
     return nodes.get(number);
   }
 
   /**
-   * The node that runs a child, as the others see it. Waits up to a minute until one does.
+   * Returns the healthy node that hosts a child, waiting up to a minute for one.
    *
-   * @throws AssertionError if none does by then
+   * @throws AssertionError if no node hosts the child by then
    */
   public TestNode nodeOf(String child) {
     return await(PATIENCE, () -> members().findFirst().flatMap(asked -> nodeOf(asked, child)))
@@ -80,14 +81,14 @@ public final class TestCluster {
     return nodes.stream().filter(TestNode::isMember);
   }
 
-  /** Returns when no other node takes it for a member: a call that is made before that could still go there. */
+  /** Waits until no member lists the node, because until then a call could still be routed to it. */
   void awaitEndOf(TestNode dead) {
     var unused = await(PATIENCE, () -> once(members().noneMatch(node -> node.knows(dead))))
         .orElseThrow(() -> new AssertionError(
             "Some nodes take '" + dead.name() + "' for a member " + PATIENCE + " after its end"));
   }
 
-  /** Returns when the nodes have their shares, so that no child moves in the middle of a test; soon also if some beans are never moved. */
+  /** Waits for rebalancing, so that no child moves during a test. The wait is bounded, because some children never move. */
   void settle() {
     var unused = await(SETTLING, () -> once(members().allMatch(TestNode::isAtRest)));
   }
@@ -106,7 +107,11 @@ public final class TestCluster {
     return found;
   }
 
-  /** One of the nodes that can do their work, but not that one: say, from where to call what it ran. */
+  /**
+   * Returns a healthy node other than the given one, for example to call a child after its host was killed.
+   *
+   * @throws AssertionError if there is none
+   */
   public TestNode another(TestNode than) {
     return members()
         .filter(node -> node != than)

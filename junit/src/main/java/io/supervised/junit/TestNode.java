@@ -7,25 +7,25 @@ import io.supervised.engine.FaultInjection;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.lang.annotation.Annotation;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 
-/** A node of a {@link TestCluster}: the application in a container of its own. Thread-safe. */
+/** A node of a {@link TestCluster}: the application in its own CDI container. Thread-safe. */
 public final class TestNode {
 
   private final TestCluster cluster;
   private final String name;
   private final ClassLoader loader =
-      new URLClassLoader(new URL[0], Thread.currentThread().getContextClassLoader());
+      new NodeClassLoader(Thread.currentThread().getContextClassLoader());
   private final Config config;
   private final SeContainer container;
   private final ClusterSupervisor supervisor;
   private volatile boolean member = true;
+  private Runnable destroyChildren = () -> {};
 
   TestNode(
       TestCluster cluster,
@@ -41,36 +41,54 @@ public final class TestNode {
   }
 
   private SeContainer start(boolean discovery, List<Class<?>> beans) {
-    SeContainerInitializer starting = SeContainerInitializer.newInstance()
+    SeContainerInitializer starting = initializer()
+        .addExtensions(new ListedBeans(beans), new SessionBeans(), new ServerResources())
         .setClassLoader(loader)
         .addBeanClasses(beans.toArray(Class<?>[]::new));
     if (!discovery) {
       starting.disableDiscovery().addExtensions(new SupervisedExtension());
     }
+    if (isWeld(starting.getClass())) {
+      starting.addProperty(
+          "org.jboss.weld.se.additionalBeanDefiningAnnotations", SessionBeans.annotations(loader));
+    }
     return starting.initialize();
   }
 
-  /** Its name in the cluster. */
+  /** Prefers a container that the application has added to Weld, which comes with this module. */
+  private SeContainerInitializer initializer() {
+    return ServiceLoader.load(SeContainerInitializer.class, loader).stream()
+        .filter(provider -> !isWeld(provider.type()))
+        .findFirst()
+        .map(ServiceLoader.Provider::get)
+        .orElseGet(SeContainerInitializer::newInstance);
+  }
+
+  private static boolean isWeld(Class<?> initializer) {
+    return initializer.getName().startsWith("org.jboss.weld.");
+  }
+
+  /** Returns the name of the node in the cluster. */
   public String name() {
     return name;
   }
 
-  /** A bean of the application on this node; of a supervised class the stub that calls its child, wherever that is. */
+  /** Returns a bean of this node. For a supervised class, returns the stub that calls the child on whichever node hosts it. */
   public <T> T get(Class<T> type, Annotation... qualifiers) {
     return container.select(type, qualifiers).get();
   }
 
-  /** The supervisor as this node has it. */
+  /** Returns this node's supervisor. */
   public Supervisor supervisor() {
     return supervisor;
   }
 
-  /** Whether it was neither ended nor cut off, nor paused. */
+  /** Whether it has not been stopped, killed, cut off or paused. */
   boolean isMember() {
     return member;
   }
 
-  /** Ends the application in order: other nodes take its children over with their states. */
+  /** Shuts the node down gracefully, handing its children and their states to the other nodes. Has no effect after a fault. */
   public synchronized void stop() {
     if (member) {
       member = false;
@@ -78,35 +96,37 @@ public final class TestNode {
     }
   }
 
-  /** Whether nothing is about to move, as this node sees it. */
+  /** Whether this node sees no pending moves. */
   boolean isAtRest() {
     return supervisor.isAtRest();
   }
 
-  /** Whether it takes another one for a member. */
+  /** Whether this node considers the other one a member. */
   boolean knows(TestNode other) {
     return supervisor.nodes().stream().anyMatch(node -> node.name().equals(other.name));
   }
 
   /**
-   * Ends the node without a word, as {@code kill -9} would. Returns once the others know, and its children have stopped; beans of the
-   * application that are no children stay until the end of the test.
+   * Simulates {@code kill -9}, and returns when the other nodes have removed this one. Its children take no last snapshot, its observers get
+   * no further cluster events, and no {@code @PreDestroy} method runs before the test has ended. Because the JVM survives, work loops are
+   * interrupted and running calls may finish. Has no effect after a stop or another fault.
+   *
+   * @throws AssertionError if another node still lists this one after a minute
    */
   public void kill() {
-    fault(FaultInjection::crash);
+    fault(node -> destroyChildren = FaultInjection.kill(node));
     cluster.awaitEndOf(this);
   }
 
-  /** The node and the others hear nothing of each other any more. It stops its children when its lease is over. It does not come back. */
+  /** Partitions the node from all others, permanently. It stops its children when its lease expires. */
   public void cutOff() {
     fault(FaultInjection::cutOff);
   }
 
   /**
-   * Stops the node as a long pause of its process would, in the worst moment: the others hear nothing of it, and take its children over when
-   * its lease is over, but it does not notice. What the test calls here runs in the old children, like a thread that was stopped right
-   * before it acts. So a test finds effects that the {@link io.supervised.ChildContext#token() token} of the child should guard. The
-   * node does not come back.
+   * Simulates a long JVM pause, permanently. The other nodes take over the children when the lease expires, but this node does not notice:
+   * calls made on it still run in the old instances. Use it to find side effects that the {@link io.supervised.ChildContext#token() fencing
+   * token} should guard.
    */
   public void pause() {
     fault(FaultInjection::pause);
@@ -119,7 +139,7 @@ public final class TestNode {
     }
   }
 
-  /** Ends whatever is left of it. */
+  /** Releases the node after the test. */
   synchronized void end() {
     if (container.isRunning()) {
       FaultInjection.crash(supervisor);
@@ -129,7 +149,9 @@ public final class TestNode {
 
   private void close() {
     inLoader(() -> {
-      container.close();
+      try (container) {
+        destroyChildren.run();
+      }
       return name;
     });
     ConfigProviderResolver.instance().releaseConfig(config);
