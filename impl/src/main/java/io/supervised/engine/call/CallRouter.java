@@ -102,6 +102,7 @@ public final class CallRouter {
       @Nullable Object[] arguments,
       @Nullable Duration within)
       throws Throwable {
+    BlockingGuard.check(method.getName());
     if (Thread.currentThread()
         .isInterrupted()) { // it could not wait, so the end would depend on where the child is
       throw CallLog.LOG.interrupted(child);
