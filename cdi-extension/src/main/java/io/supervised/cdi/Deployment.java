@@ -145,7 +145,8 @@ final class Deployment {
         supervised.name().isEmpty() ? decapitalised(type.getSimpleName()) : supervised.name();
     if (!ConfigReader.isName(name)) {
       objectTo(
-          type, "its name '" + name + "' is not made of " + ConfigReader.NAME_FORM + "; change it");
+          type,
+          "its name '" + name + "' must consist of " + ConfigReader.NAME_FORM + "; change it");
     }
     int instances = config.instances(name, supervised.instances());
     boolean everyNode = config.everyNode(name, supervised.everyNode());
@@ -156,14 +157,14 @@ final class Deployment {
     if (everyNode && instances > 1) {
       objectTo(
           type,
-          "has everyNode and " + instances + " instances: it can have one of both; remove one");
+          "has everyNode and " + instances
+              + " instances: the two are mutually exclusive; remove one");
     }
     Optional<StateRules> state = new AnnotatedState(type, name, supervised, config)
         .rules(objection -> objectTo(type, objection));
     if (AnnotatedPolicy.sleeps(supervised) && state.isEmpty()) {
       String member = supervised.passivateAfter().isEmpty() ? "maxActive" : "passivateAfter";
-      objectTo(
-          type, "has " + member + ", and no state to wake with: use expireAfter, or add @Keep");
+      objectTo(type, "has " + member + ", but no state to restore: use expireAfter, or add @Keep");
     }
     BeanPolicy annotated = AnnotatedPolicy.of(supervised, objection -> objectTo(type, objection));
     Schedules schedules = Schedules.of(

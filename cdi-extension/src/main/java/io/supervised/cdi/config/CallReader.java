@@ -37,7 +37,9 @@ final class CallReader {
         patterns.add(pattern);
       } else if (!pattern.isEmpty()) {
         keys.problem(
-            key, pattern, "names of classes, com.acme.* or com.acme.**, with commas between them");
+            key,
+            pattern,
+            "comma-separated class names or patterns such as com.acme.* and com.acme.**");
       }
     }
     return patterns;

@@ -102,7 +102,7 @@ public final class ConfigReader {
       if (isName(name)) {
         names.add(name);
       } else if (!name.isEmpty()) {
-        keys.problem(key, name, "names with commas between them, each of " + NAME_FORM);
+        keys.problem(key, name, "comma-separated names, each consisting of " + NAME_FORM);
       }
     }
     return names;

@@ -41,12 +41,13 @@ public final class AnnotatedPolicy {
       if (!(annotation.expireAfter() + annotation.passivateAfter()).isEmpty()
           || isLimited(annotation)) {
         objections.accept(
-            "has expireAfter, passivateAfter or maxActive, but not onDemand: add that, or remove it");
+            "has expireAfter, passivateAfter or maxActive, but not onDemand: set onDemand, or"
+                + " remove the attribute");
       }
       return Optional.empty();
     }
     if (annotation.everyNode() || annotation.instances() > 1) {
-      objections.accept("starts on demand, and says how many children it has: remove one");
+      objections.accept("combines onDemand with instances or everyNode: remove one");
     }
     try {
       Pattern names = Pattern.compile(annotation.names());
@@ -63,8 +64,8 @@ public final class AnnotatedPolicy {
       return Optional.of(
           new OnDemand(names, expiry.or(() -> sleep), sleeps(annotation), annotation.maxActive()));
     } catch (PatternSyntaxException malformed) {
-      objections.accept(
-          "its names '" + annotation.names() + "' are no regular expression; correct it");
+      objections.accept("its names pattern '" + annotation.names()
+          + "' is not a valid regular expression; correct it");
       return Optional.empty();
     }
   }
@@ -80,7 +81,7 @@ public final class AnnotatedPolicy {
 
   private static Optional<Duration> unused(
       String member, String text, Consumer<String> objections) {
-    return duration(text, Duration.ofSeconds(1), member, "of a second to 365 days", objections);
+    return duration(text, Duration.ofSeconds(1), member, "from one second to 365 days", objections);
   }
 
   private static RebalanceRule rebalance(String text, Consumer<String> objections) {
@@ -106,7 +107,7 @@ public final class AnnotatedPolicy {
     }
     if (!ConfigReader.isName(group)) {
       objections.accept(
-          "its group '" + group + "' is not made of " + ConfigReader.NAME_FORM + "; change it");
+          "its group '" + group + "' must consist of " + ConfigReader.NAME_FORM + "; change it");
     }
     return Optional.of(new GroupPlace(group, annotation.strategy(), annotation.order()));
   }
@@ -119,7 +120,7 @@ public final class AnnotatedPolicy {
       return new RestartLimit(most, Durations.parse(annotation.restartWindow()));
     } catch (DateTimeParseException notADuration) {
       objections.accept("its restartWindow '" + annotation.restartWindow()
-          + "' is not a duration, for instance 5s or PT5S; correct it");
+          + "' is not a duration such as 5s or PT5S; correct it");
     } catch (IllegalArgumentException outOfBounds) {
       objections.accept(String.valueOf(outOfBounds.getMessage()));
     }
@@ -131,7 +132,7 @@ public final class AnnotatedPolicy {
         text,
         Duration.ofNanos(1),
         "shutdownTimeout",
-        "longer than zero and up to 365 days",
+        "greater than zero and at most 365 days",
         objections);
   }
 

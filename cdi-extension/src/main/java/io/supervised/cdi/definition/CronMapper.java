@@ -37,7 +37,7 @@ final class CronMapper implements ScheduleMapper {
     } catch (IllegalArgumentException unreadable) {
       schedules.reject(
           method,
-          annotation + ", which is not a cron expression of five fields, for instance 0 3 * * *: "
+          annotation + ", which is not a cron expression of five fields, such as 0 3 * * *: "
               + unreadable.getMessage());
     } catch (DateTimeException unknown) {
       schedules.reject(

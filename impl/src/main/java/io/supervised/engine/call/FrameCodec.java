@@ -204,11 +204,11 @@ final class FrameCodec {
       NodeId to = id(in);
       Envelope envelope = new Envelope(from, to, in.getLong(), in.getLong(), frame(in));
       if (in.hasRemaining()) {
-        throw new MalformedFrameException(in.remaining() + " bytes follow it");
+        throw new MalformedFrameException(in.remaining() + " trailing bytes");
       }
       return envelope;
     } catch (BufferUnderflowException truncated) {
-      throw new MalformedFrameException("it is cut off");
+      throw new MalformedFrameException("it is truncated");
     }
   }
 
@@ -311,7 +311,7 @@ final class FrameCodec {
     int length = in.getInt();
     if (length < 0 || length > in.remaining()) {
       throw new MalformedFrameException(
-          "it says " + length + " where " + in.remaining() + " are left");
+          "it declares a length of " + length + " where " + in.remaining() + " are left");
     }
     return length;
   }

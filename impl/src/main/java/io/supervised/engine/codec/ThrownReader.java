@@ -50,7 +50,7 @@ final class ThrownReader {
   private Throwable read(TaggedReader in, String node, List<StackTraceElement> here, int depth)
       throws IOException {
     if (depth > MAX_DEPTH) {
-      throw new StreamCorruptedException("more than " + MAX_DEPTH + " causes of one another");
+      throw new StreamCorruptedException("more than " + MAX_DEPTH + " nested causes");
     }
     String typeName = in.value(String.class);
     String message = in.valueOrNull(String.class);

@@ -47,7 +47,7 @@ public final class AnnotatedMethods {
       Method method, Class<? extends Annotation> annotation, List<String> objections) {
     if (!isCallback(method)) {
       objections.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
-          + ": it must be an instance method without parameters that is not private");
+          + ": it must be a non-private instance method without parameters");
     }
   }
 
