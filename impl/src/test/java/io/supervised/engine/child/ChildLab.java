@@ -174,6 +174,7 @@ final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
 
   /** Something has happened that the child is to hear of. */
   void tell(Method method, Object event) {
+    method.setAccessible(true);
     host.tell(plan.bean().type(), method, event);
   }
 
@@ -262,6 +263,7 @@ final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
 
   /** A call whose end goes into the diary as {@code name: result}, or as {@code name: the reason why not}. */
   Delivery call(String name, Method method) {
+    method.setAccessible(true);
     return new Delivery() {
       @Override
       public boolean acceptsHeldReply() {
