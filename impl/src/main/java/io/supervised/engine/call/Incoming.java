@@ -108,6 +108,8 @@ final class Incoming {
     Optional<Class<?>> otherType = cluster.passivatedType(absent).filter(called.negate());
     if (elsewhere.isPresent()) {
       reply.refused(RefusalReason.ELSEWHERE, elsewhere.get());
+    } else if (local.children().lacksReplica(absent)) {
+      reply.refused(RefusalReason.NO_REPLICA, "");
     } else if (givenUp.isPresent()) {
       reply.refused(RefusalReason.GIVEN_UP, givenUp.get());
     } else if (otherType.isPresent()) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.StateUnavailableException;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.executor.InterruptibleTask;
@@ -95,7 +96,9 @@ final class ActivationEnd {
     worker = null;
     phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
     cause = why;
-    exit = why instanceof NewerStateException ? Exit.NOT_TRIED : Exit.CRASHED;
+    exit = why instanceof NewerStateException || why instanceof StateUnavailableException
+        ? Exit.NOT_TRIED
+        : Exit.CRASHED;
   }
 
   /**
