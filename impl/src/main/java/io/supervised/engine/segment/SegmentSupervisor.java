@@ -216,6 +216,13 @@ public final class SegmentSupervisor {
     }
   }
 
+  /** Writes all entries of this segment again, because the registry may have lost them. */
+  public void rewriteEntries() {
+    if (context.mayWrite()) {
+      names.rewriteAll();
+    }
+  }
+
   public void unsettled(String child) {
     if (phase == Phase.OPEN) {
       withController(child, ChildController::writeAgain);
