@@ -17,11 +17,7 @@ public final class StandardExceptions implements ExceptionAdapter {
 
   @Override
   public @Nullable Map<String, ?> describe(Throwable thrown, Predicate<Object> serializable) {
-    List<String> standard = Stream.<Class<?>>iterate(
-            thrown.getClass(), type -> type != Object.class, Class::getSuperclass)
-        .filter(AllowList::isStandardException)
-        .map(Class::getName)
-        .toList();
+    List<String> standard = standardClassesOf(thrown);
     // The superclass of a checked exception may be missing from the method's throws clause.
     if (standard.isEmpty() || !(thrown instanceof RuntimeException)) {
       return null;
@@ -53,6 +49,28 @@ public final class StandardExceptions implements ExceptionAdapter {
     return description.containsKey("response")
         ? WebExceptions.rebuild(type, message, cause, fields.part("response"))
         : create(type, message, cause);
+  }
+
+  @Override
+  public @Nullable Map<String, ?> describeTransient(
+      Throwable thrown, Predicate<Object> serializable) {
+    return standardClassesOf(thrown).contains(WEB)
+        ? WebExceptions.describe(thrown, serializable)
+        : null;
+  }
+
+  @Override
+  public void restoreTransient(Throwable thrown, Map<?, ?> description, ClassLoader loader)
+      throws ReflectiveOperationException {
+    WebExceptions.restoreResponse(thrown, new Description(description, loader));
+  }
+
+  private static List<String> standardClassesOf(Throwable thrown) {
+    return Stream.<Class<?>>iterate(
+            thrown.getClass(), type -> type != Object.class, Class::getSuperclass)
+        .filter(AllowList::isStandardException)
+        .map(Class::getName)
+        .toList();
   }
 
   private static Throwable create(

@@ -2,6 +2,7 @@ package io.supervised.cdi.exception;
 
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,13 +44,7 @@ final class WebExceptions {
       @Nullable Throwable cause,
       Description description)
       throws ReflectiveOperationException {
-    Response.ResponseBuilder builder = Response.status(description.get("status", Integer.class))
-        .entity(description.find("entity", Object.class));
-    description
-        .parts("headers")
-        .forEach(header ->
-            builder.header(header.get("name", String.class), header.get("value", String.class)));
-    Response response = builder.build();
+    Response response = response(description);
     if (type == WebApplicationException.class) {
       return new WebApplicationException(message, cause, response);
     }
@@ -57,5 +52,23 @@ final class WebExceptions {
         ? type.getConstructor(String.class, Response.class).newInstance(message, response)
         : type.getConstructor(String.class, Response.class, Throwable.class)
             .newInstance(message, response, cause);
+  }
+
+  /** The field is transient in JAX-RS 3.1 and has no setter. Setting it preserves the application's own subclass. */
+  static void restoreResponse(Throwable thrown, Description description)
+      throws ReflectiveOperationException {
+    Field field = WebApplicationException.class.getDeclaredField("response");
+    field.setAccessible(true);
+    field.set(thrown, response(description));
+  }
+
+  private static Response response(Description description) {
+    Response.ResponseBuilder builder = Response.status(description.get("status", Integer.class))
+        .entity(description.find("entity", Object.class));
+    description
+        .parts("headers")
+        .forEach(header ->
+            builder.header(header.get("name", String.class), header.get("value", String.class)));
+    return builder.build();
   }
 }

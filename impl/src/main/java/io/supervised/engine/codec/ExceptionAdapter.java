@@ -28,4 +28,12 @@ public interface ExceptionAdapter {
       @Nullable Throwable cause,
       ClassLoader loader)
       throws ReflectiveOperationException;
+
+  /** Describes what a serializable exception loses in transient fields, or returns null. A node of format level 1 ignores it. */
+  @Nullable
+  Map<String, ?> describeTransient(Throwable thrown, Predicate<Object> serializable);
+
+  /** Restores the transient fields of a deserialized exception. */
+  void restoreTransient(Throwable thrown, Map<?, ?> description, ClassLoader loader)
+      throws ReflectiveOperationException;
 }

@@ -94,11 +94,13 @@ final class ThrownReader {
 
   private @Nullable Throwable restored(byte[] serialized, @Nullable String message, Links links) {
     StreamFilter filter = new StreamFilter(forms.allowed(), serialized.length);
-    try (ThrownInput in = new ThrownInput(
-        new ByteArrayInputStream(serialized), loader, forms, filter, links.cause())) {
+    ByteArrayInputStream bytes = new ByteArrayInputStream(serialized);
+    try (ThrownInput in = new ThrownInput(bytes, loader, forms, filter, links.cause())) {
       Object read = in.readObject();
       if (read instanceof Map<?, ?> description && adapter != null) {
         read = adapter.rebuild(description, message, links.cause(), loader);
+      } else if (read instanceof Throwable thrown && bytes.available() > 0 && adapter != null) {
+        adapter.restoreTransient(thrown, (Map<?, ?>) in.readObject(), loader);
       }
       return read instanceof Throwable thrown && filter.refused() == null
           ? links.addedTo(thrown)

@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,31 +121,42 @@ final class ThrownWriter {
 
     /** The serialized form, or nothing if there is none that is small enough. */
     private byte[] serialized(Throwable thrown, ThrownParts parts) {
-      byte[] form = serialize(thrown, parts, serializedBytes);
-      if (form.length == 0) {
-        form = described(thrown, parts);
-      }
+      byte[] form = adapted(thrown, parts, serialize(List.of(thrown), parts, serializedBytes));
       serializedBytes -= form.length;
       return form;
     }
 
-    private byte[] described(Throwable thrown, ThrownParts parts) {
+    /** Appends a description to the plain serialized form, or substitutes one if that form is empty. */
+    private byte[] adapted(Throwable thrown, ThrownParts parts, byte[] plain) {
+      if (adapter == null) {
+        return plain;
+      }
+      Predicate<Object> serializable =
+          value -> serialize(List.of(value), parts, MAX_VALUE_BYTES).length > 0;
+      boolean substitute = plain.length == 0;
       try {
-        Map<String, ?> description = adapter == null
-            ? null
-            : adapter.describe(
-                thrown, value -> serialize(value, parts, MAX_VALUE_BYTES).length > 0);
-        return description == null ? new byte[0] : serialize(description, parts, serializedBytes);
+        Map<String, ?> description = substitute
+            ? adapter.describe(thrown, serializable)
+            : adapter.describeTransient(thrown, serializable);
+        if (description == null) {
+          return plain;
+        }
+        return serialize(
+            substitute ? List.of(description) : List.of(thrown, description),
+            parts,
+            serializedBytes);
       } catch (RuntimeException | LinkageError indescribable) {
-        return new byte[0];
+        return plain;
       }
     }
 
-    private byte[] serialize(Object value, ThrownParts parts, int limit) {
+    private byte[] serialize(List<?> values, ThrownParts parts, int limit) {
       Obstacle obstacle = new Obstacle();
       BoundedOutput form = new BoundedOutput(limit);
       try (ThrownOutput stream = new ThrownOutput(form, forms, obstacle, parts)) {
-        stream.writeObject(value);
+        for (Object value : values) {
+          stream.writeObject(value);
+        }
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
         return new byte[0];
       }
