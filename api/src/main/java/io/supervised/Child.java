@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While the child is starting, moving or busy, a call waits until its deadline. The default is
  * five seconds; {@link #within}, {@link Deadline} and {@code supervised.call.deadline} override it.
- * A synchronous call to an idle local child runs on the caller's thread and returns when the method
- * does, even after the deadline.
+ * A synchronous local call runs on the caller's thread if the child is idle or the caller has an
+ * active request. It then returns when the method does, even after the deadline.
  *
  * <pre>{@code
  * Child<Cart> cart = supervisor.child(Cart.class, "cart-42");

@@ -291,8 +291,8 @@ public @interface Supervised {
    * child; see {@link #restart()}. The following never crash it:
    *
    * <ul>
-   *   <li>checked exceptions, {@link SupervisedException} and Jakarta Validation's
-   *       {@code ConstraintViolationException};
+   *   <li>checked exceptions, {@link SupervisedException}, Jakarta Validation's
+   *       {@code ConstraintViolationException} and MicroProfile's {@code FaultToleranceException};
    *   <li>exceptions propagated from a call to another child;
    *   <li>the failure of a returned {@code CompletionStage};
    *   <li>any {@code Exception} of an {@link Atomic} method.
