@@ -16,11 +16,6 @@ public interface ContainerAdapter {
     return List.of();
   }
 
-  /** Whether the container itself enforces {@code @RolesAllowed} on supervised beans. */
-  default boolean enforcesRoles() {
-    return false;
-  }
-
   /** Notifies the synchronous observers of a cluster event on the current thread. */
   default void fire(BeanManager container, Object event, Annotation... qualifiers) {
     container.getEvent().select(qualifiers).fire(event);

@@ -191,7 +191,7 @@ final class Deployment {
     AllowList allowed = AllowList.of(types(), allowedClasses);
     for (SupervisedBean bean : configured) {
       String type = bean.type().getName();
-      AnnotationWarnings.log(bean.type(), rolesEnforced || adapter.enforcesRoles());
+      AnnotationWarnings.log(bean.type(), rolesEnforced);
       StateTypes.doubts(bean.type(), allowed)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
       bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));

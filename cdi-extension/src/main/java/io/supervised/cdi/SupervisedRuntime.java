@@ -198,6 +198,10 @@ public final class SupervisedRuntime {
     return requireNonNull(node, "the container has not finished discovery");
   }
 
+  public Set<String> callerRoles() {
+    return requireNonNull(calls).currentRoles();
+  }
+
   public CallerIdentity callerIdentity() {
     return requireNonNull(calls).identity();
   }

@@ -127,6 +127,11 @@ public final class CallContexts {
     };
   }
 
+  /** The roles of {@link #identity} that calls carry. */
+  public Set<String> currentRoles() {
+    return Set.copyOf(currentIdentity().roles());
+  }
+
   private Identity currentIdentity() {
     IdentityLookup users = participants().users();
     if (users == null) {

@@ -35,6 +35,8 @@ public record BeanPolicy(
 
   /** Standard interceptors reject calls with these exceptions. They are matched by name, because their APIs are optional. */
   private static final Set<String> REJECTIONS = Set.of(
+      "io.quarkus.security.ForbiddenException",
+      "io.quarkus.security.UnauthorizedException",
       "jakarta.validation.ConstraintViolationException",
       "org.eclipse.microprofile.faulttolerance.exceptions.FaultToleranceException");
 

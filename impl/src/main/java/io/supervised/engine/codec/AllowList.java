@@ -128,10 +128,11 @@ public final class AllowList {
         && archives.contains(archive(type));
   }
 
-  /** Whether a class is an exception of a Jakarta EE or MicroProfile API. */
+  /** Whether a class is an exception of a Jakarta EE, MicroProfile or Quarkus Security API. */
   public static boolean isStandardException(Class<?> type) {
     return Throwable.class.isAssignableFrom(type)
         && (type.getName().startsWith("jakarta.")
+            || type.getPackageName().equals("io.quarkus.security")
             || type.getName().startsWith("org.eclipse.microprofile."));
   }
 
