@@ -79,7 +79,7 @@ public final class StateTypes {
       return;
     } else if (Modifier.isAbstract(type.getModifiers())) {
       checkAbstract(type, path);
-    } else if (!type.isRecord() && !Serializable.class.isAssignableFrom(type)) {
+    } else if (!Serializable.class.isAssignableFrom(type) && !StateSerialization.isPlain(type)) {
       doubts.add("'" + path + "' holds " + type.getName()
           + ", which is not Serializable. Implement Serializable, or use a record");
     } else if (!hasCustomForm(type)) {
@@ -102,7 +102,7 @@ public final class StateTypes {
     }
   }
 
-  private static boolean hasCustomForm(Class<?> type) {
+  static boolean hasCustomForm(Class<?> type) {
     return Stream.of(type.getDeclaredMethods())
         .map(Method::getName)
         .anyMatch(Set.of("writeObject", "writeReplace", "writeExternal")::contains);

@@ -38,6 +38,11 @@ class ValueInput extends ObjectInputStream {
     enableResolveObject(true);
   }
 
+  @Nullable
+  Object readValue() throws IOException, ClassNotFoundException {
+    return readObject();
+  }
+
   @Override
   protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
     String name = description.getName();

@@ -14,8 +14,14 @@ final class ValueReader {
 
   private final Forms forms;
   private final ClassLoader loader;
+  private final boolean stored;
 
   ValueReader(Forms forms, ClassLoader loader) {
+    this(forms, loader, false);
+  }
+
+  ValueReader(Forms forms, ClassLoader loader, boolean stored) {
+    this.stored = stored;
     this.forms = forms;
     this.loader = loader;
   }
@@ -60,10 +66,12 @@ final class ValueReader {
     int at = objects.nextSetBit(0);
     Throwable failure = null;
     InputStream rest = in.rest();
-    try (ValueInput stream = new ValueInput(rest, loader, forms, filter)) {
+    try (ValueInput stream = stored
+        ? new StoredValueInput(rest, loader, forms, filter)
+        : new ValueInput(rest, loader, forms, filter)) {
       for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
         at = next;
-        values[at] = stream.readObject();
+        values[at] = stream.readValue();
       }
       if (rest.available() > 0) {
         throw new StreamCorruptedException(rest.available() + " bytes after the last value");

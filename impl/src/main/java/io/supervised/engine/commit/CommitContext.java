@@ -1,11 +1,17 @@
 package io.supervised.engine.commit;
 
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.state.Subject;
 import java.util.concurrent.Executor;
 
 /** What the commit of a call needs from the activation that runs it. Thread-safe. */
 public interface CommitContext {
   String childName();
+
+  /** The format level of the cluster. */
+  default int formatLevel() {
+    return FormatGate.BASELINE;
+  }
 
   /** Whether the activation is stopping or has stopped. */
   boolean isStopping();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.state.InstanceState;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.state.StateWriter;
@@ -32,6 +33,7 @@ public final class StateKeeper {
   private final CommitContext child;
   private final StateRules rules;
   private final Codec codec;
+  private final InstanceState instance;
   private final CheckpointReplication replication;
 
   /** Orders the snapshots of concurrent calls. */
@@ -59,6 +61,7 @@ public final class StateKeeper {
     this.child = child;
     this.rules = rules;
     this.codec = codec;
+    this.instance = new InstanceState(rules, child::formatLevel);
     this.replication = new CheckpointReplication(child, writer, () -> checkpoint);
   }
 
@@ -84,7 +87,7 @@ public final class StateKeeper {
 
   private void restore(Subject created) throws Exception {
     if (!checkpoint.isNone()) {
-      rules.restore(created, checkpoint, codec);
+      instance.restore(child.childName(), created, checkpoint, codec);
     }
     subject = created;
   }
@@ -110,7 +113,7 @@ public final class StateKeeper {
   private Snapshot snapshot(Codec with) throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {
-        return rules.take(requireNonNull(subject), with).begunIn(checkpoint.begun());
+        return instance.take(requireNonNull(subject), with).begunIn(checkpoint.begun());
       } catch (RuntimeException failed) {
         if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
           throw failed;
@@ -180,6 +183,11 @@ public final class StateKeeper {
     return !stale && !child.hasBackgroundWork();
   }
 
+  /** The {@code stateVersion} that a node needs to take over the child; 0 if it has nothing to hand over. */
+  public int requiredVersion() {
+    return used && !isCurrent() ? rules.version() : checkpoint.version();
+  }
+
   /** The present state, to roll back to; null if it cannot be saved. */
   @Nullable
   Snapshot savepoint() {
@@ -233,7 +241,7 @@ public final class StateKeeper {
       }
       try {
         Subject running = requireNonNull(subject);
-        if (rules.overwrite(running, savepoint, codec)) {
+        if (instance.overwrite(child.childName(), running, savepoint, codec)) {
           StateRules.invoke(running, rules.callbacks().afterRollback());
           return true;
         }

@@ -1,24 +1,35 @@
 package io.supervised.engine.state;
 
 import io.supervised.Keep;
+import io.supervised.engine.state.mapping.BeanSchema;
+import io.supervised.engine.state.mapping.DeclaredType;
+import io.supervised.engine.state.tree.Name;
+import io.supervised.engine.state.tree.NodeKind;
+import io.supervised.engine.state.tree.Shape;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The state of an object as that of its fields with {@link Keep}: each name, and behind it the value. */
+/** A state that consists of the bean's {@link Keep} fields. */
 final class KeptFields implements StateForm {
 
-  private final Map<String, Field> byName = new LinkedHashMap<>();
+  private final Field[] fields;
+  private final BeanSchema schema;
 
   KeptFields(Class<?> type) {
-    for (Field field : of(type)) {
-      field.setAccessible(true);
-      byName.put(field.getName(), field);
-    }
+    fields = of(type).toArray(Field[]::new);
+    Field.setAccessible(fields, true);
+    List<Name> names =
+        Stream.of(fields).map(field -> BeanSchema.name(field.getName(), field)).toList();
+    schema = new BeanSchema(
+        type,
+        Shape.of(NodeKind.OBJECT, KEEP).withFields(names),
+        Stream.of(fields).map(DeclaredType.of(type)::typeOf).toList());
   }
 
   /** Those of a class and of what it extends. */
@@ -51,44 +62,24 @@ final class KeptFields implements StateForm {
   }
 
   @Override
+  public BeanSchema schema() {
+    return schema;
+  }
+
+  @Override
   public @Nullable Object[] read(Subject subject) throws IllegalAccessException {
-    List<@Nullable Object> values = new ArrayList<>();
-    for (Map.Entry<String, Field> each : byName.entrySet()) {
-      values.add(each.getKey());
-      values.add(each.getValue().get(subject.target()));
+    @Nullable Object[] values = new Object[fields.length];
+    for (int at = 0; at < values.length; at++) {
+      values[at] = fields[at].get(subject.target());
     }
-    return values.toArray();
+    return values;
   }
 
   @Override
-  public void restore(Subject subject, @Nullable Object[] values, int version)
+  public void restore(Subject subject, Map<Integer, @Nullable Object> values, int version)
       throws IllegalAccessException {
-    for (int at = 0; at + 1 < values.length; at += 2) {
-      Field field = byName.get(String.valueOf(values[at]));
-      if (field != null) {
-        field.set(subject.target(), values[at + 1]);
-      }
+    for (Map.Entry<Integer, @Nullable Object> value : values.entrySet()) {
+      fields[value.getKey()].set(subject.target(), value.getValue());
     }
-  }
-
-  /** Each value by the name of its field. */
-  @Override
-  public Object asOne(@Nullable Object[] values) {
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (int at = 0; at + 1 < values.length; at += 2) {
-      fields.put(String.valueOf(values[at]), values[at + 1]);
-    }
-    return fields;
-  }
-
-  /** The share of field names that both sides have. */
-  @Override
-  public double fit(@Nullable Object[] values) {
-    int shared = 0;
-    for (int at = 0; at + 1 < values.length; at += 2) {
-      shared += byName.containsKey(String.valueOf(values[at])) ? 1 : 0;
-    }
-    int stored = values.length / 2;
-    return (double) shared / (stored + byName.size() - shared);
   }
 }

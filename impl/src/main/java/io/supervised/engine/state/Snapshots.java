@@ -1,11 +1,12 @@
 package io.supervised.engine.state;
 
-import static java.util.Objects.requireNonNull;
-
 import io.supervised.Stateful;
+import io.supervised.engine.state.mapping.BeanSchema;
+import io.supervised.engine.state.mapping.DeclaredType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.stream.Stream;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a {@link Stateful}: what it says. */
@@ -14,21 +15,23 @@ final class Snapshots implements StateForm {
   private static final Method SNAPSHOT = method("snapshot");
   private static final Method RESTORE = method("restore", Object.class, int.class);
 
-  private final Class<?> type;
+  private final BeanSchema schema;
 
   Snapshots(Class<?> type) {
-    this.type = type;
+    schema = new BeanSchema(
+        type,
+        STATEFUL,
+        List.of(DeclaredType.of(type).asSupertype(Stateful.class).argument(0)));
   }
 
   @Override
-  public double fit(@Nullable Object[] values) {
-    return values.length == 1
-            && Stream.of(type.getMethods())
-                .filter(method ->
-                    method.getName().equals(SNAPSHOT.getName()) && method.getParameterCount() == 0)
-                .allMatch(method -> method.getReturnType().isInstance(values[0]))
-        ? 1
-        : 0;
+  public BeanSchema schema() {
+    return schema;
+  }
+
+  /** Whether a bean overrides the method that receives the version. */
+  static boolean convertsVersions(Class<?> type) {
+    return Stateful.class.isAssignableFrom(type) && !List.of(type.getMethods()).contains(RESTORE);
   }
 
   private static Method method(String name, Class<?>... parameters) {
@@ -47,13 +50,10 @@ final class Snapshots implements StateForm {
   }
 
   @Override
-  public void restore(Subject subject, @Nullable Object[] values, int version)
+  public void restore(Subject subject, Map<Integer, @Nullable Object> values, int version)
       throws IllegalAccessException, InvocationTargetException {
-    subject.invoke(RESTORE, new @Nullable Object[] {values[0], version});
-  }
-
-  @Override
-  public Object asOne(@Nullable Object[] values) {
-    return requireNonNull(values[0]);
+    if (values.get(0) != null) {
+      subject.invoke(RESTORE, new @Nullable Object[] {values.get(0), version});
+    }
   }
 }

@@ -1,27 +1,36 @@
 package io.supervised.engine.state;
 
+import io.supervised.engine.state.mapping.BeanSchema;
+import io.supervised.engine.state.tree.NodeKind;
+import io.supervised.engine.state.tree.Shape;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How the state of a class's objects is read and set. Thread-safe. */
+/** How the state of a bean's instances is read and set. Thread-safe. */
 interface StateForm {
+  /** The type of a stored root that has {@code @Keep} fields. */
+  String KEEP = "@Keep";
 
-  /** The state as values; null if nothing is to be kept. */
+  /** The root of a {@code Stateful} bean. */
+  Shape STATEFUL = Shape.of(NodeKind.OBJECT, "Stateful", "snapshot");
+
+  BeanSchema schema();
+
+  /** One value for each field of the schema; null if the instance has no state. */
   @Nullable
   Object @Nullable [] read(Subject subject)
       throws IllegalAccessException, InvocationTargetException;
 
   /**
-   * Sets what was read.
+   * Sets values, by field index.
    *
-   * @param version of the class that it was read from
+   * @param version the {@code stateVersion} that the values have
    */
-  void restore(Subject subject, @Nullable Object[] values, int version)
+  void restore(Subject subject, Map<Integer, @Nullable Object> values, int version)
       throws IllegalAccessException, InvocationTargetException;
 
-  /** How much values look like those of this form, from 0 to 1. */
-  double fit(@Nullable Object[] values);
-
-  /** What was read, as its users know it. */
-  Object asOne(@Nullable Object[] values);
+  static boolean isStateful(Shape root) {
+    return root.type().equals(STATEFUL.type());
+  }
 }

@@ -16,7 +16,7 @@ interface StateMessages {
       value =
           "The state was written by version %d of the bean, and this node has version %d. It is kept, and the child waits for a node"
               + " that has at least the same")
-  NewerStateException newer(int written, int here);
+  String newer(int written, int here);
 
   @Message(
       id = 371,

@@ -1,24 +1,29 @@
 package io.supervised.engine.state;
 
-import static io.supervised.engine.state.StateMessages.MESSAGES;
-
 import io.supervised.Durability;
-import io.supervised.SerializationException;
 import io.supervised.Stateful;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.state.mapping.BeanSchema;
+import io.supervised.engine.state.mapping.MismatchException;
+import io.supervised.engine.state.tree.Name;
+import io.supervised.engine.state.tree.Shape;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the state of a bean's children is, and when it is kept. Immutable. */
+/** What the state of a bean's children is, and when it is kept. Thread-safe. */
 public final class StateRules {
-
-  private static final String STATE = "state";
 
   private final StateForm form;
   private final Durability durability;
@@ -26,6 +31,8 @@ public final class StateRules {
   private final int version;
   private final StateCallbacks callbacks;
   private final boolean checkpoints;
+  private final Optional<MigrationMethod> migration;
+  private final Set<String> reportedFields = ConcurrentHashMap.newKeySet();
 
   private StateRules(
       StateForm form,
@@ -37,6 +44,7 @@ public final class StateRules {
     this.callbacks = callbacks;
     this.checkpoints = checkpoints;
     this.form = form;
+    this.migration = MigrationMethod.of(form.schema().bean());
     this.durability = durability;
     this.interval = interval;
     this.version = version;
@@ -53,10 +61,12 @@ public final class StateRules {
     if (!hasState(type)) {
       return Optional.empty();
     }
-    StateForm form =
-        Stateful.class.isAssignableFrom(type) ? new Snapshots(type) : new KeptFields(type);
     return Optional.of(
-        new StateRules(form, StateCallbacks.of(type), durability, interval, version, true));
+        new StateRules(formOf(type), StateCallbacks.of(type), durability, interval, version, true));
+  }
+
+  private static StateForm formOf(Class<?> type) {
+    return Stateful.class.isAssignableFrom(type) ? new Snapshots(type) : new KeptFields(type);
   }
 
   /** Whether a class is {@link Stateful} or has kept fields. */
@@ -76,6 +86,10 @@ public final class StateRules {
       objections.add("is Stateful and has fields with @Keep: it can be one of both; remove one");
     }
     objections.addAll(StateCallbacks.objections(type, hasState(type)));
+    objections.addAll(MigrationMethod.objections(type, hasState(type)));
+    if (hasState(type)) {
+      objections.addAll(formOf(type).schema().objections());
+    }
     return objections;
   }
 
@@ -101,57 +115,56 @@ public final class StateRules {
     return interval;
   }
 
-  /** The state at this moment; throws whatever the code of the subject throws. */
-  public Snapshot take(Subject subject, Codec codec) throws Exception {
-    try {
-      @Nullable Object[] values = form.read(subject);
-      return values == null ? Snapshot.NONE : new Snapshot(version, codec.encode(values, STATE));
-    } catch (InvocationTargetException thrown) {
-      throw target(thrown);
-    }
+  /** The bean's {@code stateVersion}. */
+  public int version() {
+    return version;
+  }
+
+  /** Differs between releases whose state classes differ. */
+  public int fingerprint() {
+    return schema().fingerprint();
+  }
+
+  StateForm form() {
+    return form;
+  }
+
+  BeanSchema schema() {
+    return form.schema();
+  }
+
+  Optional<MigrationMethod> migration() {
+    return migration;
+  }
+
+  void reportUnknown(String child, Map<String, String> paths) {
+    paths.forEach((field, path) -> {
+      if (reportedFields.add(field)) {
+        EvolutionLog.LOG.unknownField(child, path, schema().bean().getName());
+      }
+    });
   }
 
   /**
-   * Sets a state; throws whatever the code of the subject throws.
+   * Reads a state as a start would, but without an instance of the bean.
    *
-   * @throws NewerStateException if a newer version wrote it
+   * @return the paths of the stored fields that this release lacks
+   * @throws UnreadableStateException if the state does not fit
    */
-  public void restore(Subject subject, Snapshot state, Codec codec) throws Exception {
-    if (state.version() > version) {
-      throw MESSAGES.newer(state.version(), version);
-    }
+  public Collection<String> check(String child, Snapshot state, Codec codec) {
     try {
-      byte[] bytes = state.bytes();
-      @Nullable Object[] values = codec.decode(bytes, 0, bytes.length, STATE);
-      form.restore(subject, values, state.version());
-    } catch (InvocationTargetException thrown) {
-      throw target(thrown);
+      return new StateDecoder(this, codec).decode(state).unknownFields().values();
+    } catch (MismatchException mismatch) {
+      throw unreadable(child, state, mismatch);
     }
   }
 
-  /**
-   * Sets the state of an instance that is in use; throws whatever the code of the subject throws.
-   *
-   * @return false if the instance has another state afterwards: {@link Stateful#restore} may add to what the instance holds
-   */
-  public boolean overwrite(Subject subject, Snapshot state, Codec codec) throws Exception {
-    if (state.isNone()) {
-      return false;
-    }
-    restore(subject, state, codec);
-    if (form instanceof KeptFields) {
-      return true;
-    }
-    Snapshot result = take(subject, codec);
-    return result.hasSameContent(state)
-        || (!result.isNone() && haveEqualCopies(result, state, codec));
-  }
-
-  /** Hash tables serialize their capacity, so a copy of one need not have its bytes. */
-  private boolean haveEqualCopies(Snapshot one, Snapshot other, Codec codec) throws Exception {
-    return Arrays.equals(
-        codec.encode(new Object[] {value(one, codec)}, STATE),
-        codec.encode(new Object[] {value(other, codec)}, STATE));
+  static UnreadableStateException unreadable(
+      String child, Snapshot state, MismatchException mismatch) {
+    UnreadableStateException unreadable = new UnreadableStateException(
+        EvolutionLog.LOG.unreadable(child, String.valueOf(mismatch.getMessage())), state.version());
+    Stream.of(mismatch.getSuppressed()).forEach(unreadable::addSuppressed);
+    return unreadable;
   }
 
   /** Invokes callbacks of the subject; throws whatever they throw. */
@@ -169,9 +182,20 @@ public final class StateRules {
    * A state as a value: what {@link Stateful#snapshot} has returned, or the values of all fields with {@link io.supervised.Keep} by their
    * names.
    */
-  public Object value(Snapshot state, Codec codec) throws Exception {
-    byte[] bytes = state.bytes();
-    return form.asOne(codec.decode(bytes, 0, bytes.length, STATE));
+  public Object value(Snapshot state, Codec codec) {
+    StateDecoder decoder = new StateDecoder(this, codec);
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    try {
+      fields.putAll(decoder.legacy().asWritten(decoder.document(state).root()));
+    } catch (MismatchException otherClasses) {
+      decoder
+          .decode(state)
+          .values()
+          .forEach((at, value) -> fields.put(schema().root().fields().get(at).current(), value));
+    }
+    return form instanceof Snapshots
+        ? Objects.requireNonNullElse(fields.get("snapshot"), fields)
+        : fields;
   }
 
   /** How much a state looks like one of this bean, from 0 to 1. One that cannot be read fits no bean. */
@@ -180,13 +204,24 @@ public final class StateRules {
       return form instanceof Snapshots ? 1 : 0;
     }
     try {
-      return form.fit(codec.decode(state.bytes(), 0, state.bytes().length, STATE));
-    } catch (SerializationException unreadable) {
+      Shape stored = new StateDecoder(this, codec).document(state).root().shape();
+      if (form instanceof Snapshots) {
+        return StateForm.isStateful(stored)
+                && schema().types().get(0).raw().isInstance(value(state, codec))
+            ? 1
+            : 0;
+      }
+      List<Name> local = schema().root().fields();
+      long common = stored.fields().stream()
+          .filter(field -> local.stream().anyMatch(field::matches))
+          .count();
+      return (double) common / (stored.fields().size() + local.size() - common);
+    } catch (MismatchException | UnreadableStateException unreadable) {
       return 0;
     }
   }
 
-  private static Exception target(InvocationTargetException thrown) {
+  static Exception target(InvocationTargetException thrown) {
     Throwable target = thrown.getTargetException();
     if (target instanceof Error error) {
       throw error;

@@ -1,0 +1,31 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.FIELD;
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Lists the names that earlier releases used for a field, record component, enum constant or class in a child's state, or for a
+ * {@link Supervised} bean.
+ *
+ * <p>A value stored under a former name is read under the current one. The former names are stored with the state, so the earlier
+ * release still finds the value after a rollback.
+ *
+ * <p>A bean claims the children of all its former names. The cluster continues to identify the bean and its declared children by the first
+ * former name, so that two releases never run the same singleton twice. Configuration keys use the current name.
+ */
+@Documented
+@Retention(RUNTIME)
+@Target({FIELD, TYPE})
+public @interface FormerNames {
+  /**
+   * The former names, oldest first: simple or binary names for a class, {@link Supervised#name() bean names} for a bean.
+   *
+   * @return names that no other field, constant or bean uses
+   */
+  String[] value();
+}

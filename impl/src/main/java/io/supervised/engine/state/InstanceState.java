@@ -1,0 +1,152 @@
+package io.supervised.engine.state;
+
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.state.mapping.MismatchException;
+import io.supervised.engine.state.tree.StateDocument;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Takes and restores the snapshots of one activation. Methods throw whatever the code of the bean throws. Thread-safe. */
+public final class InstanceState {
+  private final StateRules rules;
+  private final FormatGate formats;
+  private volatile StateEncoder encoder;
+
+  /** A state of format 2 stays so in a cluster that was restarted at level 1, because format 1 cannot hold all of it. */
+  private volatile boolean wasDocument;
+
+  private volatile @Nullable Baseline baseline;
+
+  /**
+   * Lets a state keep its lower {@code stateVersion} until it changes, so that the earlier release can still read it.
+   *
+   * @param restored the state of the instance after the restore
+   * @param saved what is saved in its place
+   */
+  private record Baseline(Snapshot restored, Snapshot saved) {}
+
+  public InstanceState(StateRules rules, FormatGate formats) {
+    this.rules = rules;
+    this.formats = formats;
+    this.encoder = new StateEncoder(rules.schema(), null);
+  }
+
+  public Snapshot take(Subject subject, Codec codec) throws Exception {
+    @Nullable Object[] values = read(subject);
+    Baseline before = baseline;
+    boolean legacy = writesLegacy();
+    if (before != null || !legacy || values == null) {
+      Snapshot state = document(values, codec);
+      if (before != null && state.hasSameContent(before.restored())) {
+        return before.saved();
+      } else if (!legacy || values == null) {
+        return state;
+      }
+    }
+    return new Snapshot(rules.version(), encoder.encodeLegacy(values, codec));
+  }
+
+  private boolean writesLegacy() {
+    return !wasDocument && !formats.allows(2);
+  }
+
+  private @Nullable Object @Nullable [] read(Subject subject) throws Exception {
+    try {
+      return rules.form().read(subject);
+    } catch (InvocationTargetException thrown) {
+      throw StateRules.target(thrown);
+    }
+  }
+
+  private Snapshot document(@Nullable Object @Nullable [] values, Codec codec) {
+    return values == null && !encoder.hasSections()
+        ? Snapshot.NONE
+        : new Snapshot(
+            rules.version(),
+            encoder.encode(rules.schema().root(), values == null ? new Object[1] : values, codec));
+  }
+
+  /**
+   * Sets the state of an instance.
+   *
+   * @throws UnreadableStateException if it does not fit this release; the instance is then unchanged
+   */
+  public void restore(String child, Subject subject, Snapshot state, Codec codec) throws Exception {
+    wasDocument |= StateDocument.isDocument(state.bytes());
+    Baseline before = baseline;
+    // A rollback must also reset the fields that the old version lacks.
+    Snapshot source =
+        before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
+    StateDecoder.Decoded decoded = decode(child, source, codec);
+    rules.reportUnknown(child, decoded.unknownFields());
+    encoder = new StateEncoder(rules.schema(), decoded);
+    try {
+      rules.form().restore(subject, decoded.values(), decoded.version());
+    } catch (InvocationTargetException thrown) {
+      throw StateRules.target(thrown);
+    }
+    if (source.version() < rules.version() && !source.isNone()) {
+      baseline = baseline(subject, state, decoded, codec);
+    }
+  }
+
+  private StateDecoder.Decoded decode(String child, Snapshot state, Codec codec) {
+    StateDecoder decoder = new StateDecoder(rules, codec);
+    try {
+      StateDecoder.Decoded decoded = decoder.decode(state);
+      if (decoded.unknown() != null && writesLegacy()) {
+        var unused = decoder
+            .legacy()
+            .asWritten(decoded.unknown().ofRoot()); // or no snapshot could be written
+      }
+      return decoded;
+    } catch (MismatchException mismatch) {
+      throw StateRules.unreadable(child, state, mismatch);
+    }
+  }
+
+  private @Nullable Baseline baseline(
+      Subject subject, Snapshot stored, StateDecoder.Decoded decoded, Codec codec) {
+    try {
+      Snapshot restored = document(read(subject), codec);
+      // The initial value of a new field may be random. It is a compatible change, so it is saved
+      // under the old version.
+      boolean extended = rules.form() instanceof KeptFields
+          && decoded.version() == stored.version()
+          && !decoded.missingFields().isEmpty()
+          && !writesLegacy();
+      return new Baseline(
+          restored, extended ? new Snapshot(stored.version(), restored.bytes()) : stored);
+    } catch (Exception noSnapshotYet) {
+      return null; // reported by the next checkpoint
+    }
+  }
+
+  /**
+   * Sets the state of an instance that is in use.
+   *
+   * @return false if the instance has another state afterwards: {@link io.supervised.Stateful#restore} may add to what it holds
+   */
+  public boolean overwrite(String child, Subject subject, Snapshot state, Codec codec)
+      throws Exception {
+    if (state.isNone()) {
+      return false;
+    }
+    restore(child, subject, state, codec);
+    if (rules.form() instanceof KeptFields) {
+      return true;
+    }
+    Snapshot result = take(subject, codec);
+    return result.hasSameContent(state)
+        || (!result.isNone()
+            && Arrays.equals(copy(child, result, codec), copy(child, state, codec)));
+  }
+
+  /** Java serialization includes the capacity of hash tables, so only copies are comparable. */
+  private byte[] copy(String child, Snapshot state, Codec codec) {
+    return new StateEncoder(rules.schema(), null)
+        .encode(decode(child, state, codec).values(), codec);
+  }
+}

@@ -1,0 +1,133 @@
+package io.supervised.engine.state;
+
+import io.supervised.SerializationException;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.state.mapping.BeanSchema;
+import io.supervised.engine.state.mapping.JsonReader;
+import io.supervised.engine.state.mapping.JsonWriter;
+import io.supervised.engine.state.mapping.MismatchException;
+import io.supervised.engine.state.mapping.PlainTree;
+import io.supervised.engine.state.tree.LimitExceededException;
+import io.supervised.engine.state.tree.Name;
+import io.supervised.engine.state.tree.NodeKind;
+import io.supervised.engine.state.tree.Shape;
+import io.supervised.engine.state.tree.StateDocument;
+import io.supervised.engine.state.tree.TreeNode;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Shows a state as JSON, and validates an edited copy. All methods throw {@link IllegalArgumentException}, without stored values. */
+public final class StateJson {
+  private static final String UNREADABLE = "@unreadable";
+
+  private StateJson() {}
+
+  /** Needs no class of the application. A state of format 1 does not say which values are secret, so none is shown. */
+  public static String show(Snapshot state) {
+    if (!StateDocument.isDocument(state.bytes())) {
+      return state.isNone() ? "{}" : "{\"@format\":1}";
+    }
+    return shown(() -> StateDecoder.parse(state.bytes()), Set.of());
+  }
+
+  /** Also reads format 1, and masks the fields that have become secret since the state was written. */
+  public static String show(Snapshot state, StateRules rules, Codec codec) {
+    return shown(
+        () -> current(state, new StateDecoder(rules, codec)), rules.schema().secretNames());
+  }
+
+  private static String shown(Supplier<StateDocument> document, Set<String> secretNames) {
+    try {
+      return new JsonWriter(document.get().root(), secretNames).json();
+    } catch (MismatchException | UnreadableStateException | UncheckedIOException unreadable) {
+      throw EvolutionLog.LOG.notShown(String.valueOf(unreadable.getMessage()));
+    }
+  }
+
+  /** Unreadable bytes are shown as the reason, so that an operator can still replace them. */
+  private static StateDocument current(Snapshot state, StateDecoder decoder) {
+    try {
+      return decoder.document(state);
+    } catch (MismatchException unreadable) {
+      Shape root = decoder.rules().schema().root().withFields(List.of(Name.of(UNREADABLE)));
+      return new StateDocument(new TreeNode(root, unreadable.getMessage()), Map.of());
+    }
+  }
+
+  /**
+   * Returns the state that an edited copy of {@code current} describes, with the same version. Placeholders keep their values. Runs
+   * constructors and the migration, but no method of a bean instance.
+   */
+  public static Snapshot parse(
+      String json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
+    StateDecoder decoder = new StateDecoder(rules, codec);
+    int version = current.isNone() ? rules.version() : current.version();
+    boolean legacy = !formats.allows(2) && !StateDocument.isDocument(current.bytes());
+    try {
+      decoder.checkVersion(current);
+      StateDocument before = current(current, decoder);
+      Set<String> names = fieldNames(before.root());
+      Map<?, ?> fields =
+          JsonReader.read(json, new JsonWriter(before.root(), rules.schema().secretNames()));
+      TreeNode root =
+          new PlainTree(rules.schema(), decoder.serialization()).close(fields, before.root());
+      boolean migrates = decoder.migrates(version);
+      if (!migrates) { // lets an operator convert between @Keep and Stateful
+        root.set(rules.schema().root().withFields(root.shape().fields()), root.values(), 0);
+      }
+      StateDocument edited = new StateDocument(root, before.sections());
+      byte[] unmigrated = migrates ? edited.write(decoder.serialization().maxBytes()) : null;
+      StateDecoder.Decoded decoded = decoder.decode(edited, version, true);
+      checkFields(decoded, names, !migrates && !before.root().type().equals(root.type()));
+      return unmigrated != null && !legacy
+          ? new Snapshot(version, unmigrated, current.begun())
+          : new Snapshot(
+              decoded.version(), encode(decoded, rules.schema(), codec, legacy), current.begun());
+    } catch (LimitExceededException exceeded) {
+      throw EvolutionLog.LOG.invalidJson("it exceeds supervised.state.max-size");
+    } catch (MismatchException | UnreadableStateException | SerializationException invalid) {
+      throw EvolutionLog.LOG.invalidJson(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  private static Set<String> fieldNames(TreeNode root) {
+    return root.reachable(true).stream()
+        .filter(node -> node.kind() == NodeKind.OBJECT)
+        .flatMap(node -> node.shape().fields().stream())
+        .map(Name::current)
+        .filter(name -> !name.equals(UNREADABLE))
+        .collect(Collectors.toSet());
+  }
+
+  /** A misspelled or deleted name would reset a field. Only the differences that the current state has already are accepted. */
+  private static void checkFields(
+      StateDecoder.Decoded decoded, Set<String> before, boolean otherForm) {
+    decoded.unknownFields().forEach((name, path) -> {
+      if (otherForm || !before.contains(name)) {
+        throw new MismatchException("this release has no field '" + path + "'");
+      }
+    });
+    decoded.missingFields().forEach((name, path) -> {
+      if (before.contains(name)) {
+        throw new MismatchException("the field '" + path + "' is missing");
+      }
+    });
+  }
+
+  private static byte[] encode(
+      StateDecoder.Decoded decoded, BeanSchema schema, Codec codec, boolean legacy) {
+    StateEncoder encoder = new StateEncoder(schema, decoded);
+    if (!legacy) {
+      return encoder.encode(decoded.values(), codec);
+    } else if (decoded.values().size() < schema.types().size()) {
+      throw new MismatchException(
+          "the fields " + decoded.missingFields().values() + " are missing");
+    }
+    return encoder.encodeLegacy(decoded.values().values().toArray(), codec);
+  }
+}

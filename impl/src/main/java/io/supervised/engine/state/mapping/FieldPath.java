@@ -1,0 +1,46 @@
+package io.supervised.engine.state.mapping;
+
+import io.supervised.engine.state.tree.Shape;
+import org.jspecify.annotations.Nullable;
+
+/** The position of a traversal, such as {@code order.lines[3].price}. Map entries are numbered, because keys are data. */
+final class FieldPath {
+  private static final int MAX_LENGTH = 120;
+
+  private final @Nullable FieldPath parent;
+  private final Shape shape;
+  private final int depth;
+  private int index;
+
+  FieldPath(@Nullable FieldPath parent, Shape shape) {
+    this.parent = parent;
+    this.shape = shape;
+    this.depth = parent == null ? 1 : parent.depth + 1;
+  }
+
+  /** Moves this path to a value of its node. */
+  FieldPath at(int value) {
+    index = value;
+    return this;
+  }
+
+  int depth() {
+    return depth;
+  }
+
+  @Override
+  public String toString() {
+    String start = parent == null ? "" : parent.toString();
+    int element = index - shape.fields().size();
+    if (start.length() > MAX_LENGTH) {
+      return start.substring(0, MAX_LENGTH) + "...";
+    } else if (element < 0) {
+      return (parent == null ? "" : start + ".") + shape.fields().get(index).current();
+    }
+    return switch (shape.kind()) {
+      case LIST -> start + "[" + element + "]";
+      case MAP -> start + "[" + element / 2 + (element % 2 == 0 ? "].key" : "]");
+      default -> start;
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** State format 2: a self-describing tree and its CBOR encoding. Needs no class of the application. */
+@NullMarked
+package io.supervised.engine.state.tree;
+
+import org.jspecify.annotations.NullMarked;
