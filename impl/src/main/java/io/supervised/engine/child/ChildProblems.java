@@ -58,6 +58,11 @@ public final class ChildProblems {
         Thrown.text(cause));
   }
 
+  /** The start has failed here but moves on to another node, so callers keep waiting. */
+  void relocating(String child, SupervisedBean bean, Throwable cause) {
+    add(starts, child, child, bean.name(), false, Thrown.text(cause));
+  }
+
   synchronized void started(String child) {
     starts.remove(child);
   }

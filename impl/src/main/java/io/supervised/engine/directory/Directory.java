@@ -19,6 +19,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -182,6 +183,11 @@ public final class Directory {
   /** What a child was started from: what was stored, or what its bean declares. */
   public Optional<StoredSpec> specOf(String name) {
     return registry.of(name).flatMap(this::specOf);
+  }
+
+  /** As {@link RegistryLookup#stateVersion}. */
+  public int stateVersion(String name) {
+    return new RegistryLookup(registry, names::homeOf).stateVersion(name);
   }
 
   private Optional<StoredSpec> specOf(ChildEntry entry) {

@@ -7,6 +7,7 @@ import io.supervised.Constraint.OnNode;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.Constraint.WithLabels;
 import io.supervised.RestartLimit;
+import io.supervised.engine.bean.BeanNames;
 import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
@@ -114,7 +115,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
   /** What a user would have said; empty if the bean is not known here. */
   public Optional<ChildSpec<?>> specification(String name, StoredSpec stored) {
     return beans.stream()
-        .filter(bean -> bean.name().equals(stored.bean()))
+        .filter(bean -> BeanNames.all(bean).contains(stored.bean()))
         .findFirst()
         .map(bean -> specification(name, stored, bean));
   }

@@ -11,6 +11,7 @@ import io.supervised.engine.log.OperationLog;
 import io.supervised.engine.placement.BeanLabels;
 import io.supervised.engine.placement.ConstraintText;
 import io.supervised.engine.placement.PlacementOptions;
+import io.supervised.engine.placement.StateLabel;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ public record MoveRules(
     directory.specOf(child).ifPresent(spec -> {
       checkPlace(child, spec.constraint());
       checkBean(child, node, spec.bean());
+      checkVersion(child, node, spec.bean());
     });
     List<String> neighbours = directory.near(child);
     if (!neighbours.isEmpty()) {
@@ -64,6 +66,19 @@ public record MoveRules(
         .filter(target -> BeanLabels.lacks(target, bean))
         .ifPresent(target -> {
           throw BeanLog.LOG.nodeWithoutBean(child, node, bean);
+        });
+  }
+
+  private void checkVersion(String child, String node, String bean) {
+    state
+        .get()
+        .memberNamed(node)
+        .flatMap(target -> StateLabel.of(target, bean))
+        .ifPresent(release -> {
+          int stored = directory.stateVersion(child);
+          if (stored > release.version()) {
+            throw ReleaseMessages.MESSAGES.olderNode(child, stored, node, release.version());
+          }
         });
   }
 

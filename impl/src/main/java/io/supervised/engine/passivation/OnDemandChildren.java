@@ -2,6 +2,7 @@ package io.supervised.engine.passivation;
 
 import io.supervised.ChildSpec;
 import io.supervised.StartResult;
+import io.supervised.engine.bean.BeanNames;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.ChildHost;
@@ -106,8 +107,9 @@ public final class OnDemandChildren {
   /** The bean of a passivated child of this node's segments. */
   public Optional<SupervisedBean> passivatedBean(String child) {
     return passivatedSpec(child)
-        .flatMap(spec ->
-            beans.stream().filter(bean -> bean.name().equals(spec.bean())).findFirst());
+        .flatMap(spec -> beans.stream()
+            .filter(bean -> BeanNames.all(bean).contains(spec.bean()))
+            .findFirst());
   }
 
   private Stream<SupervisedBean> candidates(String child) {

@@ -40,7 +40,9 @@ public final class BeanLabels {
   /** The bean, if that is all that the constraint asks for. */
   public static Optional<String> beanIn(Constraint constraint) {
     return constraint instanceof WithLabels with && with.labels().size() == 1
-        ? beans(with.labels()).stream().findFirst()
+        ? beans(with.labels()).stream()
+            .findFirst()
+            .or(() -> StateLabel.parse(with.labels().iterator().next()).map(StateLabel::bean))
         : Optional.empty();
   }
 
@@ -66,5 +68,10 @@ public final class BeanLabels {
   /** Whether a node has no such bean. */
   public static boolean lacks(Member member, String bean) {
     return !member.labels().contains(label(bean));
+  }
+
+  /** What a node must satisfy to run a child. A {@link StateLabel} is a preference, which requires only the bean. */
+  public static Constraint required(Constraint constraint) {
+    return beanIn(constraint).map(BeanLabels::where).orElse(constraint);
   }
 }

@@ -34,11 +34,18 @@ public record PlacementOptions(Set<String> labels, Set<String> eligible) {
     return new PlacementOptions(all, eligible);
   }
 
+  /** The same for a node with these releases of state classes. */
+  public PlacementOptions announcing(Collection<StateLabel> states) {
+    Set<String> all = new HashSet<>(labels);
+    states.forEach(state -> all.add(state.text()));
+    return new PlacementOptions(all, eligible);
+  }
+
   /** Whether a child may run on the node that has these options, if its segment is there. */
   public boolean suit(String node, StoredSpec spec) {
     return spec.constraint().equals(StoredSpec.ANYWHERE)
         || ConstraintText.ruling(spec.constraint())
-            .filter(where -> PlacementGroups.suits(where, node, labels))
+            .filter(where -> PlacementGroups.suits(BeanLabels.required(where), node, labels))
             .isPresent();
   }
 

@@ -28,4 +28,9 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
         ? TombstoneHorizon.NONE
         : registry.horizon(key(segment, TombstoneHorizon.NAME));
   }
+
+  /** The {@code stateVersion} of a child's saved state; 0 if it has none. */
+  public int stateVersion(String child) {
+    return state(child).map(kept -> kept.state().version()).orElse(0);
+  }
 }

@@ -2,7 +2,7 @@ package io.supervised.engine.state;
 
 import io.supervised.engine.format.FormatGate;
 
-/** What an activation needs to know about the releases of the other members. Thread-safe; no method blocks. */
+/** What an activation needs to know about the releases of the other members. Thread-safe. */
 public interface Rollout extends FormatGate {
   /** For a node that knows no other members. */
   Rollout NONE = () -> BASELINE;
@@ -12,7 +12,7 @@ public interface Rollout extends FormatGate {
     return false;
   }
 
-  /** Starts to move a child whose state this node cannot read; false if no other release is left to try. */
+  /** Starts to move a child whose state this node cannot read; false if no other release is left to try. May block. */
   default boolean relocate(String child, String bean, int version) {
     return false;
   }

@@ -1,0 +1,176 @@
+package io.supervised.junit;
+
+import io.supervised.Supervised;
+import io.supervised.engine.backup.BackupReader;
+import io.supervised.engine.bean.BeanNames;
+import io.supervised.engine.codec.AllowList;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.rollout.UnclaimedStates;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateRules;
+import io.supervised.engine.state.UnreadableStateException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.annotation.Annotation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Checks in a unit test that the states in a backup load with the current classes. It starts no container and creates no bean, so
+ * constructors of state classes and migrations run, but {@code Stateful.restore} does not. Immutable.
+ *
+ * <pre>{@code
+ * BackupCheck.of(Order.class, Cart.class).assertLoads(Path.of("src/test/resources/shop.backup"));
+ * }</pre>
+ */
+public final class BackupCheck {
+  private static final int MAX_BYTES = 256 << 20;
+  private static final int MAX_LISTED = 20;
+
+  private final List<Class<?>> types;
+  private final List<String> allowed;
+  private final List<String> ignored;
+
+  /**
+   * The result of a check that has passed.
+   *
+   * @param states how many states were loaded
+   * @param unknownFields the stored fields that the classes lack, as {@code bean: path}; a rename without {@code @FormerNames} shows here
+   */
+  public record Result(long states, Set<String> unknownFields) {}
+
+  private BackupCheck(List<Class<?>> types, List<String> allowed, List<String> ignored) {
+    this.types = types;
+    this.allowed = allowed;
+    this.ignored = ignored;
+  }
+
+  /** Returns a check for the application's {@code @Supervised} classes. */
+  public static BackupCheck of(Class<?>... beans) {
+    return new BackupCheck(List.of(beans), List.of(), List.of());
+  }
+
+  /** Returns this check with the patterns of {@code supervised.serialization.allow}. */
+  public BackupCheck allowing(String... patterns) {
+    return new BackupCheck(types, List.of(patterns), ignored);
+  }
+
+  /** Returns this check without the states of the beans with these names. */
+  public BackupCheck ignoring(String... beans) {
+    return new BackupCheck(types, allowed, List.of(beans));
+  }
+
+  /**
+   * Loads each state of a backup.
+   *
+   * @throws AssertionError if a state does not fit or no bean claims it; names the first 20 children with field path and types
+   * @throws IllegalArgumentException if the file is no complete backup, or a class is no valid supervised bean
+   * @throws UncheckedIOException if the file cannot be read
+   */
+  public Result assertLoads(Path backup) {
+    Run run = new Run();
+    try (InputStream in = Files.newInputStream(backup)) {
+      BackupReader.read(in, run::check);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    if (run.failed > 0) {
+      throw new AssertionError(
+          run.failed + " states in " + backup + " do not load:" + run.failures);
+    }
+    return new Result(run.loaded, Collections.unmodifiableSet(run.unknown));
+  }
+
+  private static Supervised annotation(Class<?> type) {
+    return Stream.<Class<?>>concat(
+            Stream.of(type), Stream.of(type.getAnnotations()).map(Annotation::annotationType))
+        .flatMap(annotated -> Stream.ofNullable(annotated.getAnnotation(Supervised.class)))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(type.getName() + " is not @Supervised"));
+  }
+
+  private final class Run {
+    private final Map<String, StateRules> beans = new TreeMap<>();
+    private final Set<String> unknown = new TreeSet<>();
+    private final StringBuilder failures = new StringBuilder();
+    private final Codec codec;
+    private long loaded;
+    private long failed;
+
+    Run() {
+      types.forEach(this::add);
+      ClassLoader loader =
+          types.isEmpty() ? BackupCheck.class.getClassLoader() : types.get(0).getClassLoader();
+      AllowList classes = AllowList.of(
+              Stream.concat(types.stream(), Stream.of(Registrar.class)).toList(), allowed)
+          .withExceptionsBeside(types)
+          .withExceptions(types.stream()
+              .flatMap(type -> Stream.of(annotation(type).keepOn()))
+              .toList());
+      codec = new Codec(classes, loader, MAX_BYTES, io.supervised.engine.codec.References.NONE);
+    }
+
+    private void add(Class<?> type) {
+      Supervised annotation = annotation(type);
+      List<String> objections = StateRules.objections(type);
+      if (!objections.isEmpty()) {
+        throw new IllegalArgumentException(type.getName() + ": " + String.join("; ", objections));
+      }
+      StateRules.of(type, annotation.durability(), Duration.ZERO, annotation.stateVersion())
+          .ifPresent(rules -> Stream.concat(
+                  Stream.of(BeanNames.declared(type, annotation.name())), BeanNames.former(type))
+              .forEach(name -> beans.put(name, rules)));
+    }
+
+    void check(SavedChild child) {
+      Snapshot state = child.readState().map(DesiredState.Kept::state).orElse(Snapshot.NONE);
+      if (state.isNone()) {
+        return;
+      }
+      String bean = UnclaimedStates.beanOf(child.readEntry()).orElseGet(() -> bestFit(state));
+      StateRules rules = beans.get(bean);
+      if (ignored.contains(bean)) {
+        return;
+      } else if (rules == null) {
+        fail(
+            child,
+            "none of the classes is a bean '" + bean
+                + "' with state. Pass its class, add @FormerNames, or ignore it");
+        return;
+      }
+      try {
+        rules
+            .check(child.name(), state, codec)
+            .forEach(path -> unknown.add(bean + ": " + path.replaceAll("\\[\\d+]", "[]")));
+        loaded++;
+      } catch (UnreadableStateException unreadable) {
+        fail(child, String.valueOf(unreadable.getMessage()));
+      }
+    }
+
+    /** Release d8b219a did not record the bean of a passivated child. */
+    private String bestFit(Snapshot state) {
+      TreeMap<Double, String> byFit = new TreeMap<>(Map.of(0.0, "unknown"));
+      beans.forEach((name, rules) -> byFit.putIfAbsent(rules.fit(state, codec), name));
+      return byFit.lastEntry().getValue();
+    }
+
+    private void fail(SavedChild child, String reason) {
+      if (failed++ < MAX_LISTED) {
+        failures.append("\n  ").append(child.name()).append(": ").append(reason);
+      }
+    }
+  }
+}
