@@ -1,8 +1,11 @@
 package io.supervised.junit;
 
+import io.supervised.Child;
 import io.supervised.Supervised;
 import io.supervised.engine.backup.BackupReader;
 import io.supervised.engine.bean.BeanNames;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.registry.DesiredState;
@@ -12,6 +15,7 @@ import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.state.UnreadableStateException;
+import io.supervised.engine.stub.StubClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -101,6 +105,12 @@ public final class BackupCheck {
         .orElseThrow(() -> new IllegalArgumentException(type.getName() + " is not @Supervised"));
   }
 
+  private static <T> Child<T> detached(Class<T> type, String name) {
+    return new ChildReference<>(StubClass.of(type), name, name, child -> {
+      throw new IllegalStateException("A backup check cannot call child '" + child + "'");
+    });
+  }
+
   private final class Run {
     private final Map<String, StateRules> beans = new TreeMap<>();
     private final Set<String> unknown = new TreeSet<>();
@@ -119,7 +129,8 @@ public final class BackupCheck {
           .withExceptions(types.stream()
               .flatMap(type -> Stream.of(annotation(type).keepOn()))
               .toList());
-      codec = new Codec(classes, loader, MAX_BYTES, io.supervised.engine.codec.References.NONE);
+      codec =
+          new Codec(classes, loader, MAX_BYTES, new ChildReferences(types, BackupCheck::detached));
     }
 
     private void add(Class<?> type) {

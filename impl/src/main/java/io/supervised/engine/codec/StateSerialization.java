@@ -76,10 +76,14 @@ public record StateSerialization(Codec codec) {
   /** As {@link Codec#encode}, and passes each serialized object to an observer. */
   public byte[] encode(Object value, String path, Consumer<Object> observer) {
     References observing = new References() {
+      private @Nullable Object componentNames;
+
       @Override
       public @Nullable Reference of(Object object) {
         Reference reference = references().of(object);
-        if (reference == null) {
+        if (object instanceof RecordShape shape) {
+          componentNames = shape.names(); // the codec's own array, which all frames share
+        } else if (reference == null && object != componentNames) {
           observer.accept(object);
         }
         return reference;

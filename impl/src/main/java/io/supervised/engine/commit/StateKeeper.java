@@ -189,8 +189,7 @@ public final class StateKeeper {
   }
 
   /** The present state, to roll back to; null if it cannot be saved. */
-  @Nullable
-  Snapshot savepoint() {
+  public @Nullable Snapshot savepoint() {
     return isCurrent() || tryCheckpoint() ? checkpoint : null;
   }
 
@@ -288,6 +287,20 @@ public final class StateKeeper {
       var unused = replication.write();
     }
     freeze();
+  }
+
+  /**
+   * Makes an operator's state the final checkpoint and replicates it. The caller then reloads the child.
+   *
+   * @return empty if the checkpoint is final or no longer the expected one, which a concurrent call can cause
+   */
+  public synchronized Optional<CompletableFuture<WriteOutcome>> replace(
+      Snapshot expected, Snapshot next) {
+    if (!expected.hasSameContent(checkpoint) || !setCheckpoint(next.begunIn(checkpoint.begun()))) {
+      return Optional.empty();
+    }
+    freeze();
+    return Optional.of(replication.write());
   }
 
   boolean isFrozen() {

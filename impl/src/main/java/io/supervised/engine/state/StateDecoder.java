@@ -97,7 +97,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
     }
   }
 
-  void checkVersion(Snapshot state) {
+  private void checkVersion(Snapshot state) {
     if (state.version() > rules.version()) {
       throw new NewerStateException(
           StateMessages.MESSAGES.newer(state.version(), rules.version()), state.version());

@@ -60,16 +60,15 @@ public final class StateJson {
   }
 
   /**
-   * Returns the state that an edited copy of {@code current} describes, with the same version. Placeholders keep their values. Runs
+   * Returns the state that an edited copy of {@code current} describes, with the same version, or the bean's if that is lower. Placeholders keep their values. Runs
    * constructors and the migration, but no method of a bean instance.
    */
   public static Snapshot parse(
       String json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
     StateDecoder decoder = new StateDecoder(rules, codec);
-    int version = current.isNone() ? rules.version() : current.version();
+    int version = current.isNone() ? rules.version() : Math.min(current.version(), rules.version());
     boolean legacy = !formats.allows(2) && !StateDocument.isDocument(current.bytes());
     try {
-      decoder.checkVersion(current);
       StateDocument before = current(current, decoder);
       Set<String> names = fieldNames(before.root());
       Map<?, ?> fields =

@@ -86,7 +86,8 @@ public final class JsonReader {
       require(in.nextToken() == JsonToken.END_OBJECT, name + " is not the last member");
       return special;
     }
-    Map<Object, @Nullable Object> members = members(define(id, new LinkedHashMap<>()), false);
+    Map<Object, @Nullable Object> members =
+        members(define(id, new LinkedHashMap<Object, @Nullable Object>()), false);
     if (members.containsKey(PlainTree.TYPE) || id != null) {
       return members;
     }
@@ -101,7 +102,7 @@ public final class JsonReader {
       case JsonWriter.REFERENCE ->
         Optional.ofNullable(byId.get(nextScalar()))
             .orElseThrow(() -> error("@ref has no earlier @id"));
-      case JsonWriter.ITEMS -> nextArray(define(id, new ArrayList<>()));
+      case JsonWriter.ITEMS -> nextArray(define(id, new ArrayList<@Nullable Object>()));
       case JsonWriter.ENTRIES -> {
         PlainTree.Entries entries = define(id, new PlainTree.Entries(new ArrayList<>()));
         require(nextArray(entries.values()).size() % 2 == 0, "@entries has a key without a value");

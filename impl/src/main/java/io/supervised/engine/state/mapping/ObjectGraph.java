@@ -41,12 +41,12 @@ final class ObjectGraph {
   }
 
   /** Records that an object is part of the serial form of {@code owner}. */
-  void serialized(Object object, Object owner) {
+  void serialized(Object inner, Object owner) {
     // Calendars share the tables of their time zone.
-    if (object != owner
-        && hasIdentity(object)
+    if (inner != owner
+        && hasIdentity(inner)
         && !(owner instanceof Calendar || owner instanceof TimeZone)) {
-      entangled |= serializedIn.put(object, owner) != null;
+      entangled |= serializedIn.put(inner, owner) != null;
     }
   }
 

@@ -81,16 +81,23 @@ public final class PlainTree {
       case VALUE -> remember(node, ValueType.read(node));
       case WRAPPER -> toPlain(node.values()[0]);
       case SERIALIZED -> deserialized(node);
-      case OBJECT ->
-        putFields(node, remember(node, new LinkedHashMap<>(Map.of(TYPE, node.type()))));
+      case OBJECT -> {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put(TYPE, node.type());
+        remember(node, fields);
+        yield putFields(node, fields);
+      }
       case LIST -> {
-        List<@Nullable Object> list = remember(node, new ArrayList<>());
+        List<@Nullable Object> list = new ArrayList<>();
+        remember(node, list);
         node.elements().forEach(element -> list.add(toPlain(element)));
         yield list;
       }
       case MAP -> {
         Object map = remember(node, new LinkedHashMap<>());
-        if (!ContainerType.fill(map, node.elements().stream().map(this::toPlain).toList())) {
+        List<@Nullable Object> entries = new ArrayList<>();
+        node.elements().forEach(element -> entries.add(toPlain(element)));
+        if (!ContainerType.fill(map, entries)) {
           throw new MismatchException("a " + node.type()
               + " has keys with equal fields, which a migration cannot tell apart");
         }
@@ -109,7 +116,7 @@ public final class PlainTree {
     }
   }
 
-  private <T> T remember(TreeNode node, T value) {
+  private Object remember(TreeNode node, Object value) {
     plain.put(node, value);
     origins.put(value, node);
     return value;
@@ -234,10 +241,9 @@ public final class PlainTree {
     int first = before.shape().fields().size();
     TreeNode node =
         new TreeNode(before.shape(), Arrays.copyOf(before.values(), first + elements.size()));
-    if (!elements.isEmpty()
-        || origins.containsKey(value)
-        || value instanceof ArrayList
-        || value instanceof Entries) {
+    ContainerType type = ContainerType.of(value);
+    if (type == null
+        || type.freeze() == null) { // a constant such as List.of() must not alias two mutable lists
       converted.put(value, node);
     }
     int width = untyped.kind() == NodeKind.MAP ? 2 : 1;

@@ -87,7 +87,6 @@ record ValueType(
           date -> date.toInstant().toString(),
           leaf -> Date.from(Instant.parse((String) leaf))),
       text(StringBuilder.class, true, StringBuilder::new),
-      text(StringBuffer.class, true, StringBuffer::new),
       of(AtomicBoolean.class, true, AtomicBoolean::get, leaf -> new AtomicBoolean((Boolean) leaf)),
       of(
           AtomicInteger.class,

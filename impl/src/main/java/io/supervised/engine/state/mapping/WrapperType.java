@@ -1,5 +1,7 @@
 package io.supervised.engine.state.mapping;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
 import java.util.ArrayList;
@@ -32,7 +34,8 @@ record WrapperType(
     Function<Object, @Nullable Object> unwrap,
     Function<@Nullable Object, Object> wrap) {
   private static final List<WrapperType> ALL = List.of(
-      holder(Optional.class, optional -> optional.orElse(null), Optional::ofNullable),
+      holder(
+          Optional.class, optional -> optional.orElse(null), value -> Optional.ofNullable(value)),
       holder(
           OptionalInt.class,
           optional -> optional.isPresent() ? optional.getAsInt() : null,
@@ -45,7 +48,10 @@ record WrapperType(
           OptionalDouble.class,
           optional -> optional.isPresent() ? optional.getAsDouble() : null,
           value -> value == null ? OptionalDouble.empty() : OptionalDouble.of((Double) value)),
-      holder(AtomicReference.class, AtomicReference::get, AtomicReference::new),
+      holder(
+          AtomicReference.class,
+          AtomicReference::get,
+          value -> new AtomicReference<@Nullable Object>(value)),
       view("unmodifiable", Collection.class, Collections::unmodifiableCollection),
       view("unmodifiable", List.class, Collections::unmodifiableList),
       view("unmodifiable", Set.class, Collections::unmodifiableSet),
@@ -123,6 +129,6 @@ record WrapperType(
         Shape.of(NodeKind.WRAPPER, prefix + type.getSimpleName()),
         type,
         SerialProbe::backing,
-        backing -> wrap.apply(type.cast(backing)));
+        backing -> wrap.apply(type.cast(requireNonNull(backing))));
   }
 }

@@ -1,0 +1,125 @@
+package io.supervised.engine.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.Keep;
+import io.supervised.engine.state.tree.StateDocument;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Serializable;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/**
+ * States as releases have written them; never regenerate the files. Their {@code Shop} had {@code int count}, {@code Integer} keys and a
+ * field {@code coupon} whose class is gone, and {@code Customer} had no method.
+ */
+class StoredStatesTest {
+  enum Step {
+    NEW,
+    PAID
+  }
+
+  record Line(String article, BigDecimal price, Step step) {}
+
+  @SuppressWarnings("serial")
+  static class Customer implements Serializable {
+    String name = "";
+
+    public String greeting() {
+      return "Dear " + name;
+    }
+  }
+
+  static class Shop {
+    @Keep
+    long count;
+
+    @Keep
+    Customer customer = new Customer();
+
+    @Keep
+    Map<Long, Line> lines = Map.of();
+
+    @Keep
+    List<Object> others = List.of();
+  }
+
+  private static Snapshot stored(int format) throws IOException {
+    try (InputStream in =
+        StoredStatesTest.class.getResourceAsStream("/state/format-" + format + ".state")) {
+      return new Snapshot(0, in.readAllBytes());
+    }
+  }
+
+  @Test
+  void both_formats_open_with_changed_classes() throws Exception {
+    for (int format = 1; format <= 2; format++) {
+      Snapshot rewritten = new Release<>(new Shop()).restore(stored(format)).take();
+      Shop shop = Release.load(rewritten, new Shop());
+      assertThat(shop.count).isEqualTo(7);
+      assertThat(shop.customer.greeting()).isEqualTo("Dear Ada");
+      assertThat(shop.lines).containsEntry(1L, new Line("book", new BigDecimal("9.90"), Step.PAID));
+      assertThat(shop.others)
+          .containsExactly(
+              shop.customer,
+              5L,
+              0.5,
+              Instant.EPOCH,
+              Optional.of('x'),
+              new TreeSet<>(Set.of("a")),
+              new BitSet(),
+              new int[] {1});
+      assertThat(StateJson.show(rewritten)).contains("\"coupon\"", "\"price\":9.90");
+    }
+  }
+
+  @Test
+  void a_reader_of_format_1_fails_on_format_2() throws Exception {
+    byte[] bytes = stored(2).bytes();
+    assertThatThrownBy(
+            () -> new Release<>(new Shop()).codec.decode(bytes, 0, bytes.length, "state"))
+        .hasMessageContaining("SUPV00337");
+  }
+
+  @Test
+  void format_2_is_written_once_the_gate_allows_it() throws Exception {
+    AtomicInteger level = new AtomicInteger(1);
+    Release<Shop> release = new Release<>(new Shop(), 0, level::get);
+    byte[] legacy = release
+        .restore(
+            new Snapshot(0, release.codec.encode(new Object[] {"count", 3, "other", "x"}, "state")))
+        .take()
+        .bytes();
+    assertThat(release.codec.decode(legacy, 0, legacy.length, "state"))
+        .startsWith("count", 3L)
+        .endsWith("other", "x");
+    Object plain = new StateValuesTest.Box(new StateValuesTest.Link("a", 1));
+    assertThatThrownBy(new Release<>(plain, 0, level::get)::take).hasMessageContaining("SUPV02002");
+    level.set(2);
+    assertThat(StateJson.show(release.take())).contains("\"count\":3", "\"other\":\"x\"");
+  }
+
+  @Test
+  void unknown_sections_are_retained_and_a_newer_format_is_refused() throws Exception {
+    byte[] bytes = new StateDocument(
+            StateDocument.read(stored(2).bytes()).root(), Map.of("outbox", new byte[] {4}))
+        .write(Release.MAX_BYTES);
+    Release<Shop> release = new Release<>(new Shop()).restore(new Snapshot(0, bytes));
+    release.bean.count++;
+    Snapshot edited = release.parse(release.show(release.take()), release.take());
+    assertThat(StateDocument.read(edited.bytes()).sections().get("outbox")).containsExactly(4);
+    bytes[4]++;
+    assertThatThrownBy(() -> release.restore(new Snapshot(0, bytes)))
+        .hasMessageContaining("SUPV00371");
+  }
+}
