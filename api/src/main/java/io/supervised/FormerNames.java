@@ -23,7 +23,8 @@ import java.lang.annotation.Target;
 @Target({FIELD, TYPE})
 public @interface FormerNames {
   /**
-   * The former names, oldest first: simple or binary names for a class, {@link Supervised#name() bean names} for a bean.
+   * The former names, oldest first: simple or binary names for a class, {@link Supervised#name() bean names} for a bean. A bean
+   * without an explicit name may list its former simple class names.
    *
    * @return names that no other field, constant or bean uses
    */

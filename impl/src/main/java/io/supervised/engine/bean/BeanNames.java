@@ -24,9 +24,8 @@ public final class BeanNames {
     if (!type.isAnnotationPresent(FormerNames.class)) {
       return List.of(bean.name());
     }
-    Supervised annotation = type.getAnnotation(Supervised.class);
     return Stream.concat(
-            Stream.of(bean.name(), declared(type, annotation == null ? "" : annotation.name())),
+            Stream.of(bean.name(), declared(type, annotated(type))),
             former(type))
         .distinct()
         .toList();
@@ -34,10 +33,13 @@ public final class BeanNames {
 
   /** The name in the annotation, or else the simple class name with its first letter in lower case. */
   public static String declared(Class<?> type, String annotated) {
-    String simple = type.getSimpleName();
-    return annotated.isEmpty()
-        ? simple.substring(0, 1).toLowerCase(Locale.ROOT) + simple.substring(1)
-        : annotated;
+    return annotated.isEmpty() ? decapitalize(type.getSimpleName()) : annotated; }
+
+  private static String decapitalize(String name) { return name.isEmpty() ? name : name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1); }
+
+  private static String annotated(Class<?> type) {
+    Supervised annotation = type.getAnnotation(Supervised.class);
+    return annotation == null ? "" : annotation.name();
   }
 
   /** Beans by each of their names. */
@@ -47,8 +49,9 @@ public final class BeanNames {
     return byName;
   }
 
-  public static Stream<String> former(Class<?> type) {
+  /** A bean that is named after its class may list former simple class names. */
+ public static Stream<String> former(Class<?> type) {
     return Stream.ofNullable(type.getAnnotation(FormerNames.class))
-        .flatMap(names -> Stream.of(names.value()));
+        .flatMap(names -> Stream.of(names.value())).map(name -> annotated(type).isEmpty() ? decapitalize(name) : name);
   }
 }

@@ -71,7 +71,7 @@ class ValueInput extends ObjectInputStream {
     Object resolved = forms.references().resolve(reference);
     if (resolved == null) {
       filter.refuse(reference.type());
-      throw new InvalidClassException(reference.type(), "not a type of children here");
+      throw new InvalidClassException(reference.type(), "not a supervised type on this node");
     }
     filter.resolvedTo(resolved.getClass());
     return resolved;

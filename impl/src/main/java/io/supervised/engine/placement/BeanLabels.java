@@ -49,7 +49,7 @@ public final class BeanLabels {
   /** The constraint as somebody reads it. */
   public static String text(Constraint constraint) {
     return beanIn(constraint)
-        .map(bean -> "where its bean '" + bean + "' is")
+        .map(bean -> "on a node with its bean '" + bean + "'")
         .orElseGet(constraint::toString);
   }
 

@@ -52,10 +52,11 @@ final class KeptFields implements StateForm {
     for (Field field : of(type)) {
       String what = "its field " + field.getName() + " with @Keep ";
       if (Modifier.isStatic(field.getModifiers()) || Modifier.isFinal(field.getModifiers())) {
-        objections.add(what + "is static or final, so no instance can get it back; remove one");
+        objections.add(
+            what + "is static or final, so it cannot be restored; remove the modifier or @Keep");
       }
       if (names.putIfAbsent(field.getName(), field) != null) {
-        objections.add(what + "has the name of one in a superclass; give one another name");
+        objections.add(what + "has the same name as one in a superclass; rename one of them");
       }
     }
     return objections;

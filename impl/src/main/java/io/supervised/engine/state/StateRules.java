@@ -83,7 +83,8 @@ public final class StateRules {
   public static List<String> objections(Class<?> type) {
     List<String> objections = new ArrayList<>(KeptFields.objections(type));
     if (Stateful.class.isAssignableFrom(type) && !KeptFields.of(type).isEmpty()) {
-      objections.add("is Stateful and has fields with @Keep: it can be one of both; remove one");
+      objections.add(
+          "is Stateful and has fields with @Keep: the two are mutually exclusive; remove one");
     }
     objections.addAll(StateCallbacks.objections(type, hasState(type)));
     objections.addAll(MigrationMethod.objections(type, hasState(type)));
