@@ -23,8 +23,9 @@ import java.lang.annotation.Target;
 @Target({FIELD, TYPE})
 public @interface FormerNames {
   /**
-   * The former names, oldest first: simple or binary names for a class, {@link Supervised#name() bean names} for a bean. A bean
-   * without an explicit name may list its former simple class names.
+   * The former names, oldest first. A class has simple or binary names. On a bean, a name whose last part starts with a capital letter is a
+   * class name, which lets releases call each other's children; any other is a {@link Supervised#name() bean name}. A bean without an
+   * explicit name derives its former bean names from its former class names.
    *
    * @return names that no other field, constant or bean uses
    */

@@ -402,7 +402,8 @@ class CheckpointTest {
     }
   }
 
-  static class Line {}
+  /** Inherits fields of the JDK, and is not serializable. */
+  static class Line extends ThreadLocal<String> {}
 
   /** Behaves like a collection that a work loop is changing. */
   static class Racing implements Serializable {

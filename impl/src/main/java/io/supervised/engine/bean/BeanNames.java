@@ -2,6 +2,7 @@ package io.supervised.engine.bean;
 
 import io.supervised.FormerNames;
 import io.supervised.Supervised;
+import io.supervised.engine.stub.FormerClassNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,18 +25,19 @@ public final class BeanNames {
     if (!type.isAnnotationPresent(FormerNames.class)) {
       return List.of(bean.name());
     }
-    return Stream.concat(
-            Stream.of(bean.name(), declared(type, annotated(type))),
-            former(type))
+    return Stream.concat(Stream.of(bean.name(), declared(type, annotated(type))), former(type))
         .distinct()
         .toList();
   }
 
   /** The name in the annotation, or else the simple class name with its first letter in lower case. */
   public static String declared(Class<?> type, String annotated) {
-    return annotated.isEmpty() ? decapitalize(type.getSimpleName()) : annotated; }
+    return annotated.isEmpty() ? decapitalize(type.getSimpleName()) : annotated;
+  }
 
-  private static String decapitalize(String name) { return name.isEmpty() ? name : name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1); }
+  private static String decapitalize(String name) {
+    return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
+  }
 
   private static String annotated(Class<?> type) {
     Supervised annotation = type.getAnnotation(Supervised.class);
@@ -49,9 +51,13 @@ public final class BeanNames {
     return byName;
   }
 
-  /** A bean that is named after its class may list former simple class names. */
- public static Stream<String> former(Class<?> type) {
+  /** The former bean names. A former class name counts only for a bean that is named after its class. */
+  public static Stream<String> former(Class<?> type) {
     return Stream.ofNullable(type.getAnnotation(FormerNames.class))
-        .flatMap(names -> Stream.of(names.value())).map(name -> annotated(type).isEmpty() ? decapitalize(name) : name);
+        .flatMap(names -> Stream.of(names.value()))
+        .filter(name ->
+            annotated(type).isEmpty() || FormerClassNames.simpleName(name).isEmpty())
+        .map(name ->
+            FormerClassNames.simpleName(name).map(BeanNames::decapitalize).orElse(name));
   }
 }

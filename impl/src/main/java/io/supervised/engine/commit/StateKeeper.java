@@ -33,11 +33,13 @@ public final class StateKeeper {
   private final CommitContext child;
   private final StateRules rules;
   private final Codec codec;
-  private final InstanceState instance;
   private final CheckpointReplication replication;
 
   /** Orders the snapshots of concurrent calls. */
   private final Object snapshots = new Object();
+
+  /** Null unless the restored state has left something to remember. */
+  private volatile @Nullable InstanceState retained;
 
   private volatile @Nullable Subject subject;
   private volatile Snapshot checkpoint = Snapshot.NONE;
@@ -61,7 +63,6 @@ public final class StateKeeper {
     this.child = child;
     this.rules = rules;
     this.codec = codec;
-    this.instance = new InstanceState(rules, child::formatLevel);
     this.replication = new CheckpointReplication(child, writer, () -> checkpoint);
   }
 
@@ -87,9 +88,16 @@ public final class StateKeeper {
 
   private void restore(Subject created) throws Exception {
     if (!checkpoint.isNone()) {
-      instance.restore(child.childName(), created, checkpoint, codec);
+      InstanceState state = instanceState();
+      state.restore(child.childName(), created, checkpoint, codec);
+      retained = state.isBlank() ? null : state;
     }
     subject = created;
+  }
+
+  private InstanceState instanceState() {
+    InstanceState state = retained;
+    return state == null ? new InstanceState(rules, child::formatLevel) : state;
   }
 
   private void takeInitialCheckpoint() {
@@ -113,7 +121,7 @@ public final class StateKeeper {
   private Snapshot snapshot(Codec with) throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {
-        return instance.take(requireNonNull(subject), with).begunIn(checkpoint.begun());
+        return instanceState().take(requireNonNull(subject), with).begunIn(checkpoint.begun());
       } catch (RuntimeException failed) {
         if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
           throw failed;
@@ -240,7 +248,7 @@ public final class StateKeeper {
       }
       try {
         Subject running = requireNonNull(subject);
-        if (instance.overwrite(child.childName(), running, savepoint, codec)) {
+        if (instanceState().overwrite(child.childName(), running, savepoint, codec)) {
           StateRules.invoke(running, rules.callbacks().afterRollback());
           return true;
         }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -39,7 +40,7 @@ public final class UnclaimedStates {
   private final RegistryLookup lookup;
   private final AtomicBoolean scanning = new AtomicBoolean();
   private volatile Map<String, Problem> problems = Map.of();
-  private List<Member> scannedFor = List.of();
+  private volatile List<Member> scannedFor = List.of();
   private int checks;
 
   private record Unclaimed(String example, long count) {}
@@ -54,19 +55,23 @@ public final class UnclaimedStates {
     return problems.values();
   }
 
-  /** Scans after a change of membership, and periodically. May block. */
-  public void check() {
+  /** Scans after a change of membership, and periodically. Called by one thread. */
+  public void check(Executor blocking) {
     State now = state.get();
-    if (!now.hasQuorum() || !lookup.registry().isOpen() || !scanning.compareAndSet(false, true)) {
-      return;
+    boolean due = !scannedFor.equals(now.members())
+        || ++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS) == 0;
+    if (due
+        && now.hasQuorum()
+        && lookup.registry().isOpen()
+        && scanning.compareAndSet(false, true)) {
+      blocking.execute(() -> update(now));
     }
+  }
+
+  private void update(State now) {
     try {
-      if (!scannedFor.equals(now.members())
-          || ++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS)
-              == 0) {
-        report(now.members().get(0).id().equals(now.self().id()) ? scan(now.members()) : Map.of());
-        scannedFor = now.members();
-      }
+      report(now.members().get(0).id().equals(now.self().id()) ? scan(now.members()) : Map.of());
+      scannedFor = now.members();
     } catch (RuntimeException unavailable) {
       RolloutLog.LOG.debug("The scan for unclaimed states failed, and is repeated", unavailable);
     } finally {

@@ -6,13 +6,14 @@ import io.supervised.engine.state.mapping.MismatchException;
 import io.supervised.engine.state.tree.StateDocument;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Takes and restores the snapshots of one activation. Methods throw whatever the code of the bean throws. Thread-safe. */
 public final class InstanceState {
   private final StateRules rules;
   private final FormatGate formats;
-  private volatile StateEncoder encoder;
+  private volatile @Nullable StateEncoder restoredEncoder;
 
   /** A state of format 2 stays so in a cluster that was restarted at level 1, because format 1 cannot hold all of it. */
   private volatile boolean wasDocument;
@@ -30,7 +31,15 @@ public final class InstanceState {
   public InstanceState(StateRules rules, FormatGate formats) {
     this.rules = rules;
     this.formats = formats;
-    this.encoder = new StateEncoder(rules.schema(), null);
+  }
+
+  /** Whether a new object would behave the same, so that an idle child need not retain this one. */
+  public boolean isBlank() {
+    return baseline == null && !encoder().carriesData() && formats.allows(2);
+  }
+
+  private StateEncoder encoder() {
+    return Objects.requireNonNullElse(restoredEncoder, rules.plainEncoder());
   }
 
   public Snapshot take(Subject subject, Codec codec) throws Exception {
@@ -45,7 +54,7 @@ public final class InstanceState {
         return state;
       }
     }
-    return new Snapshot(rules.version(), encoder.encodeLegacy(values, codec));
+    return new Snapshot(rules.version(), encoder().encodeLegacy(values, codec));
   }
 
   private boolean writesLegacy() {
@@ -61,11 +70,12 @@ public final class InstanceState {
   }
 
   private Snapshot document(@Nullable Object @Nullable [] values, Codec codec) {
-    return values == null && !encoder.hasSections()
+    return values == null && !encoder().hasSections()
         ? Snapshot.NONE
         : new Snapshot(
             rules.version(),
-            encoder.encode(rules.schema().root(), values == null ? new Object[1] : values, codec));
+            encoder()
+                .encode(rules.schema().root(), values == null ? new Object[1] : values, codec));
   }
 
   /**
@@ -74,14 +84,16 @@ public final class InstanceState {
    * @throws UnreadableStateException if it does not fit this release; the instance is then unchanged
    */
   public void restore(String child, Subject subject, Snapshot state, Codec codec) throws Exception {
-    wasDocument |= StateDocument.isDocument(state.bytes());
+    if (StateDocument.isDocument(state.bytes())) {
+      wasDocument = true;
+    }
     Baseline before = baseline;
     // A rollback must also reset the fields that the old version lacks.
     Snapshot source =
         before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
     StateDecoder.Decoded decoded = decode(child, source, codec);
     rules.reportUnknown(child, decoded.unknownFields());
-    encoder = new StateEncoder(rules.schema(), decoded);
+    restoredEncoder = new StateEncoder(rules.schema(), decoded);
     try {
       rules.form().restore(subject, decoded.values(), decoded.version());
     } catch (InvocationTargetException thrown) {
@@ -146,7 +158,6 @@ public final class InstanceState {
 
   /** Java serialization includes the capacity of hash tables, so only copies are comparable. */
   private byte[] copy(String child, Snapshot state, Codec codec) {
-    return new StateEncoder(rules.schema(), null)
-        .encode(decode(child, state, codec).values(), codec);
+    return rules.plainEncoder().encode(decode(child, state, codec).values(), codec);
   }
 }

@@ -25,10 +25,12 @@ final class StateEncoder {
   StateEncoder(BeanSchema schema, StateDecoder.@Nullable Decoded restored) {
     this.schema = schema;
     this.sections = restored == null ? Map.of() : restored.sections();
-    this.stored = restored == null || restored.stored().equals(schema.root())
-        ? schema.root()
-        : restored.stored();
+    this.stored = restored == null ? schema.root() : restored.stored();
     this.unknown = restored == null ? null : restored.unknown();
+  }
+
+  boolean carriesData() {
+    return unknown != null || hasSections();
   }
 
   boolean hasSections() {

@@ -31,6 +31,7 @@ public final class StateRules {
   private final int version;
   private final StateCallbacks callbacks;
   private final boolean checkpoints;
+  private final StateEncoder plainEncoder;
   private final Optional<MigrationMethod> migration;
   private final Set<String> reportedFields = ConcurrentHashMap.newKeySet();
 
@@ -44,6 +45,7 @@ public final class StateRules {
     this.callbacks = callbacks;
     this.checkpoints = checkpoints;
     this.form = form;
+    this.plainEncoder = new StateEncoder(form.schema(), null);
     this.migration = MigrationMethod.of(form.schema().bean());
     this.durability = durability;
     this.interval = interval;
@@ -124,6 +126,11 @@ public final class StateRules {
   /** Differs between releases whose state classes differ. */
   public int fingerprint() {
     return schema().fingerprint();
+  }
+
+  /** For all states that carry nothing along. */
+  StateEncoder plainEncoder() {
+    return plainEncoder;
   }
 
   StateForm form() {

@@ -42,9 +42,9 @@ public final class MethodTable {
     return key(method.getName() + StubMethods.descriptor(method));
   }
 
-  /** The number of a type, by its name. */
+  /** The number of a type, by its first name. */
   public static long key(Class<?> type) {
-    return key(type.getName());
+    return key(FormerClassNames.original(type));
   }
 
   private static long key(String signature) {

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Two releases of one bean: upgrades, rollbacks, migrations and repairs. */
+@SuppressWarnings("SameNameButDifferent") // as in two releases
 class StateEvolutionTest {
   static class First {
     enum Step {

@@ -86,8 +86,9 @@ public final class JsonReader {
       require(in.nextToken() == JsonToken.END_OBJECT, name + " is not the last member");
       return special;
     }
-    Map<Object, @Nullable Object> members =
-        members(define(id, new LinkedHashMap<Object, @Nullable Object>()), false);
+    Map<Object, @Nullable Object> members = new LinkedHashMap<>();
+    define(id, members);
+    members(members, false);
     if (members.containsKey(PlainTree.TYPE) || id != null) {
       return members;
     }
@@ -102,7 +103,11 @@ public final class JsonReader {
       case JsonWriter.REFERENCE ->
         Optional.ofNullable(byId.get(nextScalar()))
             .orElseThrow(() -> error("@ref has no earlier @id"));
-      case JsonWriter.ITEMS -> nextArray(define(id, new ArrayList<@Nullable Object>()));
+      case JsonWriter.ITEMS -> {
+        List<@Nullable Object> items = new ArrayList<>();
+        define(id, items);
+        yield nextArray(items);
+      }
       case JsonWriter.ENTRIES -> {
         PlainTree.Entries entries = define(id, new PlainTree.Entries(new ArrayList<>()));
         require(nextArray(entries.values()).size() % 2 == 0, "@entries has a key without a value");

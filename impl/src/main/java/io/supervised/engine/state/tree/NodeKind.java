@@ -1,6 +1,6 @@
 package io.supervised.engine.state.tree;
 
-/** What the values of a {@link TreeNode} mean. The names are part of the stored format. */
+/** What the values of a {@link TreeNode} mean. */
 public enum NodeKind {
   /** One value for each field. */
   OBJECT,

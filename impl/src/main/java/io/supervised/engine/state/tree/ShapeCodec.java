@@ -13,13 +13,23 @@ import java.util.List;
 
 /** Encodes a shape as {@code [kind, type, [field...], [relative...]]}, where a name is a text or {@code [text, secret, former...]}. */
 final class ShapeCodec {
+  /** The positions are part of the stored format. */
+  private static final List<NodeKind> KINDS = List.of(
+      NodeKind.OBJECT,
+      NodeKind.ENUM,
+      NodeKind.VALUE,
+      NodeKind.LIST,
+      NodeKind.MAP,
+      NodeKind.WRAPPER,
+      NodeKind.SERIALIZED);
+
   private ShapeCodec() {}
 
   static byte[] write(NodeKind kind, Name type, List<Name> fields, List<Integer> relatives) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (CBORGenerator out = Cbor.FACTORY.createGenerator(bytes)) {
       out.writeStartArray(null, 4);
-      out.writeString(kind.name());
+      out.writeNumber(KINDS.indexOf(kind));
       write(type, out);
       out.writeStartArray(null, fields.size());
       for (Name field : fields) {
@@ -51,7 +61,7 @@ final class ShapeCodec {
   static Shape read(byte[] bytes) throws IOException {
     try (CBORParser in = Cbor.FACTORY.createParser(bytes)) {
       Cbor.expect(in, JsonToken.START_ARRAY);
-      NodeKind kind = NodeKind.valueOf(in.nextTextValue());
+      NodeKind kind = KINDS.get(in.nextIntValue(-1));
       in.nextToken();
       Name type = name(in);
       List<Name> fields = new ArrayList<>();

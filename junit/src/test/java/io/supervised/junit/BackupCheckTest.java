@@ -1,0 +1,76 @@
+package io.supervised.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.FormerNames;
+import io.supervised.Keep;
+import io.supervised.Migration;
+import io.supervised.Supervised;
+import jakarta.enterprise.inject.Vetoed;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BackupCheckTest {
+  /** Has the beans account, cart, total and gauge, each with an {@code int count}. */
+  private static final Path BACKUP = Path.of("../impl/src/test/resources/backup/format-1.backup");
+
+  @Vetoed
+  @Supervised
+  @FormerNames({"cart", "total", "gauge"})
+  static class Counter {
+    @Keep
+    long count;
+  }
+
+  @Vetoed
+  @Supervised(name = "account")
+  static class Renamed {
+    @Keep
+    int balance;
+  }
+
+  @Vetoed
+  @Supervised(name = "account")
+  static class Retyped {
+    @Keep
+    String count = "";
+  }
+
+  @Vetoed
+  @Supervised(name = "account", stateVersion = 1)
+  static class Migrated extends Retyped {
+    @Migration
+    static void migrate(int version, Map<String, Object> state) {
+      state.put("count", String.valueOf(state.get("count")));
+    }
+  }
+
+  @Test
+  void compatible_and_migrated_states_load() {
+    BackupCheck.Result result = BackupCheck.of(Counter.class, Migrated.class).assertLoads(BACKUP);
+    assertThat(result.states())
+        .isGreaterThan(BackupCheck.of(Counter.class)
+            .ignoring("account")
+            .assertLoads(BACKUP)
+            .states());
+    assertThat(result.unknownFields()).isEmpty();
+  }
+
+  @Test
+  void fields_that_the_classes_lack_are_listed() {
+    assertThat(BackupCheck.of(Counter.class, Renamed.class).assertLoads(BACKUP).unknownFields())
+        .containsExactly("account: count");
+  }
+
+  @Test
+  void unreadable_and_unclaimed_states_fail_the_check() {
+    assertThatThrownBy(() -> BackupCheck.of(Counter.class, Retyped.class).assertLoads(BACKUP))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("SUPV02000", "'count'", "int", "String");
+    assertThatThrownBy(() -> BackupCheck.of(Counter.class).assertLoads(BACKUP))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("'account'");
+  }
+}
