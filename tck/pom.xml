@@ -84,6 +84,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>jakarta.validation</groupId>
+      <artifactId>jakarta.validation-api</artifactId>
+      <version>3.0.2</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.ejb</groupId>
       <artifactId>jakarta.ejb-api</artifactId>
       <version>4.0.1</version>
@@ -215,6 +221,7 @@
                 <include>**/server/ServerTest.class</include>
                 <include>**/server/OtherGridTest.class</include>
                 <include>**/server/UsesTest.class</include>
+                <include>**/server/SecuredShopTest.class</include>
               </includes>
               <systemPropertyVariables>
                 <supervised.tck.servers>${servers}</supervised.tck.servers>
