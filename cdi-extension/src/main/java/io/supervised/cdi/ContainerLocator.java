@@ -19,7 +19,7 @@ public final class ContainerLocator implements SupervisorLocator {
     return find(SupervisedExtension.class);
   }
 
-  private static <T> Optional<T> find(Class<T> type) {
+  public static <T> Optional<T> find(Class<T> type) {
     try {
       Instance<T> found = CDI.current().select(type);
       return found.isResolvable() ? Optional.of(found.get()) : Optional.empty();

@@ -4,6 +4,7 @@ import io.supervised.cdi.config.DataSourceLookup;
 import io.supervised.cdi.log.ExtensionLog;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -76,7 +77,12 @@ public final class ApplicationDataSources implements DataSourceLookup {
   }
 
   private Optional<DataSource> inContainer(String name) {
-    Annotation meant = name.isEmpty() ? Any.Literal.INSTANCE : NamedLiteral.of(name);
+    Annotation meant = switch (name) {
+      case "" -> Any.Literal.INSTANCE;
+      // The default data source of Quarkus has neither a JNDI name nor a bean name.
+      case "java:comp/DefaultDataSource" -> Default.Literal.INSTANCE;
+      default -> NamedLiteral.of(name);
+    };
     try {
       Bean<?> bean = container.resolve(container.getBeans(DataSource.class, meant));
       if (bean == null) {

@@ -45,7 +45,7 @@ public final class TransactionalBeans {
             || !userTransactions(type).isEmpty());
   }
 
-  private static boolean isTransactional(Annotated element) {
+  public static boolean isTransactional(Annotated element) {
     return hasTransactional(element.getAnnotations(), new HashSet<>());
   }
 

@@ -54,7 +54,8 @@ public final class StubClass<T> {
   }
 
   /** The handler of a stub; null if the object is none, or one that another copy of this library made. */
-  public static @Nullable StubHandler handlerOf(Object object) {
+  public static @Nullable StubHandler handlerOf(Object injected) {
+    Object object = ClientProxies.unwrap(injected);
     if (!isStub(object)) {
       return null;
     }

@@ -66,6 +66,8 @@ public class Answers {
       case "nodeFor" -> supervisor.nodeFor(name).map(ClusterNode::name).orElse("");
       case "restart" -> restarted(name);
       case "move" -> moved(name);
+      case "count" ->
+        String.valueOf(supervisor.child(Counter.class, name).proxy().next());
       case "ask" -> supervisor.child(Numbered.class, name).call(Numbered::whereabouts);
       default -> inCall(question, name);
     };

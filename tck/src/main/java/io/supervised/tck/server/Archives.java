@@ -130,6 +130,16 @@ public final class Archives {
     }
   }
 
+  /** The classes of the WAR as a bean archive. */
+  Path webClassesJar() throws IOException {
+    Path jar = folder.resolve("web-classes.jar");
+    try (JarFileWriter out = new JarFileWriter(jar)) {
+      ClassFiles.besides(Answers.class).addTo(out, "", this::isForWeb);
+      add("META-INF/beans.xml", ANNOTATED_BEANS, out);
+    }
+    return jar;
+  }
+
   /** The application for a container of Java SE. */
   public Path applicationJar(String name) throws IOException {
     Path jar = folder.resolve(name + ".jar");

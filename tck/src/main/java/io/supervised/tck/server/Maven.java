@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +55,29 @@ public final class Maven {
     }
   }
 
+  /**
+   * Builds a project.
+   *
+   * @throws MissingException if the repository is unreachable
+   * @throws AssertionError with the output of Maven, if the build fails for another reason
+   */
+  static void build(Path pom, String... arguments) {
+    run(
+        said -> {
+          if (!said.contains("Could not transfer") && !said.contains("in offline mode")) {
+            throw new AssertionError(said);
+          }
+        },
+        pom.toString(),
+        Stream.concat(Stream.of("-f", pom.toString()), Stream.of(arguments))
+            .toArray(String[]::new));
+  }
+
   private static void run(String wanted, String... arguments) {
+    run(said -> {}, wanted, arguments);
+  }
+
+  private static void run(Consumer<String> onFailure, String wanted, String... arguments) {
     List<String> command =
         new ArrayList<>(List.of(System.getProperty("supervised.tck.maven", "mvn"), "-q", "-B"));
     if (System.getProperty("supervised.tck.maven-mode", "").equals("offline=true")) {
@@ -69,6 +92,7 @@ public final class Maven {
           .start();
       String said = new String(maven.getInputStream().readAllBytes(), UTF_8);
       if (maven.waitFor() != 0) {
+        onFailure.accept(said);
         throw new MissingException(wanted + " can't be taken from a Maven repository: "
             + said.lines().filter(line -> line.contains("ERROR")).findFirst().orElse(said));
       }

@@ -86,6 +86,13 @@ public final class ServerCluster implements TckCluster {
 
   /** Starts a node and does not wait for it. */
   ServerNode begin(String name) {
+    return begin(name, server, Map.of());
+  }
+
+  /** Starts a node in any kind of server, with additional system properties, and does not wait for it. */
+  ServerNode begin(String name, Server kind, Map<String, String> additional) {
+    Map<String, String> properties = properties(name, kind);
+    properties.putAll(additional);
     NodePlan plan = new NodePlan(
         name,
         ServerFiles.made(folder.resolve(name)),
@@ -94,9 +101,9 @@ public final class ServerCluster implements TckCluster {
         java,
         archives,
         serverWide,
-        properties(name));
+        properties);
     try {
-      ServerNode node = new ServerNode(plan, server.prepare(plan), folder.resolve(name + ".log"));
+      ServerNode node = new ServerNode(plan, kind.prepare(plan), folder.resolve(name + ".log"));
       nodes.add(node);
       return node;
     } catch (IOException failed) {
@@ -105,7 +112,7 @@ public final class ServerCluster implements TckCluster {
   }
 
   /** Node {@code b} has its children on threads of the server, if that lends some. */
-  private Map<String, String> properties(String name) {
+  private Map<String, String> properties(String name, Server kind) {
     Map<String, String> properties = new HashMap<>(Map.of(
         "supervised.node.name",
         name,
@@ -115,11 +122,11 @@ public final class ServerCluster implements TckCluster {
         "PT1M", // the machine may be busy with other things
         "supervised.bean.configured.instances",
         "2"));
-    if (!server.limits().containsKey(Check.TELEMETRY)) {
+    if (!kind.limits().containsKey(Check.TELEMETRY)) {
       properties.putAll(telemetry.settings(name));
     }
     if (name.equals("b")) {
-      server.executor().ifPresent(executor -> properties.put("supervised.executor", executor));
+      kind.executor().ifPresent(executor -> properties.put("supervised.executor", executor));
     }
     return properties;
   }

@@ -16,16 +16,18 @@ import java.util.Optional;
 /** Payara Micro, with its own cluster off or on. */
 final class PayaraMicro implements Server {
 
-  private static final String VERSION = "6.2025.10";
-
   private static final String ADDED =
       "applications are given at its start alone, and this check adds one later";
 
   private final String id;
+  private final String version;
+  private final int oldestJava;
   private final boolean hazelcast;
 
-  PayaraMicro(String id, boolean hazelcast) {
+  PayaraMicro(String id, String version, int oldestJava, boolean hazelcast) {
     this.id = id;
+    this.version = version;
+    this.oldestJava = oldestJava;
     this.hazelcast = hazelcast;
   }
 
@@ -36,12 +38,17 @@ final class PayaraMicro implements Server {
 
   @Override
   public String title() {
-    return "Payara Micro " + VERSION + (hazelcast ? " (with Hazelcast)" : "");
+    return "Payara Micro " + version + (hazelcast ? " (with Hazelcast)" : "");
   }
 
   @Override
   public String howToAdd() {
     return "`supervised-cdi-extension` as a dependency of the WAR";
+  }
+
+  @Override
+  public int oldestJava() {
+    return oldestJava;
   }
 
   @Override
@@ -79,8 +86,8 @@ final class PayaraMicro implements Server {
     jar();
   }
 
-  private static Path jar() {
-    return Maven.artifact("fish.payara.extras:payara-micro:" + VERSION + ":jar");
+  private Path jar() {
+    return Maven.artifact("fish.payara.extras:payara-micro:" + version + ":jar");
   }
 
   @Override

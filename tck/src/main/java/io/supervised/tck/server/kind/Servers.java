@@ -23,11 +23,13 @@ public final class Servers {
         new JavaSe("weld-6", "Weld SE 6.0.4.Final", main, 17),
         new JavaSe("openwebbeans-4", "OpenWebBeans SE 4.0.3", main, 17),
         new JavaSe("helidon-4", "Helidon MP 4.3.0", "io.helidon.microprofile.cdi.Main", 21),
+        new Quarkus(),
         new WildFly("wildfly", "standalone.xml"),
         new WildFly("wildfly-ha", "standalone-ha.xml"),
         new OpenLiberty(),
-        new PayaraMicro("payara-micro", false),
-        new PayaraMicro("payara-micro-hazelcast", true),
+        new PayaraMicro("payara-micro", "6.2025.10", 17, false),
+        new PayaraMicro("payara-micro-hazelcast", "6.2025.10", 17, true),
+        new PayaraMicro("payara-micro-7", "7.2026.11", 21, false),
         GlassFish.payara(),
         GlassFish.glassFish(),
         new TomEe());
@@ -52,14 +54,15 @@ public final class Servers {
     return chosen().limit(1);
   }
 
-  /** The first two of them that have servlets. */
+  /** The first two of them that deploy a WAR. */
   public static Stream<Server> twoWithServlets() {
     return chosen()
-        .filter(server -> !server.limits().containsKey(Check.SERVLET))
+        .filter(
+            server -> !server.limits().containsKey(Check.SERVLET) && !(server instanceof Quarkus))
         .limit(2);
   }
 
-  private static Server named(String name) {
+  public static Server named(String name) {
     return all().stream()
         .filter(server -> server.id().equals(name))
         .findFirst()

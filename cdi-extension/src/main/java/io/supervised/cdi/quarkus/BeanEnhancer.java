@@ -1,0 +1,103 @@
+package io.supervised.cdi.quarkus;
+
+import io.supervised.Supervised;
+import io.supervised.cdi.transaction.TransactionTracked;
+import io.supervised.cdi.transaction.TransactionalBeans;
+import jakarta.enterprise.context.NormalScope;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
+import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
+import jakarta.enterprise.inject.build.compatible.spi.MethodConfig;
+import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.lang.model.AnnotationInfo;
+import jakarta.enterprise.lang.model.declarations.ClassInfo;
+import jakarta.enterprise.lang.model.declarations.DeclarationInfo;
+import jakarta.inject.Named;
+import jakarta.inject.Scope;
+import jakarta.transaction.Transactional;
+import java.lang.annotation.Annotation;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the annotations that Quarkus sees on a supervised bean. Reflection still sees the original ones, and validation uses those. */
+final class BeanEnhancer {
+
+  private static final String NAME_PREFIX = "io.supervised.retained.";
+
+  private BeanEnhancer() {}
+
+  static void enhance(ClassConfig type) {
+    boolean supervised = has(type.info(), Supervised.class);
+    boolean mayReplace = has(type.info(), Alternative.class) && extendsSupervised(type.info());
+    if (!type.info().isPlainClass() || !(supervised || mayReplace)) {
+      return;
+    }
+    // Quarkus removes beans that are not injected, unless they have a name.
+    if (!has(type.info(), Named.class)) {
+      type.addAnnotation(NamedLiteral.of(NAME_PREFIX + type.info().name()));
+    }
+    if (supervised) {
+      type.removeAnnotation(ofType(BeanEnhancer::isScope)).addAnnotation(StubScoped.class);
+      for (MethodConfig method : type.methods()) {
+        method.removeAnnotation(
+            ofType(annotation -> annotation.name().startsWith(ScheduledMapper.ANNOTATION)));
+      }
+      trackTransactions(type);
+    }
+  }
+
+  private static boolean extendsSupervised(@Nullable ClassInfo type) {
+    return type != null
+        && (has(type, Supervised.class) || extendsSupervised(type.superClassDeclaration()));
+  }
+
+  private static boolean isScope(ClassInfo type) {
+    return type.hasAnnotation(Scope.class) || type.hasAnnotation(NormalScope.class);
+  }
+
+  private static void trackTransactions(ClassConfig type) {
+    ReflectedType<?> reflected =
+        new ReflectedType<>(ApplicationClasses.load(type.info().name()));
+    if (!TransactionalBeans.isTracked(reflected)) {
+      return;
+    }
+    if (TransactionalBeans.isTransactional(reflected)) {
+      type.addAnnotation(TransactionTracked.class);
+    } else {
+      type.methods().stream()
+          .filter(method -> has(method.info(), Transactional.class))
+          .forEach(method -> method.addAnnotation(TransactionTracked.class));
+    }
+  }
+
+  static boolean isEnhanced(BeanInfo bean) {
+    return bean.scope().name().equals(StubScoped.class.getName());
+  }
+
+  static boolean isAdded(Annotation qualifier) {
+    return qualifier instanceof Named name && name.value().startsWith(NAME_PREFIX);
+  }
+
+  /** Whether the annotation is present, directly or through stereotypes and interceptor bindings. */
+  static boolean has(DeclarationInfo declaration, Class<? extends Annotation> wanted) {
+    return has(declaration, wanted.getName(), new HashSet<>());
+  }
+
+  private static boolean has(DeclarationInfo declaration, String wanted, Set<String> seen) {
+    return declaration.annotations().stream()
+        .anyMatch(ofType(type -> type.name().equals(wanted) || (seen.add(type.name()) && has(type, wanted, seen))));
+  }
+
+  /** Like the JVM, ignores an annotation whose class is absent. */
+  private static Predicate<AnnotationInfo> ofType(Predicate<ClassInfo> test) {
+    return annotation -> {
+      try {
+        return test.test(annotation.declaration());
+      } catch (IllegalStateException absent) {
+        return false;
+      }
+    };
+  }
+}

@@ -1,0 +1,112 @@
+package io.supervised.cdi.quarkus;
+
+import io.supervised.Supervisor;
+import io.supervised.cdi.SupervisedRuntime;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.spi.DataGrid;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.AmbiguousResolutionException;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.annotation.Annotation;
+import java.util.Comparator;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The run-time half of the Quarkus support: configures, starts and stops the node. Thread-safe. */
+@Singleton
+public class QuarkusNode {
+
+  private final BeanManager container;
+  private final ScannedPoints points;
+  private final ClassLoader loader = ApplicationClasses.loader();
+  private volatile @Nullable SupervisedRuntime runtime;
+
+  @Inject
+  QuarkusNode(BeanManager container, ScannedPoints points) {
+    this.container = container;
+    this.points = points;
+  }
+
+  /** Quarkus removes beans that are only looked up. These injection points retain those that the runtime looks up. */
+  @Inject
+  @SuppressWarnings("UnusedVariable")
+  void retain(
+      Instance<RequestContextController> requests,
+      Instance<TransactionSynchronizationRegistry> transactions,
+      Instance<Supervisor> supervisor,
+      Instance<ClusterSupervisor> engine,
+      @Any Instance<DataSource> dataSources,
+      @DataGrid Instance<Object> dataGrid) {}
+
+  /** Configures on first use, since a bean may inject a child before the startup event. */
+  SupervisedRuntime runtime() {
+    SupervisedRuntime configured = runtime;
+    return configured == null ? configure() : configured;
+  }
+
+  private synchronized SupervisedRuntime configure() {
+    if (runtime != null) {
+      return runtime;
+    }
+    SupervisedRuntime created = new SupervisedRuntime(
+        new QuarkusAdapter(container, loader, () -> runtime().supervisor()));
+    container.getBeans(Object.class, Any.Literal.INSTANCE).stream()
+        .filter(bean -> bean.getScope() == StubScoped.class && !isReplaced(bean))
+        .sorted(Comparator.comparing(bean -> bean.getBeanClass().getName()))
+        .forEach(bean -> created.see(bean, new ReflectedType<>(bean.getBeanClass())));
+    points.all().forEach(created::see);
+    created.configure(container, loader, problems -> {
+      throw problems;
+    });
+    created.warnOfBypassedStubs();
+    runtime = created;
+    return created;
+  }
+
+  /** Whether an alternative is injected wherever this bean would be. */
+  private boolean isReplaced(Bean<?> bean) {
+    Annotation[] qualifiers = bean.getQualifiers().stream()
+        .filter(qualifier -> !BeanEnhancer.isAdded(qualifier))
+        .toArray(Annotation[]::new);
+    try {
+      Bean<?> resolved = container.resolve(container.getBeans(bean.getBeanClass(), qualifiers));
+      return resolved != null && resolved.isAlternative() && !resolved.equals(bean);
+    } catch (AmbiguousResolutionException subclassIsBeanToo) {
+      return false;
+    }
+  }
+
+  /** Lets the application's startup observers call children. */
+  void prepare(@Observes @Priority(Integer.MIN_VALUE) Startup event) {
+    runtime().initialized();
+    runtime().startWhenNeeded();
+  }
+
+  void start(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+    runtime().start();
+  }
+
+  void shutDown(@Observes @Priority(Integer.MIN_VALUE) Shutdown event) {
+    stop();
+  }
+
+  /** Quarkus fires no shutdown event if a startup observer fails. */
+  @PreDestroy
+  void stop() {
+    SupervisedRuntime configured = runtime;
+    if (configured != null) {
+      configured.stop();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.supervised.tck.server;
+
+import io.supervised.tck.faults.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The Maven project that builds the application for Quarkus. Its template is {@code src/quarkus}, or the folder in the system property
+ * {@code supervised.tck.quarkus-project}.
+ */
+public final class QuarkusProject {
+
+  /** The version of Quarkus, from the system property {@code supervised.tck.quarkus-version}. */
+  public static final String VERSION =
+      System.getProperty("supervised.tck.quarkus-version", "3.33.2");
+
+  private static final Pattern IN_QUARKUS = Pattern.compile(
+      "(jboss-logging|smallrye-|jakarta\\.|wildfly-common|reactive-streams|caffeine).*");
+
+  private static final String DEPENDENCY = """
+      <dependency>
+        <groupId>local</groupId><artifactId>%s</artifactId><version>1</version>
+        <scope>system</scope><systemPath>%s</systemPath>
+      </dependency>
+      """;
+
+  private final Path pom;
+
+  /** Copies the template. The jars under test are not installed, so the project refers to their files. */
+  public QuarkusProject(Path folder, Archives archives, List<Path> additionalJars)
+      throws IOException {
+    Folders.clear(folder);
+    ServerFiles.copy(
+        Path.of(System.getProperty("supervised.tck.quarkus-project", "src/quarkus")), folder);
+    String dependencies = Stream.of(
+            archives.needed(),
+            additionalJars,
+            List.of(archives.webClassesJar(), archives.libraryJar()))
+        .flatMap(List::stream)
+        .filter(jar -> !IN_QUARKUS.matcher(jar.getFileName().toString()).matches())
+        .map(jar -> DEPENDENCY.formatted(jar.getFileName(), jar))
+        .collect(Collectors.joining());
+    pom = folder.resolve("pom.xml");
+    Files.writeString(
+        pom,
+        Files.readString(pom).replace("@VERSION@", VERSION).replace("<!-- JARS -->", dependencies));
+  }
+
+  /** Packages the application into {@code target/quarkus-app}. */
+  public void build() {
+    Maven.build(pom, "-Dquarkus.analytics.disabled=true", "-Dmaven.test.skip", "package");
+  }
+
+  /** Runs the {@code @QuarkusTest} classes of the project, and returns the folder of their reports. */
+  Path test(int transportPort) {
+    Maven.build(
+        pom,
+        "-Dquarkus.analytics.disabled=true",
+        "-Dsupervised.transport.port=" + transportPort,
+        "test");
+    return pom.resolveSibling("target").resolve("surefire-reports");
+  }
+}
