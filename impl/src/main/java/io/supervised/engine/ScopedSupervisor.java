@@ -137,7 +137,7 @@ public class ScopedSupervisor extends ScopedQueries {
   public boolean terminateChild(String name) {
     BlockingGuard.check("terminateChild");
     String full = scope.full(name);
-    return operations("The end of child '" + full + "'").terminate(full);
+    return operations("The termination of child '" + full + "'").terminate(full);
   }
 
   @Override

@@ -57,7 +57,9 @@ public final class ChildPoints {
       InjectionPoint point, Collection<SupervisedBean> beans) {
     Class<?> type = typeOf(point.getType());
     if (type == null) {
-      return Optional.of("Child needs the class of the bean, or an interface of it: Child<Cart>");
+      return Optional.of(
+          "Child needs the bean class or one of its interfaces as type argument, as in"
+              + " Child<Cart>");
     }
     List<String> objections = type.isInterface() ? List.of() : StubRules.objections(type);
     if (!objections.isEmpty()) {
@@ -68,8 +70,9 @@ public final class ChildPoints {
       return objection(name.value());
     }
     return onlyChild(type, beans).isEmpty()
-        ? Optional.of("it is not clear which child " + type.getSimpleName()
-            + " means: it needs one bean with one child. Say which by @ChildName(\"name\")")
+        ? Optional.of("the type " + type.getSimpleName()
+            + " does not identify exactly one bean with one child. Select the child with"
+            + " @ChildName(\"name\")")
         : Optional.empty();
   }
 

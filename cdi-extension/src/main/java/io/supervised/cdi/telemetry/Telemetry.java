@@ -110,25 +110,25 @@ public final class Telemetry {
     crashes = meter
         .counterBuilder("supervised.child.crashes")
         .setUnit("{crash}")
-        .setDescription("Ends of children by failures, on this node")
+        .setDescription("Child crashes on this node")
         .build();
     losses = meter
         .counterBuilder("supervised.quorum.losses")
         .setUnit("{loss}")
-        .setDescription("How often this node has lost the quorum")
+        .setDescription("Quorum losses of this node")
         .build();
     observed = List.of(
         observeProblems(meter, supervisor),
         meter
             .upDownCounterBuilder("supervised.child.count")
             .setUnit("{child}")
-            .setDescription("Children of this node")
+            .setDescription("Children on this node")
             .buildWithCallback(onceJoined(supervisor, Telemetry::children)),
         meter
             .gaugeBuilder("supervised.node.count")
             .ofLongs()
             .setUnit("{node}")
-            .setDescription("Members of the cluster, as this node knows them")
+            .setDescription("Cluster members in this node's view")
             .buildWithCallback(onceJoined(
                 supervisor,
                 (measurement, node) -> measurement.record(node.nodes().size()))));
@@ -189,7 +189,7 @@ public final class Telemetry {
       try {
         each.close();
       } catch (Exception failed) {
-        ExtensionLog.LOG.debug("a metric goes on", failed);
+        ExtensionLog.LOG.debug("a metric could not be unregistered", failed);
       }
     }
     observed = List.of();
