@@ -87,7 +87,8 @@ final class BeanEnhancer {
 
   private static boolean has(DeclarationInfo declaration, String wanted, Set<String> seen) {
     return declaration.annotations().stream()
-        .anyMatch(ofType(type -> type.name().equals(wanted) || (seen.add(type.name()) && has(type, wanted, seen))));
+        .anyMatch(ofType(type ->
+            type.name().equals(wanted) || (seen.add(type.name()) && has(type, wanted, seen))));
   }
 
   /** Like the JVM, ignores an annotation whose class is absent. */

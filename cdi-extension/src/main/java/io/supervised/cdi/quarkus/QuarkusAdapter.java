@@ -2,6 +2,7 @@ package io.supervised.cdi.quarkus;
 
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.ContainerAdapter;
+import io.supervised.cdi.definition.ScheduleMapper;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.RequestContexts;
 import io.supervised.engine.ClusterSupervisor;
@@ -16,6 +17,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the runtime to Quarkus. CDI Lite cannot wrap observers, so this class resolves and notifies them itself. */
@@ -43,6 +46,13 @@ final class QuarkusAdapter implements ContainerAdapter {
     this.loader = loader;
     this.supervisor = supervisor;
     this.requests = new RequestContexts(container);
+  }
+
+  @Override
+  public List<ScheduleMapper> scheduleMappers() {
+    return ApplicationClasses.isPresent(ScheduledMapper.ANNOTATION)
+        ? List.of(new ScheduledMapper(ConfigProvider.getConfig(loader), Instant.now()))
+        : List.of();
   }
 
   @Override

@@ -24,6 +24,7 @@ import jakarta.enterprise.inject.build.compatible.spi.Synthesis;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticComponents;
 import jakarta.enterprise.inject.build.compatible.spi.Validation;
 import jakarta.enterprise.util.Nonbinding;
+import java.lang.annotation.Annotation;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -52,6 +53,10 @@ public class QuarkusExtension implements BuildCompatibleExtension {
     if (ApplicationClasses.isPresent("org.eclipse.microprofile.health.HealthCheck")) {
       add.accept(HealthProducers.class);
     }
+    if (ApplicationClasses.isPresent("io.quarkus.security.runtime.SecurityIdentityAssociation")) {
+      add.accept(SecurityBridge.class);
+      add.accept(SecurityBridge.Users.class);
+    }
     annotations.addContext(StubScoped.class, StubContext.class);
     // One producer serves all supervisors, since their names are configured at run time.
     annotations
@@ -64,6 +69,11 @@ public class QuarkusExtension implements BuildCompatibleExtension {
   @Enhancement(types = Object.class, withSubtypes = true)
   public void enhance(ClassConfig type) {
     BeanEnhancer.enhance(type);
+    if (type.info().name().equals(SecurityBridge.Users.class.getName())) {
+      // Yields to an IdentitySource of the application.
+      type.addAnnotation(
+          ApplicationClasses.load("io.quarkus.arc.DefaultBean").asSubclass(Annotation.class));
+    }
   }
 
   @Registration(types = Object.class)

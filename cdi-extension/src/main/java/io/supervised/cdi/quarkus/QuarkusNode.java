@@ -3,7 +3,9 @@ package io.supervised.cdi.quarkus;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedRuntime;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.DataGrid;
+import io.supervised.spi.IdentitySource;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.control.RequestContextController;
@@ -46,6 +48,8 @@ public class QuarkusNode {
       Instance<TransactionSynchronizationRegistry> transactions,
       Instance<Supervisor> supervisor,
       Instance<ClusterSupervisor> engine,
+      Instance<IdentitySource> users,
+      @Any Instance<CallContextPropagator> propagators,
       @Any Instance<DataSource> dataSources,
       @DataGrid Instance<Object> dataGrid) {}
 

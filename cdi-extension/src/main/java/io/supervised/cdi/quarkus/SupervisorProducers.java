@@ -1,5 +1,6 @@
 package io.supervised.cdi.quarkus;
 
+import io.supervised.CallerIdentity;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildName;
@@ -52,6 +53,12 @@ public class SupervisorProducers {
       }
     }
     return engine();
+  }
+
+  @Produces
+  @ApplicationScoped
+  CallerIdentity callerIdentity() {
+    return node.runtime().callerIdentity();
   }
 
   @Produces

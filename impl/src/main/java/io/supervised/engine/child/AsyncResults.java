@@ -27,7 +27,9 @@ final class AsyncResults {
   }
 
   private void add(CompletionStage<?> result) {
-    if (result instanceof CompletableFuture<?> future && future.isDone()) {
+    // A minimal stage, as from completedStage(), throws from isDone().
+    if (result instanceof CompletableFuture<?> future
+        && future.toCompletableFuture().isDone()) {
       return;
     }
     if (result instanceof HeldReply) {

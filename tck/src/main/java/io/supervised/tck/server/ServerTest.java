@@ -262,7 +262,8 @@ class ServerTest {
     for (ServerNode node : List.of(a, b)) {
       Questions health = new Questions(server.healthPort(node.port()));
       for (String probe : List.of("started", "ready", "live")) {
-        assertThat(health.health(probe)).contains("\"name\":\"supervised\",\"status\":\"UP\"");
+        assertThat(health.health(probe))
+            .containsIgnoringWhitespaces("\"name\":\"supervised\",\"status\":\"UP\"");
       }
     }
   }

@@ -31,7 +31,7 @@ final class Quarkus implements Server {
 
   @Override
   public String howToAdd() {
-    return "see [Quarkus](quarkus.md)";
+    return "see [Quarkus](../guides/quarkus.md)";
   }
 
   @Override
@@ -40,7 +40,7 @@ final class Quarkus implements Server {
     Stream.of(Check.EJB, Check.NAMING, Check.EXECUTOR)
         .forEach(check -> limits.put(check, "not part of this runtime"));
     Stream.of(Check.TWO_APPLICATIONS, Check.EAR, Check.REDEPLOY, Check.SERVER_WIDE)
-        .forEach(check -> limits.put(check, "one application for each process"));
+        .forEach(check -> limits.put(check, "one application per process"));
     return limits;
   }
 

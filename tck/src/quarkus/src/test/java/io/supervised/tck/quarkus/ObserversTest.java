@@ -75,8 +75,9 @@ class ObserversTest {
   void each_observer_and_each_child_is_notified_once_although_one_observer_throws() {
     Register one =
         supervisor.startChild(ChildSpec.of(Register.class).named("one").build()).proxy();
-    Register other =
-        supervisor.startChild(ChildSpec.of(Register.class).named("other").build()).proxy();
+    Register other = supervisor
+        .startChild(ChildSpec.of(Register.class).named("other").build())
+        .proxy();
     for (String name : List.of("first", "second")) {
       supervisor.startChild(ChildSpec.of(Subject.class).named(name).build());
       await()
