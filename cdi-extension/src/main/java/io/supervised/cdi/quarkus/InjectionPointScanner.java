@@ -6,17 +6,20 @@ import io.supervised.ChildName;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.build.compatible.spi.AnnotationBuilder;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.InjectionPointInfo;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
 import jakarta.enterprise.inject.build.compatible.spi.ObserverInfo;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticComponents;
+import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.lang.model.declarations.DeclarationInfo;
 import jakarta.enterprise.lang.model.declarations.MethodInfo;
 import jakarta.enterprise.lang.model.declarations.ParameterInfo;
 import jakarta.enterprise.lang.model.types.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -80,6 +83,9 @@ final class InjectionPointScanner {
     components
         .addBean(ScannedPoints.class)
         .type(ScannedPoints.class)
+        .qualifier(Default.Literal.INSTANCE)
+        // A live reload reuses the generated class, with its parameters, unless the bean differs.
+        .qualifier(NamedLiteral.of("io.supervised.points" + Arrays.hashCode(locations)))
         .withParam(ScannedPoints.LOCATIONS, locations)
         .createWith(ScannedPoints.Creator.class);
   }
@@ -104,7 +110,7 @@ final class InjectionPointScanner {
     List<ParameterInfo> parameters = method.parameters();
     return ScannedPoints.location(
         owner,
-        method.isConstructor() ? owner : method.name(),
+        method.name(),
         parameters.stream().map(parameter -> erasure(parameter.type())).toList(),
         parameters.indexOf(point.asParameter()));
   }

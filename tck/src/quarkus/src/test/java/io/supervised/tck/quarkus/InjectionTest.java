@@ -14,6 +14,7 @@ import io.supervised.ChildSpec;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.SupervisorName;
+import io.supervised.cdi.quarkus.ScannedPoints;
 import io.supervised.lock.FencedLocks;
 import io.supervised.lock.Hold;
 import jakarta.annotation.Priority;
@@ -49,7 +50,7 @@ class InjectionTest {
     @Inject
     Stock stock;
 
-    Shop(ChildContext context) {
+    Shop(ChildContext context, Child<Stock> unused) {
       this.context = context;
     }
 
@@ -160,6 +161,16 @@ class InjectionTest {
 
   @Inject
   FencedLocks locks;
+
+  @Inject
+  ScannedPoints validated;
+
+  @Test
+  void fields_and_parameters_are_validated_at_the_start() {
+    assertThat(validated.all())
+        .extracting(point -> point.getMember().getName())
+        .contains("billing", "cartReference", "start", Shop.class.getName());
+  }
 
   @Test
   void class_interface_and_lookup_reach_the_child_through_one_decorator() {
