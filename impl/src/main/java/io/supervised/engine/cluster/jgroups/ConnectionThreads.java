@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The threads of a transport. For each connection JGroups starts one that receives and then, on the same thread, one that sends. If the
  * connection ends in between, nobody tells the second, which then asks for ever whether the connection is still there, and keeps a
  * processor busy. So here whoever sends ends with whoever receives.
+ *
+ * <p>Can be removed once JGroups stops the sender of a connection that closes while it starts; 5.5.2 does not.
  */
 public final class ConnectionThreads implements ThreadFactory {
 

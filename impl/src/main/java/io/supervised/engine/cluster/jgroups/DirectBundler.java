@@ -8,6 +8,8 @@ import org.jgroups.util.ByteArrayDataOutputStream;
 /**
  * Hands messages to the thread of their connection. One that finds nothing before it goes there at once. Others are put together by a thread
  * between, as JGroups does with all, which costs a single message a change of threads. Public for JGroups, which makes it.
+ *
+ * <p>Can be removed once a bundler of JGroups sends a lone message on the calling thread and still batches under load.
  */
 public final class DirectBundler extends TransferQueueBundler {
 

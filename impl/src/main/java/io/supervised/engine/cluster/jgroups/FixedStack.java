@@ -17,6 +17,8 @@ import org.jgroups.stack.Protocol;
 /**
  * A stack whose attributes are those of its XML, whatever the system properties {@code jgroups.*} say: these are meant for
  * channels that the application has of its own.
+ *
+ * <p>Can be removed once JGroups can ignore system properties for one channel, and no protocol needs a replacement.
  */
 public record FixedStack(List<ProtocolConfiguration> protocols)
     implements ProtocolStackConfigurator {

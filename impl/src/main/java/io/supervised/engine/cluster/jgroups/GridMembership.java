@@ -1,7 +1,13 @@
 package io.supervised.engine.cluster.jgroups;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jgroups.Address;
+import org.jgroups.Event;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.util.ByteArray;
 import org.jgroups.util.Digest;
@@ -11,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The membership of the data grid: that of JGroups, which passes views on in the order in which it takes them. JGroups alone can pass on
  * two that come close together in the wrong order. Then the channel and its flow control go by the older one, and send nothing to who is only in
  * the newer one. Public for JGroups, which makes it.
+ *
+ * <p>The override of {@link #installView} can be removed with JGroups 5.5.7, and that of {@link #init} together with {@link GridMerger}.
  */
 public final class GridMembership extends GMS {
 
@@ -32,6 +40,17 @@ public final class GridMembership extends GMS {
       super.installView(view, digest);
     } finally {
       lock.unlock();
+    }
+  }
+
+  /** Removes the selected members from the view unless they answer a probe. Returns at once. */
+  public void probe(Predicate<Address> suspected) {
+    View current = view();
+    List<Address> suspects = new ArrayList<>(current == null ? List.of() : current.getMembers());
+    suspects.removeIf(suspected.negate());
+    if (!suspects.isEmpty()) {
+      VERIFY_SUSPECT2 verification = stack.findProtocol(VERIFY_SUSPECT2.class);
+      timer.execute(() -> verification.up(new Event(Event.SUSPECT, suspects)));
     }
   }
 

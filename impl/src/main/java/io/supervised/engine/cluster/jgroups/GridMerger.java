@@ -18,6 +18,8 @@ import org.jgroups.util.MergeId;
 /**
  * Makes one data grid of several parts, as JGroups does, without its waits. While a merge is under way there is no other, and JGroups alone
  * would wait for whoever can't answer: the leader of a part that is still cut off, and a node that is busy with another merge.
+ *
+ * <p>Can be removed once JGroups merges without unreachable coordinators, and handles a rejected merge request without a timeout.
  */
 final class GridMerger extends Merger {
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transport of the data grid: that of JGroups, which can also be told to connect anew. After a cut, TCP can take as long again as the
  * cut lasted before it sends by an old connection. Public for JGroups, which makes it.
+ *
+ * <p>Can be removed once TCP of JGroups connects asynchronously, closes forgotten and silent connections, and reconnects before it suspects a peer.
  */
 public final class GridTransport extends TCP {
 

@@ -14,6 +14,8 @@ import org.jgroups.protocols.pbcast.GMS.DefaultMembershipPolicy;
 /**
  * Which node leads the data grid when parts of it have met: the first one here. It must have the children's data, for Infinispan lets the
  * leader compare what the parts know. One that is just starting can't, and would keep the data of one part as they are.
+ *
+ * <p>Can be removed once Infinispan resolves conflicts even if the cache is not running on the merge coordinator.
  */
 public final class MergeOrder extends DefaultMembershipPolicy {
 

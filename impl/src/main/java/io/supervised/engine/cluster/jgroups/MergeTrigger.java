@@ -18,6 +18,8 @@ import org.jgroups.stack.IpAddress;
 /**
  * Starts a merge of the data grid as soon as a node is reachable again. JGroups alone would wait for TCP
  * retransmission, for the next broadcast or gossip round, and for the next comparison of views.
+ *
+ * <p>Can be removed once JGroups offers one call that reconnects to a peer, retransmits and compares views.
  */
 public record MergeTrigger(JChannel channel, GridTransport transport) {
 

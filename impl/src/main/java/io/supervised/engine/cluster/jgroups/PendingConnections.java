@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queues messages for nodes that are not connected yet, so that the one sender thread never waits for a
  * connection attempt. A full queue drops messages, which JGroups retransmits. Thread-safe.
+ *
+ * <p>Can be removed once TCP of JGroups connects without blocking the sending thread.
  */
 final class PendingConnections {
 
