@@ -68,7 +68,8 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public Set<String> writeTogether(Map<String, byte[]> entries) {
-    return batched.write(entries);
+    // in a distributed cache, a multi-key write can hold its locks until the remote timeout
+    return replicated ? batched.write(entries) : Set.of();
   }
 
   @Override

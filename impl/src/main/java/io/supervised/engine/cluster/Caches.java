@@ -20,8 +20,8 @@ import org.infinispan.configuration.global.ShutdownHookBehavior;
 import org.infinispan.configuration.internal.PrivateCacheConfigurationBuilder;
 import org.infinispan.distribution.ch.ConsistentHash;
 import org.infinispan.distribution.ch.impl.ConsistentHashFactory;
-import org.infinispan.distribution.ch.impl.DefaultConsistentHashFactory;
 import org.infinispan.distribution.ch.impl.ReplicatedConsistentHashFactory;
+import org.infinispan.distribution.ch.impl.TopologyAwareConsistentHashFactory;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.manager.DefaultCacheManager;
 import org.infinispan.partitionhandling.PartitionHandling;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class Caches {
 
   static final String CHILDREN = "supervised.children";
-  private static final int COPIES = 3;
+
   private static final long ANSWER_MILLIS = 15_000;
 
   private final DefaultCacheManager manager;
@@ -107,7 +107,7 @@ final class Caches {
   @SuppressWarnings("unchecked") // the hash of the cache is of the kind that its factory makes
   static ConsistentHashFactory<ConsistentHash> factory(ClusterOptions options) {
     ConsistentHashFactory<?> factory = options.distributed()
-        ? DefaultConsistentHashFactory.getInstance()
+        ? new TopologyAwareConsistentHashFactory()
         : ReplicatedConsistentHashFactory.getInstance();
     return (ConsistentHashFactory<ConsistentHash>) factory;
   }
@@ -120,6 +120,7 @@ final class Caches {
     global.classLoader(loader);
     global.transport().clusterName(options.name()).nodeName(node).withProperties(ours);
     global.transport().distributedSyncTimeout(options.startTimeout().toMillis());
+    options.replicas().zone().ifPresent(global.transport()::rackId);
     global.jmx().disable();
     global.metrics().gauges(false).histograms(false);
     global.shutdown().hookBehavior(ShutdownHookBehavior.DONT_REGISTER);
@@ -133,7 +134,7 @@ final class Caches {
         .clustering()
         .hash()
         .numSegments(options.segments())
-        .numOwners(COPIES)
+        .numOwners(options.replicas().copies())
         .keyPartitioner(new KeySegments());
     cache
         .clustering()

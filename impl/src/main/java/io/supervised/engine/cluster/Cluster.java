@@ -3,27 +3,34 @@ package io.supervised.engine.cluster;
 import io.supervised.StartupException;
 import io.supervised.engine.call.FrameChannel;
 import io.supervised.engine.core.Address;
+import io.supervised.engine.core.EpochRecord;
+import io.supervised.engine.core.Member;
 import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.replica.ReplicaContext;
+import io.supervised.engine.replica.Replicas;
 import io.supervised.engine.tls.Sockets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.infinispan.Cache;
 import org.infinispan.distribution.ch.ConsistentHash;
+import org.infinispan.distribution.ch.impl.DefaultConsistentHash;
 import org.infinispan.distribution.ch.impl.HashFunctionPartitioner;
 import org.infinispan.distribution.ch.impl.ReplicatedConsistentHash;
 import org.jspecify.annotations.Nullable;
 
 /**
  * This node's part of the data grid. Life: {@link #connect}, then {@link #startData} once the members have agreed to take the
- * node in, then {@link #close}. Not thread-safe, but for {@link #reached}.
+ * node in, then {@link #close}. Not thread-safe, except for {@link #reached}, {@link #evict} and the queries.
  */
 public final class Cluster {
 
@@ -35,6 +42,7 @@ public final class Cluster {
   private final HashFunctionPartitioner partitioner;
   private @Nullable Object given;
   private volatile @Nullable Connection connection;
+  private volatile Optional<Replicas> replicas = Optional.empty();
 
   /**
    * Not connected yet.
@@ -52,6 +60,11 @@ public final class Cluster {
   /** The segment that a name hashes to; the same on every node with the same number of segments. */
   public int segmentOf(String name) {
     return partitioner.getSegment(name);
+  }
+
+  /** The segment of the data grid that stores a key of the registry. */
+  public int segmentOfKey(String key) {
+    return KeySegments.segmentOf(key, options.segments(), partitioner);
   }
 
   /**
@@ -117,6 +130,30 @@ public final class Cluster {
     return grid().channel().openFrames(receiving);
   }
 
+  /** Starts tracking the replicas of a partitioned registry. Must be called before {@link #startData}. */
+  public Replicas trackReplicas(ReplicaContext context) {
+    Replicas opened =
+        grid().channel().openFrames("/replicas", frames -> new Replicas(context, frames));
+    replicas = Optional.of(opened);
+    return opened;
+  }
+
+  /** Empty unless the registry is partitioned. */
+  public Optional<Replicas> replicas() {
+    return replicas;
+  }
+
+  /** Removes the fenced nodes among these former members from the data grid, where every write would wait for them. Returns at once. */
+  public void evict(List<Member> gone, @Nullable EpochRecord epoch) {
+    Connection open = connection;
+    if (open != null && epoch != null) {
+      open.grid()
+          .channel()
+          .suspect(
+              gone.stream().filter(epoch::hasFenced).map(Member::data).collect(Collectors.toSet()));
+    }
+  }
+
   /**
    * Starts the replicated data and begins to tell of the consistent hash.
    *
@@ -129,6 +166,10 @@ public final class Cluster {
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).goTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRows(cache, map, store));
+    });
+    replicas.ifPresent(tracked -> {
+      cache.addListener(new OutdatedWrites(cache));
+      tracked.attach(new DistributedCache(cache, map));
     });
     HashListener listener = new HashListener(cache, Caches.factory(options), events);
     cache.addListener(listener);
@@ -143,14 +184,12 @@ public final class Cluster {
         .getDistributionManager()
         .getCacheTopology()
         .getReadConsistentHash();
-    boolean distributed = !(hash instanceof ReplicatedConsistentHash);
-    if (hash.getNumSegments() != options.segments() || distributed != options.distributed()) {
+    String registry = ClusterOptions.registry(
+        !(hash instanceof ReplicatedConsistentHash),
+        hash instanceof DefaultConsistentHash owners ? owners.getNumOwners() : 0);
+    if (hash.getNumSegments() != options.segments() || !registry.equals(options.registry())) {
       throw ClusterLog.LOG.otherData(
-          options.name(),
-          options.segments(),
-          options.registry(),
-          hash.getNumSegments(),
-          ClusterOptions.registry(distributed));
+          options.name(), options.segments(), options.registry(), hash.getNumSegments(), registry);
     }
   }
 
@@ -191,6 +230,7 @@ public final class Cluster {
    * only what is ours is taken away; that grid sees an orderly end of it.
    */
   public void cut() {
+    replicas.ifPresent(Replicas::close);
     grid().cut();
   }
 
@@ -198,6 +238,7 @@ public final class Cluster {
   public void close() {
     Connection open = connection;
     if (open != null) {
+      replicas.ifPresent(tracked -> Closing.quietly("replicas", tracked::leave));
       open.close();
     }
     if (given == null) { // else the application's Infinispan goes on

@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param name of the cluster; nodes of other names are not seen
  * @param discovery where its nodes can be
  * @param segments how many segments names hash to
- * @param distributed whether child states are kept by three nodes instead of all
+ * @param distributed whether the registry is partitioned, instead of replicated to all nodes
  * @param startTimeout how long joining may take
  * @param dataGrid gives the cache manager that the application has for the node, the same each time, or null if the node is to
  *     start one of its own; asked when the node connects
  * @param credentials by which connections are encrypted and authenticated, if they are
  * @param store where children outlive the cluster, if they do
+ * @param replicas used if the registry is partitioned
  */
 public record ClusterOptions(
     String name,
@@ -29,7 +30,8 @@ public record ClusterOptions(
     Duration startTimeout,
     Supplier<? extends @Nullable Object> dataGrid,
     Optional<Credentials> credentials,
-    Optional<Store> store) {
+    Optional<Store> store,
+    ReplicaOptions replicas) {
 
   /** Options of a node with a data grid of its own. */
   public ClusterOptions(
@@ -42,19 +44,28 @@ public record ClusterOptions(
         startTimeout,
         () -> null,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        ReplicaOptions.DEFAULT);
   }
 
   /** These options for a node that asks for a cache manager. */
   public ClusterOptions over(Supplier<? extends @Nullable Object> given) {
     return new ClusterOptions(
-        name, discovery, segments, distributed, startTimeout, given, credentials, store);
+        name, discovery, segments, distributed, startTimeout, given, credentials, store, replicas);
   }
 
   /** These options for a node whose connections are encrypted and authenticated. */
   public ClusterOptions with(Credentials shown) {
     return new ClusterOptions(
-        name, discovery, segments, distributed, startTimeout, dataGrid, Optional.of(shown), store);
+        name,
+        discovery,
+        segments,
+        distributed,
+        startTimeout,
+        dataGrid,
+        Optional.of(shown),
+        store,
+        replicas);
   }
 
   /** These options for a node whose children outlive the cluster. */
@@ -67,7 +78,14 @@ public record ClusterOptions(
         startTimeout,
         dataGrid,
         credentials,
-        Optional.of(keeping));
+        Optional.of(keeping),
+        replicas);
+  }
+
+  /** These options with a partitioned registry. */
+  public ClusterOptions partitioned(ReplicaOptions copies) {
+    return new ClusterOptions(
+        name, discovery, segments, true, startTimeout, dataGrid, credentials, store, copies);
   }
 
   /** Who is trusted, in words for the log. */
@@ -79,10 +97,14 @@ public record ClusterOptions(
 
   /** What the setting {@code supervised.registry} calls the way child states are kept. */
   public String registry() {
-    return registry(distributed);
+    return registry(distributed, replicas.copies());
   }
 
-  static String registry(boolean distributed) {
+  /** Members compare this text, and release d8b219a knows only the default number of copies. */
+  static String registry(boolean distributed, int copies) {
+    if (distributed && copies != ReplicaOptions.DEFAULT.copies()) {
+      return "distributed with supervised.replicas=" + copies;
+    }
     return distributed ? "distributed" : "replicated";
   }
 }

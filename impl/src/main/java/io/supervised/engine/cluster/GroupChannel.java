@@ -4,6 +4,7 @@ import io.supervised.engine.call.FrameChannel;
 import io.supervised.engine.cluster.jgroups.ConnectionThreads;
 import io.supervised.engine.cluster.jgroups.FixedStack;
 import io.supervised.engine.cluster.jgroups.ForkedFrames;
+import io.supervised.engine.cluster.jgroups.GridMembership;
 import io.supervised.engine.cluster.jgroups.GridSockets;
 import io.supervised.engine.cluster.jgroups.GridTransport;
 import io.supervised.engine.cluster.jgroups.MergeTrigger;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jgroups.JChannel;
@@ -32,7 +34,7 @@ public final class GroupChannel {
 
   private final JChannel channel;
   private final String fork;
-  private volatile @Nullable ForkedFrames frames;
+  private final List<ForkedFrames> frames = new CopyOnWriteArrayList<>();
 
   /** A channel of our own. */
   public GroupChannel(String stack, String name, Sockets sockets) throws Exception {
@@ -88,11 +90,28 @@ public final class GroupChannel {
 
   /** Opens the way for frames beside the data grid. */
   <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiving) {
-    ForkedFrames forked = ForkedFrames.over(channel, fork);
+    return openFrames("", receiving);
+  }
+
+  /** The same in a separate fork. */
+  <R extends FrameChannel.Receiver> R openFrames(
+      String suffix, Function<FrameChannel, R> receiving) {
+    ForkedFrames forked = ForkedFrames.over(channel, fork + suffix);
     R receiver = receiving.apply(forked);
     forked.open(receiver);
-    frames = forked;
+    frames.add(forked);
     return receiver;
+  }
+
+  /**
+   * Has JGroups remove members from the view, unless they answer its probe. Returns at once. The application's channel is left to its own failure
+   * detector.
+   */
+  void suspect(Set<UUID> silent) {
+    if (channel.getProtocolStack().<GMS>findProtocol(GMS.class)
+        instanceof GridMembership membership) {
+      membership.probe(member -> silent.contains(ForkedFrames.uuid(member)));
+    }
   }
 
   /** Silences this node the way a kill does: its sockets close, nobody is told, and it sees itself alone. */
@@ -109,10 +128,7 @@ public final class GroupChannel {
 
   /** Closes the way for frames, and nothing else. */
   void closeFrames() {
-    ForkedFrames open = frames;
-    if (open != null) {
-      Closing.quietly("frames", open::close);
-    }
+    frames.forEach(open -> Closing.quietly("frames", open::close));
   }
 
   public void close() {

@@ -26,7 +26,11 @@ public final class KeySegments implements KeyPartitioner {
     if (!(key instanceof String text)) {
       return hash.getSegment(key);
     }
-    String child = RegistryKey.childOf(text);
+    return segmentOf(text, segments, hash);
+  }
+
+  static int segmentOf(String key, int segments, KeyPartitioner hash) {
+    String child = RegistryKey.childOf(key);
     OptionalInt placed = RegistryKey.segment(child);
     return placed.isPresent() ? placed.getAsInt() % segments : hash.getSegment(child);
   }

@@ -86,7 +86,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
             .thenApplyAsync(done -> true, next);
   }
 
-  private static byte[] frame(Object value) {
+  static byte[] frame(Object value) {
     return value instanceof WrappedByteArray wrapped ? wrapped.getBytes() : (byte[]) value;
   }
 

@@ -63,6 +63,12 @@ public record EpochRecord(
     return members().stream().filter(member -> member.name().equals(name)).findFirst();
   }
 
+  /** Whether a former member was evicted for its silence, and has not returned as a new incarnation. */
+  public boolean hasFenced(Member former) {
+    return ghosts.containsKey(former.id())
+        && members().stream().noneMatch(member -> member.data().equals(former.data()));
+  }
+
   boolean has(NodeId id) {
     return enrolled.containsKey(id);
   }

@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 public record GridView(long topology, Set<UUID> members) {
 
-  static final GridView NONE = new GridView(-1, Set.of());
+  public static final GridView NONE = new GridView(-1, Set.of());
 
   public GridView {
     members = Set.copyOf(members);

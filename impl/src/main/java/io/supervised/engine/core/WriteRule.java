@@ -33,6 +33,14 @@ public final class WriteRule {
         && hasReachedAll(state, before, after); // against writes that a member lacks
   }
 
+  /** Whether a {@link ReplicaRound} in this view includes every node that may know the current table, or may acknowledge a write. */
+  public static boolean mayRecordReplicas(State state, GridView view) {
+    return state.standing() == State.Standing.MEMBER
+        && state.isLeasedFor(0)
+        && state.informed()
+        && hasReachedAll(state, view, view);
+  }
+
   private static boolean hasReachedAll(State state, GridView before, GridView after) {
     return before.equals(after)
         && state.members().stream()

@@ -1,5 +1,6 @@
 package io.supervised.engine.hosting;
 
+import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.bean.SupervisedBean;
@@ -36,6 +37,7 @@ final class HostedSegment extends HostContext {
   private static final long WRITE_AGAIN_MILLIS = 20;
   private static final long ROW_RETRY_MILLIS = 500;
   private static final long LOAD_AGAIN_MILLIS = 10;
+  private static final long AWAIT_REPLICA_MILLIS = 200;
 
   private final SegmentSupervisor supervisor;
   private final InFlightWrites writes = new InFlightWrites();
@@ -92,10 +94,21 @@ final class HostedSegment extends HostContext {
       host.threads().after(LOAD_AGAIN_MILLIS, this::load); // the node is about to join
       return;
     }
+    Token opening = ordered();
     host.reader().read(number, supervisor::loaded, failed -> {
-      SegmentLog.LOG.notLoaded(number, failed);
-      supervisor.notLoaded();
+      if (failed instanceof StateUnavailableException) { // the problem list reports it
+        host.threads().after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
+      } else {
+        SegmentLog.LOG.notLoaded(number, failed);
+        supervisor.notLoaded();
+      }
     });
+  }
+
+  private void loadAgain(Token opening) {
+    if (opening.equals(order) && !supervisor.isClosed()) {
+      load();
+    }
   }
 
   @Override

@@ -6,15 +6,18 @@ import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.ChildReports;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.Holdings;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentPassivation;
@@ -232,6 +235,18 @@ public final class SegmentHost implements AutoCloseable {
 
   // ---- for calls
 
+  /** Whether a child or a registrar is in a segment of a partitioned registry that has no current replica. */
+  public boolean lacksReplica(String called) {
+    ReplicaGuard guard = registry.guard();
+    if (guard.lost().isEmpty()) {
+      return false;
+    } else if (RegistrarNames.isOne(called)) {
+      return RegistrarNames.node(called) == null
+          && guard.lost().contains(RegistrarNames.segment(called) % plan.hashed());
+    }
+    return guard.isLost(reader.key(reader.segmentOf(called), called));
+  }
+
   /** Whether there surely is no child of that name, since this node would know. */
   public boolean lacks(String child) {
     SegmentSupervisor present = find(reader.segmentOf(child));
@@ -311,6 +326,15 @@ public final class SegmentHost implements AutoCloseable {
         readAgain();
       }
     });
+  }
+
+  /** Rewrites what this node knows of segments that were lost: after an accepted loss, the data grid lacks the children that still run here. */
+  public void recovered(Set<Integer> hashed) {
+    threads.execute(() -> segments.forEach((number, each) -> {
+      if (number == Holdings.LOCAL || hashed.contains(number % plan.hashed())) {
+        each.supervisor().rewriteEntries();
+      }
+    }));
   }
 
   private void readAgain() {

@@ -109,7 +109,7 @@ final class SegmentReader {
     }
     TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
     List<String> forgotten = new ArrayList<>();
-    registry.in(segment % plan.hashed()).forEach((key, entry) -> {
+    registry.currentIn(segment % plan.hashed()).forEach((key, entry) -> {
       String child = RegistryKey.name(key);
       if (segmentOfKey(key) != segment) {
         return;

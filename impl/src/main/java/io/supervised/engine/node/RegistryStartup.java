@@ -1,13 +1,17 @@
 package io.supervised.engine.node;
 
 import io.supervised.StartupException;
+import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterEvents;
+import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.recovery.StoredChildren;
 import io.supervised.engine.recovery.StoredChildren.Restored;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
+import io.supervised.engine.replica.ReplicaContext;
+import io.supervised.engine.replica.Replicas;
 import io.supervised.engine.store.Store;
 import java.util.Optional;
 
@@ -31,6 +35,9 @@ final class RegistryStartup {
 
   /** To be called before the others hear of this node. */
   void restore() {
+    if (parts.configuration.cluster().distributed()) {
+      trackReplicas();
+    }
     Optional<Store> store = parts.configuration.cluster().store();
     if (store.isPresent()) {
       try {
@@ -42,12 +49,30 @@ final class RegistryStartup {
     }
   }
 
+  private void trackReplicas() {
+    ClusterOptions options = parts.configuration.cluster();
+    Cluster cluster = parts.open.cluster();
+    ReplicaContext context = new ReplicaContext(
+        parts.name,
+        options.replicas().copies(),
+        parts.configuration.ownership().available(),
+        options.startTimeout(),
+        options.store(),
+        parts.loop::stateNow,
+        parts.formats,
+        cluster::segmentOfKey,
+        cluster::reaches,
+        parts.segments::recovered);
+    parts.registry.guardWith(cluster.trackReplicas(context).guard());
+  }
+
   private void restore(Store store) throws InterruptedException {
     Restored restored = new StoredChildren(
             store,
             parts.name,
             parts.configuration.cluster().startTimeout(),
-            parts.open.cluster()::segmentOf)
+            parts.open.cluster()::segmentOf,
+            parts.open.cluster().replicas().map(Replicas::journal))
         .restore(this::start);
     parts.discarded.report(restored.discarded());
     marks = restored.marks();
@@ -62,6 +87,7 @@ final class RegistryStartup {
     if (!parts.registry.isOpen()) {
       start();
     }
+    parts.open.cluster().replicas().ifPresent(Replicas::start);
     try {
       marks.ifPresent(restored -> restored.publish(parts.loop.state().foundingRound()));
     } catch (RuntimeException gridBusy) {

@@ -6,6 +6,7 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.Restoration;
+import io.supervised.engine.replica.ReplicaJournal;
 import io.supervised.engine.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,7 +19,11 @@ import java.util.function.ToIntFunction;
 
 /** Children that outlive the cluster: what a store has of them comes back when a node starts. */
 public record StoredChildren(
-    Store store, String node, Duration timeout, ToIntFunction<String> segmentOf) {
+    Store store,
+    String node,
+    Duration timeout,
+    ToIntFunction<String> segmentOf,
+    Optional<ReplicaJournal> replicas) {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -40,9 +45,16 @@ public record StoredChildren(
   public Restored restore(Supplier<ReplicatedMap> data) throws InterruptedException {
     long begun = System.nanoTime();
     Map<String, byte[]> former = store.open(node);
+    replicas.ifPresent(journal -> journal.restore(former));
+    former.keySet().removeIf(ReplicaJournal::isKey);
     ReplicatedMap present = data.get();
     // this node may already be the primary owner of keys that the members write
-    store.start(present::forEachHere, present::get);
+    store.start(
+        action -> {
+          present.forEachHere(action);
+          replicas.ifPresent(journal -> journal.forEach(action));
+        },
+        present::get);
     Restoration restoration = new Restoration(present);
     Map<String, byte[]> missing = restoration.bring(former);
     while (!missing.isEmpty()) {

@@ -18,6 +18,7 @@ public final class ChildRegistry implements AutoCloseable {
 
   private final RegistryWriter writer;
   private volatile @Nullable ReplicatedMap map;
+  private volatile ReplicaGuard guard = ReplicaGuard.NONE;
 
   public ChildRegistry(String threadName) {
     this.writer = new RegistryWriter(threadName);
@@ -30,7 +31,16 @@ public final class ChildRegistry implements AutoCloseable {
    */
   public void open(ReplicatedMap replicated, WriteListener hearing) {
     map = replicated;
-    writer.open(replicated, hearing);
+    writer.open(replicated, guard.guarding(hearing));
+  }
+
+  /** Guards all writes, and the reads from which children start. Listings stay unguarded. Must be called before {@link #open}. */
+  public void guardWith(ReplicaGuard replicas) {
+    guard = replicas;
+  }
+
+  public ReplicaGuard guard() {
+    return guard;
   }
 
   public boolean isOpen() {
@@ -53,9 +63,16 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** The same, also if a newer build has written it. */
   public Optional<ChildEntry> entryOrUnread(String key) {
-    ReplicatedMap replicated = map;
-    byte[] frame = replicated == null ? null : replicated.get(key);
-    return Optional.ofNullable(frame).map(present -> EntryCodec.readOrUnread(key, present));
+    return currentFrame(key).map(frame -> EntryCodec.readOrUnread(key, frame));
+  }
+
+  private Optional<byte[]> currentFrame(String key) {
+    return guard.read(key, () -> Optional.ofNullable(stateFrame(key)));
+  }
+
+  /** As {@link #in}, but with every acknowledged write; see {@link ReplicaGuard#read}. */
+  public Map<String, ChildEntry> currentIn(int segment) {
+    return guard.read(segment, () -> in(segment));
   }
 
   /** What is known of a name, wherever it was placed. */
@@ -84,7 +101,7 @@ public final class ChildRegistry implements AutoCloseable {
   /** As {@link #state}, with its version. */
   public Optional<ChildEntry> stateEntry(String key) {
     String stateKey = RegistryKey.stateOf(key);
-    return Optional.ofNullable(stateFrame(stateKey))
+    return currentFrame(stateKey)
         .map(frame ->
             EntryCodec.read(stateKey, frame).orElseThrow(NewerStateException::unknownFormat));
   }

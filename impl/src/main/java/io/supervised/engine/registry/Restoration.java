@@ -14,10 +14,21 @@ public final class Restoration {
   private static final int MOST_UNDER_WAY = 256;
 
   private final ReplicatedMap map;
+  private final boolean repairing;
   private final Map<String, byte[]> discarded = new ConcurrentHashMap<>();
 
   public Restoration(ReplicatedMap map) {
+    this(map, false);
+  }
+
+  private Restoration(ReplicatedMap map, boolean repairing) {
     this.map = map;
+    this.repairing = repairing;
+  }
+
+  /** A restoration that also rewrites the entries that it finds, because only some of their owners may have them. */
+  public static Restoration repairing(ReplicatedMap map) {
+    return new Restoration(map, true);
   }
 
   /**
@@ -54,7 +65,7 @@ public final class Restoration {
 
   private CompletionStage<Void> bring(String key, byte[] entry) {
     try {
-      return bring(key, map.get(key), entry);
+      return bring(key, repairing ? null : map.get(key), entry);
     } catch (RuntimeException unreachable) {
       return CompletableFuture.failedStage(unreachable);
     }
@@ -62,12 +73,19 @@ public final class Restoration {
 
   private CompletionStage<Void> bring(String key, byte @Nullable [] present, byte[] entry) {
     if (present != null && !EntryCodec.isNewer(entry, present)) {
+      if (repairing) {
+        return replace(key, present, present);
+      }
       if (RegistryKey.isState(key)
           && EntryCodec.discardedBy(present, key, entry).isPresent()) {
         discarded.put(key, entry);
       }
       return CompletableFuture.completedStage(null);
     }
+    return replace(key, present, entry);
+  }
+
+  private CompletionStage<Void> replace(String key, byte @Nullable [] present, byte[] entry) {
     return map.replace(key, present, entry)
         .thenCompose(other -> other
             .map(newer -> bring(key, newer, entry))

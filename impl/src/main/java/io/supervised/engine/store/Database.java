@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -53,6 +54,14 @@ final class Database implements Place {
     } catch (Exception unusable) {
       throw StoreLog.LOG.noDatabase(FailureText.of(unusable), unusable);
     }
+  }
+
+  @Override
+  public void read(BiConsumer<String, byte[]> action) throws Exception {
+    transactions.withoutSetup(TO_READ, connection -> {
+      table.read(connection, action);
+      return true;
+    });
   }
 
   @Override

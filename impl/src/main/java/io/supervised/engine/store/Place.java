@@ -2,6 +2,7 @@ package io.supervised.engine.store;
 
 import io.supervised.StartupException;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Where entries can be stored. */
 interface Place {
@@ -22,4 +23,9 @@ interface Place {
 
   /** Whether all nodes write to the same. */
   boolean isShared();
+
+  /** Reads a shared store while nodes write to it. */
+  default void read(BiConsumer<String, byte[]> action) throws Exception {
+    throw new UnsupportedOperationException("not a shared store");
+  }
 }

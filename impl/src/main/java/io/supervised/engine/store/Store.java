@@ -7,12 +7,14 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +128,17 @@ public final class Store {
   /** Removes an entry unless a newer one has replaced it. Completes as {@link #write} does. */
   public CompletionStage<Void> remove(String key, byte[] entry) {
     return submit(new Change(key, entry, true));
+  }
+
+  /** Reads the selected keys from a {@linkplain #isShared shared} store. Blocks. */
+  public Map<String, byte[]> read(Predicate<String> keys) throws Exception {
+    Map<String, byte[]> entries = new HashMap<>();
+    place.read((key, entry) -> {
+      if (keys.test(key)) {
+        entries.put(key, entry);
+      }
+    });
+    return entries;
   }
 
   private CompletionStage<Void> submit(Change change) {

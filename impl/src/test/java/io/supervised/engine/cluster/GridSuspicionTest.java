@@ -18,8 +18,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jgroups.Event;
+import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.TP;
 import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
@@ -84,6 +87,42 @@ class GridSuspicionTest {
     await().atMost(SOON).until(() -> transport.getOpenConnections() == 1);
     transport.retainAll(List.of());
     assertThat(transport.getOpenConnections()).isEqualTo(1);
+  }
+
+  @Test
+  void a_fenced_node_leaves_the_view_without_the_failure_detector() throws Exception {
+    disableDetection();
+    other
+        .raw()
+        .getProtocolStack()
+        .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
+
+    observer.suspect(Set.of(other.self()));
+
+    await().atMost(SOON).until(() -> observer.members().size() == 1);
+    other.cut();
+  }
+
+  @Test
+  void a_member_leaves_the_view_when_another_process_takes_its_port() throws Exception {
+    disableDetection();
+    other.cut();
+    GroupChannel successor = channel(places.get(1), "other");
+    try {
+      successor.raw().connect(CLUSTER);
+
+      await()
+          .atMost(SOON)
+          .until(() -> observer.members().equals(Set.of(observer.self(), successor.self())));
+    } finally {
+      successor.close();
+    }
+  }
+
+  private void disableDetection() {
+    ProtocolStack stack = observer.raw().getProtocolStack();
+    stack.removeProtocol(FD_ALL3.class);
+    ((GridTransport) stack.getTransport()).enableSuspectEvents(false);
   }
 
   /** Hears what the transport tells. */

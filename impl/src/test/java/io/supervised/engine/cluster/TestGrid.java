@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import org.infinispan.Cache;
 
 /** One node's real data grid, and what it told. */
@@ -37,11 +38,16 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   private final Member member;
 
   public TestGrid(NodePorts place, List<NodePorts> places, boolean distributed) throws Exception {
+    this(place, places, usual -> distributed ? usual.partitioned(ReplicaOptions.DEFAULT) : usual);
+  }
+
+  TestGrid(NodePorts place, List<NodePorts> places, UnaryOperator<ClusterOptions> configured)
+      throws Exception {
     // by this the next one sees that there is somebody to join
     this.life = new ServerSocket(place.life().port(), 50, InetAddress.getByName(place.host()));
     HostsDiscovery discovery = new HostsDiscovery(place, places);
     String name = discovery.nameAt(place);
-    ClusterOptions options = options(discovery, distributed);
+    ClusterOptions options = configured.apply(options(discovery));
     grid = connected(options, place, name);
     cache = grid.start();
     member = member(name, place, grid.channel().self());
@@ -53,12 +59,11 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   /** A node's grid that is not connected and knows of nobody. */
   public static Grid alone(NodePorts place) throws Exception {
     HostsDiscovery discovery = new HostsDiscovery(place, List.of(place));
-    return own(options(discovery, false), place, "newcomer");
+    return own(options(discovery), place, "newcomer");
   }
 
-  private static ClusterOptions options(HostsDiscovery discovery, boolean distributed) {
-    return new ClusterOptions(
-        "grid-test", discovery, SEGMENTS, distributed, Duration.ofSeconds(60));
+  private static ClusterOptions options(HostsDiscovery discovery) {
+    return new ClusterOptions("grid-test", discovery, SEGMENTS, false, Duration.ofSeconds(60));
   }
 
   private static Grid own(ClusterOptions options, NodePorts place, String name) throws Exception {

@@ -37,6 +37,13 @@ final class MutantLab {
     Path classes = compile(mutant);
     URL[] places = {url(classes), placeOf(Protocol.class), placeOf(MutantLab.class)};
     try (Loader loader = new Loader(places)) {
+      if (ReplicaMutants.ALL.contains(mutant)) {
+        Method replicas = loader
+            .loadClass(PACKAGE + "ReplicaWorld")
+            .getDeclaredMethod("firstViolation", long.class, long.class);
+        replicas.setAccessible(true);
+        return (String) replicas.invoke(null, mutant.first(), most);
+      }
       Method hunt = loader
           .loadClass(PACKAGE + "Campaign")
           .getDeclaredMethod("firstViolation", String.class, long.class, long.class);

@@ -1,0 +1,153 @@
+package io.supervised.engine.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.replica.PartitionedCache;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.infinispan.Cache;
+import org.infinispan.commons.util.IntSets;
+import org.infinispan.container.entries.InternalCacheEntry;
+import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.distribution.LocalizedCacheTopology;
+import org.infinispan.distribution.ch.ConsistentHash;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.notifications.Listener;
+import org.infinispan.notifications.cachelistener.annotation.CacheEntryCreated;
+import org.infinispan.notifications.cachelistener.annotation.CacheEntryModified;
+import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
+import org.infinispan.notifications.cachelistener.event.CacheEntryCreatedEvent;
+import org.infinispan.notifications.cachelistener.event.CacheEntryModifiedEvent;
+import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.remoting.transport.Address;
+import org.jspecify.annotations.Nullable;
+
+/** Exposes the local segments of a distributed cache, and reports entries before Infinispan discards them. Public for Infinispan. */
+@Listener
+public final class DistributedCache implements PartitionedCache {
+
+  private final Cache<String, byte[]> cache;
+  private final ReplicatedMap map;
+  private final InternalDataContainer<Object, Object> container;
+  private final Address self;
+  private volatile @Nullable Observer observer;
+
+  @SuppressWarnings("unchecked") // the container holds the storage format
+  DistributedCache(Cache<String, byte[]> cache, ReplicatedMap map) {
+    this.cache = cache;
+    this.map = map;
+    this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
+    this.self = cache.getCacheManager().getAddress();
+  }
+
+  @Override
+  public ReplicatedMap map() {
+    return map;
+  }
+
+  @Override
+  public List<Set<UUID>> owners() {
+    ConsistentHash hash = topology().getReadConsistentHash();
+    return IntStream.range(0, hash.getNumSegments())
+        .mapToObj(segment -> hash.locateOwnersForSegment(segment).stream()
+            .map(Caches::uuid)
+            .collect(Collectors.toSet()))
+        .toList();
+  }
+
+  @Override
+  public Map<String, byte[]> entries(int segment) {
+    Map<String, byte[]> entries = new HashMap<>();
+    container.forEach(IntSets.immutableSet(segment), entry -> put(entry, entries));
+    return entries;
+  }
+
+  @Override
+  public void observe(Observer added) {
+    observer = added;
+    container.addRemovalListener(this::removed);
+    cache.addListener(this);
+  }
+
+  /** A segment is at risk when this node loses it, and when it gets another owner, whose stale entries could overwrite the local ones. */
+  @TopologyChanged
+  public void topologyChanged(TopologyChangedEvent<String, byte[]> event) {
+    if (!event.isPre()) {
+      observer().changed();
+      return;
+    }
+    observer().changing();
+    ConsistentHash before = event.getReadConsistentHashAtStart();
+    retain(before, segment -> {
+      List<Address> next = event.getReadConsistentHashAtEnd().locateOwnersForSegment(segment);
+      return !next.contains(self) || !before.locateOwnersForSegment(segment).containsAll(next);
+    });
+  }
+
+  /** Includes the writes that arrived after the topology change was announced. */
+  private void removed(Iterable<InternalCacheEntry<Object, Object>> entries) {
+    LocalizedCacheTopology topology = topology();
+    Map<Integer, Map<String, byte[]>> segments = new HashMap<>();
+    entries.forEach(entry -> put(
+        entry,
+        segments.computeIfAbsent(topology.getSegment(entry.getKey()), none -> new HashMap<>())));
+    observer().retain(segments);
+  }
+
+  @Override
+  public void leave() {
+    cache.addListener(new LateWrites());
+    retain(topology().getWriteConsistentHash(), segment -> true);
+    cache.stop();
+  }
+
+  private void retain(ConsistentHash hash, IntPredicate atRisk) {
+    Map<Integer, Map<String, byte[]>> segments = new HashMap<>();
+    for (int segment = 0; segment < hash.getNumSegments(); segment++) {
+      if (hash.isSegmentLocalToNode(self, segment) && atRisk.test(segment)) {
+        segments.put(segment, entries(segment));
+      }
+    }
+    observer().retain(segments);
+  }
+
+  private static void put(InternalCacheEntry<Object, Object> entry, Map<String, byte[]> entries) {
+    entries.put((String) entry.getKey(), WriteThroughStore.frame(entry.getValue()));
+  }
+
+  private LocalizedCacheTopology topology() {
+    return cache.getAdvancedCache().getDistributionManager().getCacheTopology();
+  }
+
+  private Observer observer() {
+    return requireNonNull(observer);
+  }
+
+  /** Retains the writes that this node confirms until its cache has stopped. */
+  @Listener(observation = Listener.Observation.POST)
+  public final class LateWrites {
+
+    private final LocalizedCacheTopology topology = topology();
+
+    @CacheEntryCreated
+    public void created(CacheEntryCreatedEvent<String, byte[]> event) {
+      written(event.getKey(), event.getValue());
+    }
+
+    @CacheEntryModified
+    public void modified(CacheEntryModifiedEvent<String, byte[]> event) {
+      written(event.getKey(), event.getNewValue());
+    }
+
+    private void written(String key, byte[] entry) {
+      observer().retain(Map.of(topology.getSegment(key), Map.of(key, entry)));
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.supervised.engine.registry;
+
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Prevents decisions based on an empty or stale replica of a partitioned registry. Thread-safe. */
+public interface ReplicaGuard {
+
+  /** For a registry that every member holds in full. */
+  ReplicaGuard NONE = new ReplicaGuard() {};
+
+  /**
+   * Runs a read while the owners of a segment are in sync. May block, and may run the read several times.
+   *
+   * @throws io.supervised.StateUnavailableException if the segment is lost, or its owners are not in sync in time
+   */
+  default <T> T read(int segment, Supplier<T> read) {
+    return read.get();
+  }
+
+  /** The same for the segment of a {@link RegistryKey}. */
+  default <T> T read(String key, Supplier<T> read) {
+    return read.get();
+  }
+
+  /** The segments that have no current replica. Never blocks. */
+  default Set<Integer> lost() {
+    return Set.of();
+  }
+
+  /** Whether a {@link RegistryKey} belongs to one of the {@link #lost} segments. */
+  default boolean isLost(String key) {
+    return false;
+  }
+
+  /** Wraps a listener so that it cannot acknowledge a write that an in-sync replica may lack. */
+  default WriteListener guarding(WriteListener listener) {
+    return listener;
+  }
+}

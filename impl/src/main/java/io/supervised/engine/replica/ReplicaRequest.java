@@ -1,0 +1,64 @@
+package io.supervised.engine.replica;
+
+import static io.supervised.engine.replica.ReplicaCodec.BYTES;
+import static io.supervised.engine.replica.ReplicaCodec.DIGEST;
+import static io.supervised.engine.replica.ReplicaCodec.FLAG;
+import static io.supervised.engine.replica.ReplicaCodec.INT;
+import static io.supervised.engine.replica.ReplicaCodec.LONG;
+import static io.supervised.engine.replica.ReplicaCodec.REPLICA;
+import static io.supervised.engine.replica.ReplicaCodec.REPORT;
+import static io.supervised.engine.replica.ReplicaCodec.TABLE;
+import static io.supervised.engine.replica.ReplicaCodec.TEXT;
+
+import io.supervised.engine.core.InSyncTable;
+import io.supervised.engine.core.ReplicaId;
+import io.supervised.engine.core.ReplicaPeers.Digest;
+import io.supervised.engine.core.ReplicaPeers.Report;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+
+/** The requests between replicas, with their codes in the wire format. */
+record ReplicaRequest<Q, R>(
+    int code, ReplicaCodec<Q> question, ReplicaCodec<R> reply, Duration timeout) {
+
+  /**
+   * A node's reply to one that is leaving.
+   *
+   * @param stays false if it is leaving too
+   */
+  record Heir(boolean stays, boolean hasQuorum, InSyncTable active) {}
+
+  private static final Duration CONTROL = Duration.ofSeconds(3);
+  private static final Duration PAGE = Duration.ofSeconds(10);
+  private static final Duration BULK = Duration.ofMinutes(1);
+  private static final ReplicaCodec<Heir> HEIR = new ReplicaCodec<>(
+      (out, heir) -> {
+        out.writeBoolean(heir.stays());
+        out.writeBoolean(heir.hasQuorum());
+        TABLE.write(out, heir.active());
+      },
+      in -> new Heir(in.readBoolean(), in.readBoolean(), TABLE.read(in)));
+
+  static final ReplicaRequest<Long, Report> PREPARE =
+      new ReplicaRequest<>(1, LONG, REPORT, CONTROL);
+  static final ReplicaRequest<InSyncTable, Boolean> RECORD =
+      new ReplicaRequest<>(2, TABLE, FLAG, CONTROL);
+  static final ReplicaRequest<Long, Boolean> ACTIVATE =
+      new ReplicaRequest<>(3, LONG, FLAG, CONTROL);
+  static final ReplicaRequest<Set<Integer>, Map<Integer, Digest>> DIGESTS =
+      new ReplicaRequest<>(4, INT.set(), DIGEST.by(INT), BULK);
+  static final ReplicaRequest<Set<Integer>, Boolean> PUSH =
+      new ReplicaRequest<>(5, INT.set(), FLAG, BULK);
+
+  /** The sender is leaving, and says whether it still has copies to hand over. */
+  static final ReplicaRequest<Boolean, Heir> LEAVING = new ReplicaRequest<>(6, FLAG, HEIR, CONTROL);
+
+  /** Entries of a leaving node. */
+  static final ReplicaRequest<Map<String, byte[]>, Boolean> ENTRIES =
+      new ReplicaRequest<>(7, BYTES.by(TEXT), FLAG, PAGE);
+
+  /** The receiver now has all entries that these replicas had of these segments. */
+  static final ReplicaRequest<Map<Integer, Set<ReplicaId>>, Boolean> INHERIT =
+      new ReplicaRequest<>(8, REPLICA.set().by(INT), FLAG, PAGE);
+}
