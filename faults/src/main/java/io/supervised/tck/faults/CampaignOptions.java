@@ -61,6 +61,7 @@ record CampaignOptions(
       --lease=3000       ms, of the nodes; pauses and cuts are chosen around it
       --takeover=fast    or strict     --partition=safe   or available: as the settings of a node
       --encrypted        nodes have a secret
+      --replicas=0       copies of each segment with supervised.registry=distributed; 0 for the replicated registry
       --round-trip=0     ms, from node to node and back; beyond 0 it takes the packages vde-switch and vde-wirefilter
       --gap=4000         ms; the longest time between two faults
       --calm=3000        ms; for so long nothing may move at the end; usually a lease, and 2000 at least
@@ -162,7 +163,7 @@ record CampaignOptions(
   public String toString() {
     return String.format(
         "%s nodes, %d children, %d counters %s, seeds %d to %d, %s faults each of %s, lease %d ms,"
-            + " partition %s, %s, round trip %d ms, results in %s",
+            + " partition %s, %s, %s, round trip %d ms, results in %s",
         nodes,
         cluster.children(),
         cluster.counters().count(),
@@ -174,6 +175,7 @@ record CampaignOptions(
         cluster.ownership().lease().toMillis(),
         cluster.ownership().available() ? "available" : "safe",
         cluster.encrypted() ? "encrypted" : "not encrypted",
+        cluster.replicas() == 0 ? "replicated" : cluster.replicas() + " replicas",
         roundTrip.toMillis(),
         cluster.results().toAbsolutePath());
   }

@@ -24,6 +24,7 @@ import java.util.TreeSet;
  * @param port first of the ports that nodes listen on
  * @param ownership how safe and how fast take-over is
  * @param encrypted whether nodes have a secret
+ * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
  * @param calm how long nothing may move before the cluster counts as at rest
  * @param patience how long it may take to come to rest
  * @param silence how long a child may be silent while enough nodes run and hear each other
@@ -41,6 +42,7 @@ record ClusterOptions(
     int port,
     OwnershipOptions ownership,
     boolean encrypted,
+    int replicas,
     Duration calm,
     Duration patience,
     Duration silence,
@@ -77,6 +79,7 @@ record ClusterOptions(
       "takeover",
       "partition",
       "encrypted",
+      "replicas",
       "calm",
       "patience",
       "silence",
@@ -102,6 +105,7 @@ record ClusterOptions(
         line.number("port", 19_200, 1024),
         ownership(line),
         line.yes("encrypted"),
+        line.number("replicas", 0, 0),
         Duration.ofMillis(line.number("calm", Math.max(LEAST_CALM, lease), 0)),
         Duration.ofMillis(line.number("patience", 60_000, 0)),
         Duration.ofMillis(line.number("silence", LEASES_OF_SILENCE * lease, 0)),
@@ -150,6 +154,7 @@ record ClusterOptions(
         port,
         ownership,
         encrypted,
+        replicas,
         calm,
         patience,
         silence,

@@ -62,6 +62,7 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
         options.load(),
         options.ownership(),
         options.encrypted(),
+        options.replicas(),
         options.explained() ? options.adminPort() : 0);
   }
 }

@@ -4,6 +4,7 @@ import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.state.StateRules;
@@ -91,6 +92,9 @@ public final class FaultyNode {
   private static Configuration configuration(NodeSettings settings) {
     ClusterOptions cluster = new ClusterOptions(
         settings.cluster(), settings.discovery(), SEGMENTS, false, START_TIMEOUT);
+    if (settings.replicas() > 0) {
+      cluster = cluster.partitioned(new ReplicaOptions(settings.replicas(), Optional.empty()));
+    }
     SharedSecret secret = SharedSecret.of(SECRET, settings.cluster(), Clock.systemUTC());
     return Configuration.defaults()
         .in(settings.encrypted() ? cluster.with(secret) : cluster)

@@ -31,6 +31,7 @@ import java.util.Set;
  * @param load what the node does besides
  * @param ownership how safe and how fast take-over is
  * @param encrypted whether nodes have a secret
+ * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
  * @param adminPort the first port of the admin endpoints; 0 for none
  */
 public record NodeSettings(
@@ -47,6 +48,7 @@ public record NodeSettings(
     Load load,
     OwnershipOptions ownership,
     boolean encrypted,
+    int replicas,
     int adminPort) {
 
   private static final String PREFIX = "faults.";
@@ -73,6 +75,7 @@ public record NodeSettings(
         option("fast", Boolean.toString(ownership.trustsRefusals())),
         option("available", Boolean.toString(ownership.available())),
         option("encrypted", Boolean.toString(encrypted)),
+        option("replicas", Integer.toString(replicas)),
         option("admin-port", Integer.toString(adminPort)));
   }
 
@@ -92,6 +95,7 @@ public record NodeSettings(
             number(properties, "call"), number(properties, "unrest"), number(properties, "usage")),
         ownership(properties),
         Boolean.parseBoolean(text(properties, "encrypted")),
+        number(properties, "replicas"),
         number(properties, "admin-port"));
   }
 

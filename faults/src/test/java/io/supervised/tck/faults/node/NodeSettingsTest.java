@@ -28,6 +28,7 @@ class NodeSettingsTest {
         new Load(10, 20, 30),
         OwnershipOptions.defaults(),
         true,
+        3,
         7100);
     var properties = new Properties();
     for (String option : settings.options()) {
