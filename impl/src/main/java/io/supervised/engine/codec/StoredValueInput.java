@@ -1,9 +1,14 @@
 package io.supervised.engine.codec;
 
+import io.supervised.FormerNames;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InvalidClassException;
 import java.io.ObjectStreamClass;
+import java.io.ObjectStreamField;
+import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +48,13 @@ final class StoredValueInput extends ValueInput {
     ObjectStreamClass stored = super.readClassDescriptor();
     try {
       Class<?> type = resolveClass(stored);
+      for (ObjectStreamField field : stored.getFields()) {
+        if (!currentName(type, field.getName()).equals(field.getName())) {
+          // Java serialization would leave the renamed field at its default.
+          throw new InvalidClassException(
+              type.getName(), "the serialized field " + field.getName() + " was renamed");
+        }
+      }
       ObjectStreamClass local = ObjectStreamClass.lookup(type);
       return local != null
               && local.getSerialVersionUID() != stored.getSerialVersionUID()
@@ -55,5 +67,26 @@ final class StoredValueInput extends ValueInput {
     } catch (ClassNotFoundException reportedLater) {
       return stored;
     }
+  }
+
+  @Override
+  protected @Nullable Object resolveObject(Object object) throws IOException {
+    return object instanceof RecordShape shape
+        ? new RecordShape(
+            shape.type(),
+            Stream.of(shape.names())
+                .map(name -> currentName(shape.type(), name))
+                .toArray(String[]::new))
+        : super.resolveObject(object);
+  }
+
+  private static String currentName(Class<?> type, String stored) {
+    for (Field field : type.getDeclaredFields()) {
+      FormerNames former = field.getAnnotation(FormerNames.class);
+      if (former != null && List.of(former.value()).contains(stored)) {
+        return field.getName();
+      }
+    }
+    return stored;
   }
 }

@@ -97,6 +97,7 @@ public record MoveRules(
   /** Whether a child is about to run on a node, as far as is known here. */
   boolean isOnItsWay(String child, String node) {
     return state.get().memberNamed(node).filter(this::takes).isPresent()
+        && !wasSentOn(child)
         && directory
             .find(child)
             .filter(there -> switch (there.state()) {
@@ -105,6 +106,15 @@ public record MoveRules(
               case RESTARTING, GIVEN_UP -> false;
             })
             .isPresent();
+  }
+
+  /** The target could not read the state, and has passed the child to another release. */
+  private boolean wasSentOn(String child) {
+    return directory
+        .specOf(child)
+        .flatMap(spec -> ConstraintText.read(spec.constraint()))
+        .flatMap(BeanLabels::beanIn)
+        .isPresent();
   }
 
   private boolean takes(Member node) {

@@ -12,6 +12,7 @@ import io.supervised.engine.state.tree.StateDocument;
 import io.supervised.engine.state.tree.TreeNode;
 import io.supervised.engine.state.tree.UnknownValues;
 import java.io.IOException;
+import java.io.InvalidClassException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,13 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
       @Nullable UnknownValues unknown,
       Map<String, byte[]> sections,
       Map<String, String> unknownFields,
-      Map<String, String> missingFields) {}
+      Map<String, String> missingFields) {
+    /** Explicit, because javac 17 drops the type annotation from a generated accessor. */
+    @Override
+    public Map<Integer, @Nullable Object> values() {
+      return values;
+    }
+  }
 
   StateDecoder(StateRules rules, Codec codec) {
     this(rules, new StateSerialization(codec));
@@ -53,10 +60,18 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
     try {
       return new StateDocument(legacy().read(state.bytes()), Map.of());
     } catch (SerializationException unreadable) {
-      throw new MismatchException("it has format 1, and its serialized " + unreadable.typeName()
-              + " does not fit the class of this release")
+      throw new MismatchException(
+              "it has format 1 and does not fit this release, at or after the serialized "
+                  + unreadable.typeName() + rejectedClass(unreadable))
           .after(unreadable);
     }
+  }
+
+  /** Other causes come from the application, and may quote values. */
+  private static String rejectedClass(SerializationException unreadable) {
+    return unreadable.getCause() instanceof InvalidClassException invalid
+        ? " (" + invalid.getMessage() + ")"
+        : "";
   }
 
   static StateDocument parse(byte[] bytes) {

@@ -3,6 +3,7 @@ package io.supervised.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.engine.state.tree.StateDocument;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class StoredStatesTest {
     PAID
   }
 
-  record Line(String article, BigDecimal price, Step step) {}
+  record Line(@FormerNames("article") String title, BigDecimal price, Step step) {}
 
   @SuppressWarnings("serial")
   static class Customer implements Serializable {

@@ -225,12 +225,11 @@ final class ClassModel {
   private static @Nullable Object initialValue(Class<?> type, boolean emptyCollections) {
     WrapperType wrapper = WrapperType.forClass(type);
     if (wrapper != null) {
-      return wrapper.wrap().apply(null);
+      return wrapper.around(null);
     } else if (emptyCollections
         && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))) {
       return requireNonNull(ContainerType.choose(ContainerType.kind(type), "", type))
-          .create()
-          .apply(null);
+          .empty(null);
     }
     return Array.get(Array.newInstance(type, 1), 0);
   }

@@ -46,7 +46,7 @@ final class ContainerBinder {
     DeclaredType key = declared.argument(0);
     DeclaredType value = node.kind() == NodeKind.MAP ? declared.argument(1) : key;
     FieldPath path = new FieldPath(parent, node.shape());
-    Object container = type.create().apply(parameter(node, type, key, path));
+    Object container = type.empty(parameter(node, type, key, path));
     if (type.freeze() == null) {
       binder.created(node, container);
     }

@@ -152,6 +152,10 @@ record ContainerType(
     return chosen;
   }
 
+  Object empty(@Nullable Object parameter) {
+    return create.apply(parameter);
+  }
+
   /** The value of the shape's field. */
   static @Nullable Object parameter(Object container) {
     if (container instanceof SortedSet set) {

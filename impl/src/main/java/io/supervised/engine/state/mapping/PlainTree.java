@@ -42,7 +42,17 @@ public final class PlainTree {
   record Untyped(Object value) {}
 
   /** A map from JSON whose keys are not text, as keys and values in turn. */
-  record Entries(List<@Nullable Object> values) {}
+  static final class Entries {
+    private final List<@Nullable Object> values;
+
+    Entries(List<@Nullable Object> values) {
+      this.values = values;
+    }
+
+    List<@Nullable Object> values() {
+      return values;
+    }
+  }
 
   public PlainTree(BeanSchema schema, StateSerialization serialization) {
     this.builder = new TreeBuilder(schema, serialization);

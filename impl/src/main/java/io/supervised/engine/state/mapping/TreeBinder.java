@@ -105,7 +105,7 @@ public final class TreeBinder {
           && (stored != null || edited)
           && !(stored instanceof TreeNode node
               && (node.kind() == NodeKind.WRAPPER || node.kind() == NodeKind.SERIALIZED))) {
-        return wrapper.wrap().apply(value(stored, wrapper.content(type), path));
+        return wrapper.around(value(stored, wrapper.content(type), path));
       }
       Object value =
           stored instanceof TreeNode node ? once(node, type, path) : leaf(stored, type, path);
@@ -259,7 +259,7 @@ public final class TreeBinder {
         type.raw().isAssignableFrom(stored.type()) ? stored : WrapperType.forClass(type.raw());
     return wrapper == null
         ? value(node.values()[0], type, path)
-        : wrapper.wrap().apply(value(node.values()[0], wrapper.content(type), path));
+        : wrapper.around(value(node.values()[0], wrapper.content(type), path));
   }
 
   @Nullable

@@ -97,6 +97,10 @@ record WrapperType(
         .orElseThrow();
   }
 
+  Object around(@Nullable Object content) {
+    return wrap.apply(content);
+  }
+
   boolean isView() {
     return type.isInterface();
   }
