@@ -6,6 +6,7 @@ import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
 import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.RecentEvents;
+import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.NodeHealth;
@@ -15,6 +16,7 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.options.Configuration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -43,6 +45,10 @@ final class AdminWiring {
     LockTable locks = MaintenanceWiring.locks(node);
     Routes routes = AdminRoutes.of(context, child -> LockRoutes.explain(locks, child));
     LockRoutes.addTo(routes, locks);
+    routes.post(
+        "/api/accept-loss",
+        request ->
+            Response.of(Map.of("segments", MaintenanceWiring.acceptLoss(node).size())));
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
     return routes;
   }

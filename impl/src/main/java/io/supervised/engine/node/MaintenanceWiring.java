@@ -4,6 +4,8 @@ import io.supervised.engine.backup.BackupContext;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.replica.Replicas;
+import java.util.Set;
 
 /** Connects backups and the operator's view of locks to a running node. */
 public final class MaintenanceWiring {
@@ -33,5 +35,10 @@ public final class MaintenanceWiring {
         parts.specifications.codec(),
         parts.calls.router(),
         parts.directory::nodes);
+  }
+
+  /** Makes the segments that have no current replica available, and returns them. */
+  public static Set<Integer> acceptLoss(Node node) {
+    return node.parts.open.cluster().replicas().map(Replicas::acceptLoss).orElse(Set.of());
   }
 }

@@ -15,6 +15,9 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments) implem
 
   @Override
   public @Nullable Callee find(String called) {
+    if (lacksReplica(called)) {
+      return null;
+    }
     if (!RegistrarNames.isOne(called)) {
       return children.callee(called);
     }
@@ -35,5 +38,10 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments) implem
                 .flatMap(ChildEntry::child)
                 .filter(child -> child.state() == ChildState.STARTING)
                 .isPresent());
+  }
+
+  @Override
+  public boolean lacksReplica(String name) {
+    return segments.lacksReplica(name);
   }
 }

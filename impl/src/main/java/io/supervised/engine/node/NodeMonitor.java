@@ -71,6 +71,7 @@ public final class NodeMonitor {
   private List<Problem> localProblems() {
     List<Problem> all = new ArrayList<>(membership.problems());
     parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
+    parts.open.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
     all.addAll(parts.segments.problems());
     all.addAll(restores.problems());
     certificates.forEach(certificate -> certificate.problem().ifPresent(all::add));

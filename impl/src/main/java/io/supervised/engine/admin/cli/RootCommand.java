@@ -33,6 +33,7 @@ import picocli.CommandLine.ScopeType;
       RebalanceCommand.class,
       LocksCommand.class,
       UnlockCommand.class,
+      AcceptLossCommand.class,
       BackupCommand.class,
       VerifyCommand.class,
       RestoreCommand.class,
