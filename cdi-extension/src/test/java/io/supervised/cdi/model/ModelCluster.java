@@ -47,6 +47,8 @@ final class ModelCluster implements AutoCloseable {
         "n" + started++,
         "supervised.segments",
         "16",
+        "supervised.registry",
+        System.getProperty("model.registry", "replicated"),
         "supervised.store.path",
         store.toString());
     nodes.add(Application.start(
