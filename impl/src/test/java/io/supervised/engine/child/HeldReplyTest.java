@@ -14,8 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Replies that wait for replication without a thread, and pipelined calls. */
+@ResourceLock("Counting")
 class HeldReplyTest {
   private final CompletableFuture<Boolean> replicated = new CompletableFuture<>();
   private ChildLab lab;

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What becomes of the state of one child that is kept after each call, before the caller hears of its end. */
+@ResourceLock("Counting")
 class StateAfterCallsTest {
 
   private final ChildLab lab = Counting.lab(Durability.EACH_CALL, 0);

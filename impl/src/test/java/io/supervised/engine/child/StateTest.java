@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What becomes of the state of one child, on real threads. */
 @Tag("proves:state")
+@ResourceLock("Counting")
 class StateTest {
 
   private ChildLab lab = Counting.lab(Durability.HANDOFF, 0);
