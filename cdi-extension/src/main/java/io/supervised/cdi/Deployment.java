@@ -15,6 +15,7 @@ import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.TransactionalBeans;
+import io.supervised.engine.bean.BeanNames;
 import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
@@ -36,7 +37,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -127,11 +127,15 @@ final class Deployment {
         replaced.accept(supervised);
         return;
       }
-      Class<?> other = names.putIfAbsent(supervised.name(), type);
+      List<String> claimed = BeanNames.all(supervised);
+      String name =
+          claimed.stream().filter(names::containsKey).findFirst().orElse(supervised.name());
+      Class<?> other = names.get(name);
+      claimed.forEach(each -> names.putIfAbsent(each, type));
       if (other == null) {
         configured.add(supervised);
       } else {
-        problems.add(ExtensionLog.LOG.sameName(supervised.name(), other.getName(), type.getName()));
+        problems.add(ExtensionLog.LOG.sameName(name, other.getName(), type.getName()));
       }
     });
     GroupRules.objections(configured)
@@ -141,8 +145,11 @@ final class Deployment {
 
   private SupervisedBean configured(
       Class<?> type, Supervised supervised, ConfigReader config, InstanceFactory factory) {
-    String name =
-        supervised.name().isEmpty() ? decapitalised(type.getSimpleName()) : supervised.name();
+    String name = BeanNames.declared(type, supervised.name());
+    BeanNames.former(type)
+        .filter(former -> !ConfigReader.isName(former))
+        .forEach(former -> objectTo(
+            type, "its former name '" + former + "' is not a bean name; correct @FormerNames"));
     if (!ConfigReader.isName(name)) {
       objectTo(
           type,
@@ -170,7 +177,7 @@ final class Deployment {
     Schedules schedules = Schedules.of(
         type, config::value, adapter.scheduleMappers(), objection -> objectTo(type, objection));
     return schedules.applyTo(new SupervisedBean(
-        name,
+        BeanNames.identity(type, name),
         type,
         instances,
         everyNode,
@@ -209,9 +216,5 @@ final class Deployment {
 
   List<String> problems() {
     return List.copyOf(problems);
-  }
-
-  private static String decapitalised(String name) {
-    return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
   }
 }

@@ -3,6 +3,7 @@ package io.supervised.cdi.model;
 import io.supervised.Atomic;
 import io.supervised.ChildContext;
 import io.supervised.Durability;
+import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
@@ -80,13 +81,43 @@ public abstract class Account {
   }
 
   @Supervised(name = "cart", onDemand = true, passivateAfter = "PT1S")
-  public static class Cart extends WithField {}
+  public static class Cart extends WithField {
+    record Usage(int calls) {}
 
-  /** The next release of {@link Cart}. */
-  @Supervised(name = "cart", onDemand = true, passivateAfter = "PT1S")
-  public static class NextCart extends WithField {
     @Keep
-    String note = "new";
+    private Usage usage = new Usage(0);
+
+    @Override
+    public List<Integer> add(int item) {
+      usage = new Usage(usage.calls() + 1);
+      return super.add(item);
+    }
+  }
+
+  /** The next release of {@link Cart} renames the bean, a field and a record, widens a number and adds a component. */
+  @Supervised(onDemand = true, passivateAfter = "PT1S")
+  @FormerNames("cart")
+  public static class NextCart extends Account {
+    record Statistics(int stamp, long calls) {}
+
+    @Keep
+    @FormerNames("items")
+    private List<Integer> entries = new ArrayList<>();
+
+    @Keep
+    private Statistics usage = new Statistics(0, 0);
+
+    @Override
+    List<Integer> items() {
+      return entries;
+    }
+
+    /** Returns the previous stamp. */
+    public int stamp(int value) {
+      int previous = usage.stamp();
+      usage = new Statistics(value, usage.calls());
+      return previous;
+    }
   }
 
   @Supervised(onDemand = true, passivateAfter = "PT1S", durability = Durability.EACH_CALL)

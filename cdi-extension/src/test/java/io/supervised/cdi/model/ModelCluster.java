@@ -78,6 +78,15 @@ final class ModelCluster implements AutoCloseable {
     join();
   }
 
+  /** A node of the other release joins, and the present ones leave. */
+  void roll() {
+    nextRelease = !nextRelease;
+    join();
+    while (nodes.size() > 1) {
+      leave(0);
+    }
+  }
+
   void awaitPassivation() {
     await()
         .atMost(SOON)

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -23,7 +24,8 @@ final class ModelRun {
   private final ModelCluster cluster;
   private final Map<String, Expected> model = new TreeMap<>();
 
-  private record Expected(int bean, List<Integer> arguments, List<Integer> items) {}
+  private record Expected(
+      int bean, List<Integer> arguments, List<Integer> items, AtomicInteger stamp) {}
 
   ModelRun(ModelCluster cluster) {
     this.cluster = cluster;
@@ -75,12 +77,30 @@ final class ModelRun {
       }
       case KILL -> kill(node, value);
       case FULL_RESTART -> cluster.restart(false);
-      case NEW_RELEASE -> cluster.restart(true);
+      case ROLLING_RELEASE -> release(cluster::roll, value);
+      case NEW_RELEASE -> release(() -> cluster.restart(true), value);
     }
   }
 
+  /** The stamps must survive whatever the release without them does in between. */
+  private void release(Runnable deployment, int value) {
+    stampCarts(value + 1);
+    deployment.run();
+    stampCarts(value + 2);
+  }
+
+  private void stampCarts(int stamp) {
+    model.forEach((name, child) -> {
+      if (cluster.type(child.bean()) == Account.NextCart.class) {
+        assertThat(cluster.node(0).child(Account.NextCart.class, name).proxy().stamp(stamp))
+            .isEqualTo(child.stamp().getAndSet(stamp));
+      }
+    });
+  }
+
   private static Expected created(int choice, List<Integer> arguments) {
-    return new Expected(choice % ModelCluster.BEANS, arguments, new ArrayList<>());
+    return new Expected(
+        choice % ModelCluster.BEANS, arguments, new ArrayList<>(), new AtomicInteger());
   }
 
   private Account account(Supervisor node, Step step) {

@@ -39,6 +39,7 @@ record Step(Operation operation, String child, int value) {
     LEAVE,
     KILL,
     FULL_RESTART,
+    ROLLING_RELEASE,
     NEW_RELEASE
   }
 
@@ -49,6 +50,7 @@ record Step(Operation operation, String child, int value) {
     List<Operation> onCluster =
         new ArrayList<>(EnumSet.range(Operation.PASSIVATE, Operation.NEW_RELEASE));
     onCluster.add(Operation.PASSIVATE);
+    onCluster.add(Operation.ROLLING_RELEASE); // three deployments: release 2, 1 and 2 again
     Collections.shuffle(onCluster, random);
     List<Step> steps = new ArrayList<>();
     for (Operation phaseEnd : onCluster) {

@@ -5,7 +5,7 @@ import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.executor.InterruptibleTask;
 import io.supervised.engine.log.ChildLog;
-import io.supervised.engine.state.NewerStateException;
+import io.supervised.engine.state.UnreadableStateException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -96,7 +96,7 @@ final class ActivationEnd {
     worker = null;
     phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
     cause = why;
-    exit = why instanceof NewerStateException || why instanceof StateUnavailableException
+    exit = why instanceof UnreadableStateException || why instanceof StateUnavailableException
         ? Exit.NOT_TRIED
         : Exit.CRASHED;
   }

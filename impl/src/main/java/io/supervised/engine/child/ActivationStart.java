@@ -6,6 +6,7 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.executor.InterruptibleTask;
 import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.state.UnreadableStateException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,12 @@ record ActivationStart(
       return child.care().make(keeper);
     } catch (Throwable failed) {
       String name = child.plan().name();
-      host.problems().startFailed(name, child.bean(), failed);
+      if (failed instanceof UnreadableStateException state
+          && host.rollout().relocate(name, child.bean().name(), state.version())) {
+        host.problems().relocating(name, child.bean(), failed);
+      } else {
+        host.problems().startFailed(name, child.bean(), failed);
+      }
       // By bean: one cause usually affects all of its children.
       host.failures()
           .tell(

@@ -7,6 +7,7 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.state.Rollout;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,6 +37,7 @@ public final class ChildHost {
   private final ChildReports reports;
   private final Clock clock;
   private final Codec states;
+  private volatile Rollout rollout = Rollout.NONE;
   private final ChildProblems problems = new ChildProblems();
   private final Instant since;
   private final CallChains chains = new CallChains();
@@ -319,6 +321,15 @@ public final class ChildHost {
 
   Codec states() {
     return states;
+  }
+
+  /** Connects the children to the releases of the cluster; called before any child starts. */
+  public void follow(Rollout releases) {
+    rollout = releases;
+  }
+
+  Rollout rollout() {
+    return rollout;
   }
 
   /** In which the code of these children runs. */

@@ -91,6 +91,11 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   }
 
   @Override
+  public int formatLevel() {
+    return host.rollout().level();
+  }
+
+  @Override
   public boolean isStopping() {
     return !child.end().isAhead();
   }

@@ -252,6 +252,8 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     RebalanceRule rule = plan.bean().policy().rebalance();
     boolean unsaved = keeper != null && keeper.failure().isPresent();
     return unsaved
+        || (keeper != null
+            && host.rollout().hasOlderMember(plan.bean().name(), keeper.requiredVersion()))
         || !rule.allowed()
         || !resources.isEmpty()
         || (rule.spares(asked) && isAtWork(atWork.toNanos()));

@@ -10,6 +10,7 @@ import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.problem.ProblemList;
+import io.supervised.engine.rollout.UnclaimedStates;
 import io.supervised.engine.tls.CertificateMonitor;
 import io.supervised.engine.tls.ReloadingContext;
 import io.supervised.engine.tls.TlsSockets;
@@ -37,12 +38,14 @@ public final class NodeMonitor {
   private final NodeSurvey survey;
   private final RestoreMonitor restores = new RestoreMonitor();
   private final ClusterProblems problems;
+  private final UnclaimedStates unclaimed;
   private final Optional<ReloadingContext> adminTls;
   private final List<CertificateMonitor> certificates = new ArrayList<>();
 
   NodeMonitor(NodeWiring parts, Optional<ReloadingContext> adminTls) {
     this.parts = parts;
     this.adminTls = adminTls;
+    this.unclaimed = new UnclaimedStates(parts.loop::state, parts.registry, parts.names::homeOf);
     parts.past.ifPresent(past -> parts.host.problems().onRunFailure(past::runFailed));
     Discovery discovery = parts.configuration.cluster().discovery();
     this.membership = new MembershipProblems(
@@ -60,6 +63,8 @@ public final class NodeMonitor {
 
   void start() {
     restores.start(parts);
+    parts.watchTimer.every(
+        UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.endings()));
     parts.segments.answerProblemsWith(this::localProblems);
     for (CertificateMonitor certificate : certificates) {
       certificate.check(Instant.now());
@@ -74,6 +79,7 @@ public final class NodeMonitor {
     parts.open.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
     all.addAll(parts.segments.problems());
     all.addAll(restores.problems());
+    all.addAll(unclaimed.problems());
     certificates.forEach(certificate -> certificate.problem().ifPresent(all::add));
     return all;
   }

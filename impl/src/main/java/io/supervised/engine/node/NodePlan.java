@@ -8,6 +8,7 @@ import io.supervised.engine.codec.References;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.placement.PlacementOptions;
+import io.supervised.engine.rollout.ClusterRollout;
 import io.supervised.engine.segment.Registrar;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,9 +36,7 @@ public record NodePlan(
 
   /** On which nodes children may run, with the beans that this one has. */
   PlacementOptions placement() {
-    return configuration
-        .placement()
-        .with(beans.stream().map(SupervisedBean::name).toList());
+    return ClusterRollout.announce(configuration.placement(), beans);
   }
 
   /** The class loaders of the application: a server may give its threads another one than its classes. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Child;
 import io.supervised.ChildSpec;
+import io.supervised.engine.bean.BeanNames;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
@@ -46,6 +47,7 @@ import io.supervised.engine.recovery.DiscardedStates;
 import io.supervised.engine.recovery.KnownStates;
 import io.supervised.engine.recovery.PartitionSnapshot;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.rollout.ClusterRollout;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
@@ -151,7 +153,7 @@ final class NodeWiring {
         (millis, task) -> timer.after(millis, () -> threads.callbacks().execute(task));
     this.discarded = new DiscardedStates(
         new KnownStates(registry),
-        plan.beans().stream().collect(Collectors.toMap(SupervisedBean::name, bean -> bean)),
+        BeanNames.index(plan.beans()),
         plan.codec(supervision.maxState()),
         events,
         waiting);
@@ -198,10 +200,10 @@ final class NodeWiring {
         (millis, task) -> callTimer.after(millis, () -> threads.endings().execute(task)),
         System::nanoTime);
     this.operations = operations();
-    this.strays = new StrayChildren(
-        new ChildOperations(operations, registrars, NodeWiring::noChild),
-        loop::state,
-        ChildNames.forAll(declared));
+    ChildOperations own = new ChildOperations(operations, registrars, NodeWiring::noChild);
+    host.follow(new ClusterRollout(
+        loop::state, formats, configuration.placement(), own, threads.endings()));
+    this.strays = new StrayChildren(own, loop::state, ChildNames.forAll(declared));
     this.onDemand = new OnDemandChildren(
         plan.beans(),
         new ChildOperations(operations, registrars, this::child),
@@ -267,7 +269,7 @@ final class NodeWiring {
   private SegmentPlan segmentPlan(ChildGroups groups, Map<Integer, List<DeclaredChild>> declared) {
     PlacementOptions placement = plan.placement();
     return new SegmentPlan(
-        plan.beans().stream().collect(Collectors.toMap(SupervisedBean::name, current::known)),
+        BeanNames.index(plan.beans().stream().map(current::known).toList()),
         declared,
         configuration.cluster().segments(),
         names::homeOf,

@@ -17,6 +17,7 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.executor.ChildThreads;
 import io.supervised.engine.executor.ServerExecutor;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
@@ -117,6 +118,7 @@ final class ChildLab implements ChildReports, StateWriter, AutoCloseable {
     threads = new ChildThreads(
         "lab-", this::thread, serverExecutor, ChildLab.class.getClassLoader(), timer);
     host = new ChildHost(MAILBOX, threads, permitted::get, this, clock, codec(bean.type()));
+    host.follow(() -> FormatGate.CURRENT);
     plan = new ChildPlan("child", "", 3, bean, 0, () -> List.of("EUR"), STOP_TIMEOUT, this, ticks);
   }
 
