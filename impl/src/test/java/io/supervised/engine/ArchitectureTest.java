@@ -128,6 +128,7 @@ class ArchitectureTest {
     uses.put("jfr", "event");
     uses.put("call", "bean child codec core jfr stub");
     uses.put("store", "core jdbc registry");
+    uses.put("replica", "call core registry state store");
     uses.put("cluster.jgroups", "call core log peer tls");
     uses.put("cluster", "call cluster.jgroups core log peer registry replica store tls");
     uses.put("placement", "core registry");

@@ -239,6 +239,7 @@ public final class Node {
   }
 
   private void membersChanged(MembersChanged change) {
+    parts.open.cluster().evict(change.gone(), parts.loop.state().epoch());
     Set<NodeId> lives = change.gone().stream().map(Member::id).collect(Collectors.toSet());
     parts.callTimer.after(0, () -> parts.calls.gone(lives));
     change.gone().forEach(member -> parts.watch.gone(member.asNode()));
