@@ -112,7 +112,9 @@ class ArchitectureTest {
     uses.put("core", "");
     uses.put("codec", "");
     uses.put("stub", "");
-    uses.put("state", "codec stub");
+    uses.put("state.tree", "");
+    uses.put("state.mapping", "codec state.tree");
+    uses.put("state", "codec state.mapping state.tree stub");
     uses.put("tls", "");
     uses.put("peer", "core tls");
     uses.put("jdbc", "");
@@ -141,9 +143,10 @@ class ArchitectureTest {
     uses.put("backup", "core directory lock operation placement registry segment state");
     uses.put("passivation", "bean call child codec hosting log operation registry segment state");
     uses.put("recovery", "bean codec core event log registry replica state store");
+    uses.put("rollout", "bean core operation placement registry state");
     uses.put(
         "node",
-        "backup bean call child cluster codec core directory event executor group hosting lock log operation options passivation peer placement recovery registry replica segment state store tiebreak tls");
+        "backup bean call child cluster codec core directory event executor group hosting lock log operation options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
     uses.put("admin", "admin.cli admin.http backup bean child event lock options tls");
     uses.forEach((user, others) -> keepsTo(user, others).check(classes));
   }
