@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallRouter {
 
+  private static final int DIRECT_RETRIES = 16;
+
   private final ChildLocations cluster;
   private final LocalCallContext local;
   private final Duration deadline;
@@ -150,9 +152,8 @@ public final class CallRouter {
     }
     local.chains().awaitOutputGate();
     Callee here = local.children().find(child);
-    if (here != null && !plan.later() && !outgoing.has(child)) {
-      DirectCall direct = direct(here, child, plan, arguments, chain);
-      Outcome outcome = here.performNow(direct) ? direct.outcome() : null;
+    if (here != null && !plan.later()) {
+      Outcome outcome = tryDirect(here, child, plan, arguments, chain);
       if (outcome != null) {
         return outcome;
       }
@@ -166,6 +167,28 @@ public final class CallRouter {
       return await(call);
     } finally {
       wait.end();
+    }
+  }
+
+  /**
+   * Returns null if the call must queue. Callers that run their own calls retry first: once they queue, each call waits for a thread to wake
+   * up, and under load that queue never drains.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // yielding affects only throughput
+  private @Nullable Outcome tryDirect(
+      Callee here, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
+    DirectCall direct = null;
+    for (int retry = 0; ; retry++) {
+      if (!outgoing.has(child)) {
+        direct = direct == null ? direct(here, child, plan, arguments, chain) : direct;
+        if (here.performNow(direct)) {
+          return direct.outcome();
+        }
+      }
+      if (retry == DIRECT_RETRIES || (retry == 0 && !local.propagation().needsCallerThread())) {
+        return null;
+      }
+      Thread.yield();
     }
   }
 
@@ -271,20 +294,12 @@ public final class CallRouter {
     return declared == null ? deadline : declared;
   }
 
-  private void runIfLocal(PendingCall call) throws InterruptedException {
-    CallerThread thread = call.callerThread();
-    if (thread != null) {
-      try {
-        thread.serve(call.deadline() - local.clock().getAsLong());
-      } finally {
-        thread.release();
-      }
-    }
-  }
-
   private Outcome await(PendingCall call) {
     try {
-      runIfLocal(call);
+      CallerThread thread = call.callerThread();
+      if (thread != null) {
+        thread.serve(call.deadline() - local.clock().getAsLong());
+      }
       long left = call.deadline() - local.clock().getAsLong();
       return call.outcome().get(left, TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {

@@ -128,7 +128,7 @@ final class PendingCall {
   void ended(Outcome how) {
     outcome.complete(how);
     if (callerThread != null) {
-      callerThread.release();
+      callerThread.answered();
     }
   }
 }

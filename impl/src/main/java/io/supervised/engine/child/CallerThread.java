@@ -1,8 +1,6 @@
 package io.supervised.engine.child;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,67 +9,75 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallerThread {
 
-  /** The result of {@link #execute}. */
-  enum Result {
-    RAN,
-    DECLINED,
-    CALLER_GONE
-  }
-
-  private record Turn(BooleanSupplier task, CompletableFuture<Result> result) {}
-
-  private @Nullable Turn offered;
-  private boolean released;
+  private @Nullable Runnable offered;
+  private boolean answered;
+  private volatile boolean declined;
+  private volatile boolean gone;
   private volatile boolean running;
 
-  /** Runs a task on the caller's thread and waits for it. The task returns false to decline that thread. */
-  Result execute(BooleanSupplier task) {
-    Turn turn = new Turn(task, new CompletableFuture<>());
-    synchronized (this) {
-      if (released) {
-        return Result.CALLER_GONE;
-      }
-      offered = turn;
-      notifyAll();
+  /** Passes a turn to the caller without waiting. If this returns true, the caller is certain to run it. */
+  synchronized boolean offer(Runnable turn) {
+    if (gone || declined) {
+      return false;
     }
-    return turn.result().join();
+    offered = turn;
+    notifyAll();
+    return true;
   }
 
-  /** Runs offered tasks on the current thread, until {@link #release} or the timeout. A refused call may be offered again. */
+  /** Runs offered turns on the current thread, until the call is answered or the time is up. A refused call may get another turn. */
   public void serve(long timeoutNanos) throws InterruptedException {
     long deadline = System.nanoTime() + timeoutNanos;
-    for (Turn turn = take(deadline); turn != null; turn = take(deadline)) {
-      boolean ran = true;
-      running = true;
-      try {
-        ran = turn.task().getAsBoolean();
-      } finally {
+    try {
+      for (Runnable turn = take(deadline); turn != null; turn = take(deadline)) {
+        running = true;
+        turn.run();
         running = false;
-        turn.result().complete(ran ? Result.RAN : Result.DECLINED);
+      }
+    } finally {
+      running = false;
+      gone = true;
+      Runnable last = poll();
+      if (last != null) {
+        last.run(); // refuses the call and releases the mailbox
       }
     }
   }
 
-  private synchronized @Nullable Turn take(long deadline) throws InterruptedException {
-    while (offered == null && !released && deadline - System.nanoTime() > 0) {
+  private synchronized @Nullable Runnable take(long deadline) throws InterruptedException {
+    while (offered == null && !answered && deadline - System.nanoTime() > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }
-    Turn turn = offered;
+    return poll();
+  }
+
+  private synchronized @Nullable Runnable poll() {
+    Runnable turn = offered;
     offered = null;
     return turn;
+  }
+
+  /** Ends {@link #serve}, because the call has an outcome. */
+  public synchronized void answered() {
+    answered = true;
+    notifyAll();
   }
 
   public boolean isRunning() {
     return running;
   }
 
-  /** Ends {@link #serve} and accepts no more tasks. Must be called when the caller stops waiting, for whatever reason. */
-  public synchronized void release() {
-    released = true;
-    if (offered != null) {
-      offered.result().complete(Result.CALLER_GONE);
-      offered = null;
-    }
-    notifyAll();
+  /** Leaves the call to a thread of the node. */
+  void decline() {
+    declined = true;
+  }
+
+  boolean hasDeclined() {
+    return declined;
+  }
+
+  /** Whether the caller has stopped waiting. */
+  boolean isGone() {
+    return gone;
   }
 }

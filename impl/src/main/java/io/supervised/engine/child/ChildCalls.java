@@ -59,21 +59,23 @@ final class ChildCalls {
 
   private void dispatch(Delivery call) {
     CallerThread caller = call.callerThread();
-    CallerThread.Result result =
-        caller == null ? CallerThread.Result.DECLINED : caller.execute(() -> handleAsCaller(call));
-    if (result == CallerThread.Result.DECLINED) {
+    if (caller == null || caller.hasDeclined()) {
       handle(call, true);
-    } else if (result == CallerThread.Result.CALLER_GONE) {
+    } else if (caller.isGone()) {
       call.refuse(Refusal.EXPIRED); // it would run without its request
+    } else if (suitsCaller()) {
+      handle(call, false);
+    } else {
+      caller.decline();
     }
   }
 
-  private boolean handleAsCaller(Delivery call) {
-    boolean permitted = mayRunOnThisThread();
-    if (permitted) {
-      handle(call, false);
+  private boolean suitsCaller() {
+    try {
+      return mayRunOnThisThread();
+    } catch (RuntimeException unknown) {
+      return false; // the mailbox's handler must not throw
     }
-    return permitted;
   }
 
   private boolean performAlone(Delivery call) {

@@ -63,6 +63,10 @@ final class Mailbox {
       }
       beside++;
     }
+    CallerThread caller = delivery.callerThread();
+    if (caller != null && caller.offer(() -> runBesideAsCaller(delivery, caller))) {
+      return null;
+    }
     try {
       executor.execute(() -> {
         handler.accept(delivery);
@@ -72,6 +76,17 @@ final class Mailbox {
     } catch (RejectedExecutionException | OutOfMemoryError noThread) {
       leaveBeside();
       return Refusal.OVERLOADED;
+    }
+  }
+
+  private void runBesideAsCaller(Delivery delivery, CallerThread caller) {
+    try {
+      handler.accept(delivery);
+    } finally {
+      leaveBeside();
+    }
+    if (caller.hasDeclined()) {
+      add(delivery);
     }
   }
 
@@ -259,11 +274,38 @@ final class Mailbox {
   }
 
   private void workOff() {
-    while (!handOver()) {
+    while (!passToCaller() && !handOver()) {
       refuseAll(Refusal.OVERLOADED);
       if (rest()) {
         return;
       }
+    }
+  }
+
+  /** Passes the turn directly to the caller of the next call, if it runs that call itself. */
+  private synchronized boolean passToCaller() {
+    Delivery next = waiting.peek();
+    if (next == null) {
+      return false;
+    }
+    CallerThread caller = next.callerThread();
+    if (caller == null || !caller.offer(() -> runAsCaller(next, caller))) {
+      return false;
+    }
+    waiting.remove();
+    return true;
+  }
+
+  private void runAsCaller(Delivery delivery, CallerThread caller) {
+    try {
+      handler.accept(delivery);
+      if (caller.hasDeclined()) {
+        synchronized (this) {
+          waiting.addFirst(delivery);
+        }
+      }
+    } finally {
+      leave();
     }
   }
 
@@ -283,7 +325,7 @@ final class Mailbox {
   }
 
   private synchronized @Nullable Delivery next() {
-    return rest() ? null : waiting.poll();
+    return rest() || passToCaller() ? null : waiting.poll();
   }
 
   /** Whether the thread may leave, because the turn was extended or nothing waits. */
