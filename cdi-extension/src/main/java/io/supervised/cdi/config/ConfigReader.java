@@ -49,12 +49,13 @@ public final class ConfigReader {
     String clusterName = keys.text("supervised.cluster.name", NAME_FORM, ConfigReader::isName)
         .orElse(cluster.name());
     Duration startTimeout = keys.duration("supervised.node.start-timeout", cluster.startTimeout());
-    ClusterOptions plain = new ClusterOptions(
-        clusterName,
-        discovery,
-        keys.number("supervised.segments", 1, 65_536, cluster.segments()),
-        keys.choice("supervised.registry", "replicated", "distributed").equals("distributed"),
-        startTimeout);
+    ClusterOptions plain = new ReplicaReader(keys)
+        .addTo(new ClusterOptions(
+            clusterName,
+            discovery,
+            keys.number("supervised.segments", 1, 65_536, cluster.segments()),
+            keys.choice("supervised.registry", "replicated", "distributed").equals("distributed"),
+            startTimeout));
     ClusterOptions trusting = new CredentialsReader(keys)
         .credentials(clusterName, discovery)
         .map(plain::with)
