@@ -4,8 +4,11 @@ import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminContext;
 import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
+import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
+import io.supervised.engine.admin.MetricRoutes;
 import io.supervised.engine.admin.RecentEvents;
+import io.supervised.engine.admin.StateRoutes;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.directory.SupervisorScope;
@@ -15,7 +18,9 @@ import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
+import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.options.Configuration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +48,16 @@ final class AdminWiring {
         monitor::drainedNodes,
         monitor.certificates());
     LockTable locks = MaintenanceWiring.locks(node);
-    Routes routes = AdminRoutes.of(context, child -> LockRoutes.explain(locks, child));
+    ClusterOperator operator = MaintenanceWiring.operator(node);
+    JobRoutes jobs = new JobRoutes(operator);
+    Routes routes = AdminRoutes.of(context, child -> {
+      Map<String, Object> details = new LinkedHashMap<>(LockRoutes.explain(locks, child));
+      details.put("jobs", jobs.of(child));
+      return details;
+    });
+    jobs.addTo(routes);
+    new MetricRoutes(operator).addTo(routes);
+    new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",

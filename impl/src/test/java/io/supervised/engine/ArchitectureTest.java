@@ -124,7 +124,8 @@ class ArchitectureTest {
     uses.put("commit", "codec state stub");
     uses.put("executor", "log");
     uses.put("bean", "log state stub");
-    uses.put("child", "bean codec commit executor log state stub");
+    uses.put("metrics", "bean");
+    uses.put("child", "bean codec commit executor log metrics state stub");
     uses.put("group", "bean registry");
     uses.put("event", "log registry");
     uses.put("jfr", "event");
@@ -145,9 +146,13 @@ class ArchitectureTest {
     uses.put("recovery", "bean codec core event log registry replica state store");
     uses.put("rollout", "bean core operation placement registry state");
     uses.put(
+        "operator",
+        "bean call child codec core directory hosting metrics peer registry segment state store stub");
+    uses.put(
         "node",
-        "backup bean call child cluster codec core directory event executor group hosting lock log operation options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
-    uses.put("admin", "admin.cli admin.http backup bean child event lock options tls");
+        "backup bean call child cluster codec core directory event executor group hosting lock log metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
+    uses.put(
+        "admin", "admin.cli admin.http backup bean child event lock metrics operator options tls");
     uses.forEach((user, others) -> keepsTo(user, others).check(classes));
   }
 

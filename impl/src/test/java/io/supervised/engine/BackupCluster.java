@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** A cluster with each kind of child that a backup must handle, and its command line. */
 final class BackupCluster implements AutoCloseable {
 
-  private static final String TOKEN = "only-for-operators";
+  static final String TOKEN = "only-for-operators";
 
   static class Counter {
     @Keep

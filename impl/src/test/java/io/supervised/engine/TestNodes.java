@@ -65,11 +65,11 @@ public final class TestNodes implements AutoCloseable {
   }
 
   /** Of a node of this cluster. */
-  Configuration configuration() {
+  public Configuration configuration() {
     return configuration(options);
   }
 
-  ClusterOptions options() {
+  public ClusterOptions options() {
     return options;
   }
 
@@ -112,7 +112,7 @@ public final class TestNodes implements AutoCloseable {
     return start(configuration(options).with(supervisors).named(name), beans);
   }
 
-  ClusterSupervisor start(Configuration configuration, SupervisedBean... beans) {
+  public ClusterSupervisor start(Configuration configuration, SupervisedBean... beans) {
     ClusterSupervisor node = new ClusterSupervisor(
         configuration, List.of(beans), SupervisorListener.NONE, TestNodes.class.getClassLoader());
     started.add(node);

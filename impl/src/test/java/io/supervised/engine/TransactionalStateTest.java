@@ -16,15 +16,20 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.commit.CallTransactions;
 import io.supervised.engine.commit.Transaction.Outcome;
+import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.store.Store;
 import io.supervised.engine.tiebreak.TestDatabase;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -32,6 +37,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A state row that is written in the application's transaction, with a fault at each step. The bean plays the transaction manager. */
 @Tag("nodes")
@@ -51,6 +57,9 @@ class TransactionalStateTest {
   private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
   private final CompletableFuture<Throwable> refused = new CompletableFuture<>();
 
+  private final AdminOptions admin =
+      new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(BackupCluster.TOKEN), false);
+  private volatile boolean startsFail;
   private ClusterSupervisor owner;
 
   @AfterEach
@@ -80,6 +89,36 @@ class TransactionalStateTest {
     survivor.move("ledger", "b");
 
     assertThat(survivor.child(Ledger.class, "ledger").proxy().bookings()).isEqualTo(2);
+  }
+
+  @Test
+  void an_operator_replaces_the_row_of_an_active_child_and_of_one_that_cannot_start(
+      @TempDir Path files) throws Exception {
+    ClusterSupervisor survivor = failOverWhile(Fault.HANGS_AFTER_COMMIT, node -> {
+      startsFail = true;
+      FaultInjection.crash(node);
+    });
+    Ledger ledger = survivor.child(Ledger.class, "ledger").proxy();
+
+    replaceBookings(survivor, files, 2, 10); // only the row has the second booking
+    startsFail = false;
+    assertThat(ledger.book(Fault.NONE)).isEqualTo(11);
+    replaceBookings(survivor, files, 11, 20);
+    ledger.book(Fault.COMMIT_FAILS);
+
+    assertThat(ledger.bookings()).isEqualTo(20);
+  }
+
+  private static void replaceBookings(ClusterSupervisor node, Path files, int from, int to)
+      throws IOException {
+    String edited =
+        BackupCluster.command(node, 0, "state", "ledger").replace(": " + from, ": " + to);
+    BackupCluster.command(
+        node,
+        0,
+        "replace-state",
+        "ledger",
+        Files.writeString(files.resolve("ledger.json"), edited));
   }
 
   @Test
@@ -123,7 +162,7 @@ class TransactionalStateTest {
             "ledger", Ledger.class, InstanceFactory.of(() -> new Ledger(this)))
         .keeping(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
             .orElseThrow());
-    return nodes.start(nodes.configuration().in(options.with(store)).named(name), bean);
+    return nodes.start(nodes.configuration().in(options.with(store)).with(admin).named(name), bean);
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -140,6 +179,9 @@ class TransactionalStateTest {
 
     Ledger(TransactionalStateTest test) {
       this.test = test;
+      if (test.startsFail) {
+        throw new IllegalStateException("not now");
+      }
     }
 
     int book(Fault fault) throws SQLException {

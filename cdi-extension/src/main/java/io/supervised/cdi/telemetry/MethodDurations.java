@@ -7,13 +7,14 @@ import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.bean.ObservedInstance;
 import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.metrics.MethodTimer;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Measures how long methods of children take on this node, whether they are called or due by the clock. Thread-safe. */
+/** Exports the durations of a {@link MethodTimer} to OpenTelemetry. It runs inside the span of the call, for exemplars. Thread-safe. */
 final class MethodDurations {
 
   private static final double SECOND = 1e9;
@@ -29,7 +30,7 @@ final class MethodDurations {
     histogram = meter
         .histogramBuilder("supervised.method.duration")
         .setUnit("s")
-        .setDescription("How long methods of children take, on this node")
+        .setDescription("Duration of the methods of children on this node")
         .setExplicitBucketBoundariesAdvice(BOUNDS)
         .build();
   }
@@ -41,18 +42,16 @@ final class MethodDurations {
     return bean.made(child -> {
       Instance instance = real.create(child);
       DoubleHistogram present = histogram;
-      return present == null
-          ? instance
-          : new ObservedInstance(instance, method -> {
-            Attributes usual = methods.computeIfAbsent(
-                method,
-                each ->
-                    Attributes.of(Telemetry.BEAN, bean.name(), Telemetry.METHOD, each.getName()));
-            long begun = System.nanoTime();
-            return failure -> present.record(
-                (System.nanoTime() - begun) / SECOND,
-                failure == null ? usual : with(failure, usual));
-          });
+      if (present == null) {
+        return instance;
+      }
+      MethodTimer timer = (method, now, nanos, failure) -> {
+        Attributes usual = methods.computeIfAbsent(
+            method,
+            each -> Attributes.of(Telemetry.BEAN, bean.name(), Telemetry.METHOD, each.getName()));
+        present.record(nanos / SECOND, failure == null ? usual : with(failure, usual));
+      };
+      return new ObservedInstance(instance, timer);
     });
   }
 

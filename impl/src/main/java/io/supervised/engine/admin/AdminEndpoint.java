@@ -30,8 +30,8 @@ public final class AdminEndpoint implements AutoCloseable {
       AdminLog.LOG.open(
           endpoint.url(),
           options.token().isPresent()
-              ? "whoever has the token can change something"
-              : "nothing can be changed there without a supervised.admin.token");
+              ? "write requests require the token"
+              : "it is read-only because supervised.admin.token is not set");
       return Optional.of(endpoint);
     } catch (IOException taken) {
       AdminLog.LOG.notOpen(

@@ -7,7 +7,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 390, 391, 394 to 399, and 1120 to 1139. */
+/** Ids 390, 391, 394 to 399, 1120 to 1139, and 2250 to 2299. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface AdminLog extends BasicLogger {
 
@@ -22,21 +22,26 @@ interface AdminLog extends BasicLogger {
   @Message(
       id = 391,
       value =
-          "There is no admin endpoint on this node, which runs all the same: none of the ports %d to %d of %s could be taken: %s. Set"
-              + " supervised.admin.port to others")
+          "The node runs without an admin endpoint: it cannot bind any of the ports %d to %d on %s: %s. Set supervised.admin.port to a free port")
   void notOpen(int first, int last, String address, String why);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 394,
       value =
-          "There is no admin endpoint on this node, which runs all the same: the application can't see the JDK's HTTP server (%s). Let"
-              + " the server give it the module jdk.httpserver, or remove supervised.admin.port")
+          "The node runs without an admin endpoint: the JDK's HTTP server is not visible to the application (%s). Add a dependency on"
+              + " the module jdk.httpserver, or remove supervised.admin.port")
   void noHttpServer(String missing);
 
   @Message(id = 1120, value = "There is no child '%s'. Check the name")
   String noChild(String name);
 
-  @Message(id = 1121, value = "%s = '%s' is not valid: give %s")
+  @Message(id = 1121, value = "%s = '%s' is not valid: expected %s")
   IllegalArgumentException invalid(String parameter, String value, String expected);
+
+  @Message(
+      id = 2250,
+      value =
+          "The state document is not valid, so nothing was done: %s. Send the edited output of the command 'state'")
+  IllegalArgumentException invalidStateFile(String fault);
 }

@@ -15,6 +15,9 @@ import java.util.function.Function;
 /** Lists the routes for the page, the probes, the reports and the actions. */
 public final class AdminRoutes {
 
+  /** The name can be in the query too, because browsers remove "." and ".." from a path. */
+  static final List<String> CHILD_PATHS = List.of("/api/children/{name}", "/api/child");
+
   private AdminRoutes() {}
 
   /** Returns a table to which the caller may add further routes. */
@@ -27,7 +30,10 @@ public final class AdminRoutes {
     Routes routes = new Routes();
     routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));
-    routes.get("/page.js", PUBLIC, new PageRoute("page.js", "text/javascript"));
+    for (String script :
+        List.of("page.js", "page-api.js", "page-view.js", "page-charts.js", "page-child.js")) {
+      routes.get("/" + script, PUBLIC, new PageRoute(script, "text/javascript"));
+    }
     routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
@@ -47,12 +53,11 @@ public final class AdminRoutes {
     AdminActions actions = new AdminActions(node.supervisor());
     Route explain = request -> {
       String name = request.required("name");
-      Map<String, Object> fields = new LinkedHashMap<>(details.apply(name));
-      fields.putAll(reports.child(name, request.parameters()));
+      Map<String, Object> fields = new LinkedHashMap<>(reports.child(name, request.parameters()));
+      fields.putAll(details.apply(name));
       return Response.of(fields);
     };
-    // the name can be in the query too, because browsers remove "." and ".." from a path
-    for (String child : List.of("/api/children/{name}", "/api/child")) {
+    for (String child : CHILD_PATHS) {
       routes.get(child, READ, explain);
       routes.post(child + "/restart", actions::restart, "name");
       routes.post(child + "/terminate", actions::terminate, "name");

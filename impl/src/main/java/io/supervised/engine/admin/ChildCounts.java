@@ -58,13 +58,13 @@ final class ChildCounts {
     }
 
     /** Returns the counts as fields of a response. */
-    Map<String, Object> told() {
-      Map<String, Object> told = new LinkedHashMap<>();
-      told.put("children", children());
-      told.put("active", states.getOrDefault(ChildState.ACTIVE, 0L));
-      told.put("givenUp", states.getOrDefault(ChildState.GIVEN_UP, 0L));
-      told.put("restarts", restarts);
-      return told;
+    Map<String, Object> fields() {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("children", children());
+      fields.put("active", states.getOrDefault(ChildState.ACTIVE, 0L));
+      fields.put("givenUp", states.getOrDefault(ChildState.GIVEN_UP, 0L));
+      fields.put("restarts", restarts);
+      return fields;
     }
   }
 
@@ -96,7 +96,7 @@ final class ChildCounts {
     take().beans().forEach((name, tally) -> {
       Map<String, Object> bean = new LinkedHashMap<>();
       bean.put("bean", name);
-      bean.putAll(tally.told());
+      bean.putAll(tally.fields());
       beans.add(bean);
     });
     return beans;

@@ -98,9 +98,8 @@ final class ChildHistory {
       ZonedDateTime today = now.atZone(ZoneOffset.UTC).with(LocalTime.parse(text));
       return (today.toInstant().isAfter(now) ? today.minusDays(1) : today).toInstant();
     } catch (DateTimeException malformed) {
-      throw new IllegalArgumentException(
-          "at = '" + text + "': give a time in UTC, as 03:12, 03:12:30 or 2026-12-21T03:12:00Z",
-          malformed);
+      throw AdminLog.LOG.invalid(
+          "at", text, "a time in UTC, such as 03:12, 03:12:30 or 2026-12-21T03:12:00Z");
     }
   }
 
@@ -136,8 +135,8 @@ final class ChildHistory {
 
   private String unknown() {
     return events.isEmpty()
-        ? "nothing is known of that time"
-        : "nothing is known of it from that time; the first event that any node remembers is of "
+        ? "no events are recorded for that time"
+        : "no events are recorded for the child at that time; the oldest recorded event is from "
             + events.get(0).at() + ": " + text(events.get(0));
   }
 

@@ -69,7 +69,7 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
 
   @Override
   public void quorumLost(QuorumEvent event) {
-    events.add(QUORUM_LOST, event.node(), "too few of " + names(event) + " answer");
+    events.add(QUORUM_LOST, event.node(), "too few of " + names(event) + " are reachable");
     next.quorumLost(event);
   }
 

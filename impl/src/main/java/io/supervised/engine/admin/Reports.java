@@ -48,7 +48,7 @@ final class Reports {
 
   /** Children, some at a time; of those that are looked for the first. */
   Map<String, Object> children(Map<String, String> asked) {
-    int limit = number(asked, "limit", USUAL, MOST);
+    int limit = limit(asked);
     String state = asked.get("state");
     if (PassivatedReport.STATE.equalsIgnoreCase(state)) {
       return new PassivatedReport(supervisor).children(asked, limit);
@@ -162,8 +162,7 @@ final class Reports {
 
   /** What has happened after an event, or lately. */
   List<Map<String, Object>> events(Map<String, String> asked) {
-    return told(events.after(
-        number(asked, "after", 0, Integer.MAX_VALUE), number(asked, "limit", USUAL, MOST)));
+    return told(events.after(number(asked, "after", 0, Integer.MAX_VALUE), limit(asked)));
   }
 
   private static List<Map<String, Object>> told(List<Occurrence> events) {
@@ -179,6 +178,10 @@ final class Reports {
     row.put("node", event.node());
     row.put("detail", event.detail());
     return row;
+  }
+
+  static int limit(Map<String, String> asked) {
+    return number(asked, "limit", USUAL, MOST);
   }
 
   private static int number(Map<String, String> asked, String key, int usual, int most) {

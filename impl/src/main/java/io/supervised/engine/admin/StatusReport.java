@@ -48,7 +48,7 @@ record StatusReport(AdminContext node, ChildCounts census) {
     status.put("answeredBy", supervisor.localNode().name());
     status.put("quorum", supervisor.hasQuorum());
     status.put("ready", node.health().get().ready());
-    status.putAll(count.all().told());
+    status.putAll(count.all().fields());
     status.put("passivated", count.passivated());
     status.put(
         "certificates",
@@ -64,7 +64,7 @@ record StatusReport(AdminContext node, ChildCounts census) {
       Map<String, Object> row = new LinkedHashMap<>();
       row.put("node", member.name());
       row.putAll(
-          count.nodes().getOrDefault(member.name(), new ChildCounts.Tally()).told());
+          count.nodes().getOrDefault(member.name(), new ChildCounts.Tally()).fields());
       row.put("drained", drained.contains(member.name()));
       rows.add(row);
     }

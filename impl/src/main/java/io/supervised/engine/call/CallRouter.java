@@ -1,6 +1,8 @@
 package io.supervised.engine.call;
 
 import io.supervised.NoSuchChildException;
+import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
@@ -14,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,7 @@ public final class CallRouter {
   private final DeadlockDetector deadlocks;
   private final Executor callbacks;
   private final CallPlans plans;
+  private final LongAdder unanswered = new LongAdder();
 
   CallRouter(
       ChildLocations cluster,
@@ -137,7 +141,15 @@ public final class CallRouter {
     }
   }
 
+  /** The number of calls so far that were refused or whose outcome is unknown, except one-way calls. */
+  public long unanswered() {
+    return unanswered.sum();
+  }
+
   private void ended(CallTimer timer, String child, Method method, @Nullable Throwable failure) {
+    if (failure instanceof NotExecutedException || failure instanceof OutcomeUnknownException) {
+      unanswered.increment();
+    }
     if (timer.isSlow()) {
       NodeId host = cluster.hostOf(child);
       timer.record(child, method, host == null ? "" : cluster.nameOf(host), failure);

@@ -4,6 +4,8 @@ import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.bean.ObservedInstance;
 import io.supervised.engine.child.RunningCalls.Running;
 import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.metrics.LatencyHistogram;
+import io.supervised.engine.metrics.RecentCalls;
 import io.supervised.engine.state.StateRules;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -36,7 +38,7 @@ final class ChildCalls {
     this.child = child;
     this.host = host;
     this.log = log;
-    this.recent = host.countsCalls() ? new RecentCalls() : null;
+    this.recent = host.countsCalls() ? host.metrics().newActivation(child.bean().name()) : null;
     this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
   }
 
@@ -273,15 +275,8 @@ final class ChildCalls {
   }
 
   /** Those of the last minute, as far as they are counted. */
-  CallFigures figures(long now) {
-    return recent == null ? CallFigures.NONE : recent.figures(now);
-  }
-
-  /** Those of the last minute count for somebody else from now on. */
-  void giveFigures(RecentCalls to, long now) {
-    if (recent != null) {
-      to.add(recent, now);
-    }
+  LatencyHistogram figures(long now) {
+    return recent == null ? LatencyHistogram.EMPTY : recent.figures(now);
   }
 
   /** Those that wait or run. */

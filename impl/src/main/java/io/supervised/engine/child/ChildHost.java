@@ -7,6 +7,7 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.metrics.NodeMetrics;
 import io.supervised.engine.state.Rollout;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -39,6 +40,7 @@ public final class ChildHost {
   private final Codec states;
   private volatile Rollout rollout = Rollout.NONE;
   private final ChildProblems problems = new ChildProblems();
+  private final ScheduledJobs jobs = new ScheduledJobs(this);
   private final Instant since;
   private final CallChains chains = new CallChains();
   private final FailureLog failures = new FailureLog(System::nanoTime);
@@ -106,7 +108,6 @@ public final class ChildHost {
   /** Forgets an activation that is over, unless the next one has taken its place. */
   public void forget(LiveChild ended) {
     children.remove(ended.plan().name(), ended);
-    calls.ended(ended);
     ended.resources().releaseAll(ended.plan().name());
   }
 
@@ -115,8 +116,16 @@ public final class ChildHost {
     calls.count();
   }
 
-  boolean countsCalls() {
+  public boolean countsCalls() {
     return calls.areCounted();
+  }
+
+  public NodeMetrics metrics() {
+    return calls.metrics();
+  }
+
+  public ScheduledJobs jobs() {
+    return jobs;
   }
 
   /**

@@ -10,11 +10,16 @@ import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.log.ChildLog;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What an activation runs by the clock, in its turn among the calls. Thread-safe. */
@@ -25,6 +30,7 @@ final class ChildTimers {
   private final LiveChild child;
   private final ChildHost host;
   private volatile List<CronTimer> ticking = List.of();
+  private volatile Map<String, Timed> periodic = Map.of();
   private Set<Timed> due = Set.of(); // under the lock; most children never have any
   private @Nullable ChildEventQueue told; // the same
   private volatile boolean over;
@@ -35,17 +41,18 @@ final class ChildTimers {
   }
 
   private TimedRun run() {
-    return new TimedRun(child, host.chains(), host.problems());
+    return new TimedRun(child, host);
   }
 
   /** Begins what the bean declares; called when the child has become active. */
   void begin(List<TimedMethod> methods, List<CronMethod> crons) {
+    Map<String, Timed> byName = new HashMap<>();
     for (TimedMethod each : methods) {
-      Work call = run()
-          .monitored(
-              each.method().getName(), instance -> instance.invoke(each.method(), new Object[0]));
-      new Timed(call, each.period(), Source.BEAN).after(each.period());
+      byName.put(
+          each.method().getName(),
+          new Timed(run().job(each.method()), each.period(), Source.BEAN).after(each.period()));
     }
+    periodic = Map.copyOf(byName);
     ticking = crons.stream()
         .map(each -> new CronTimer(each, child, run(), host.threads(), host.clock()))
         .toList();
@@ -53,6 +60,11 @@ final class ChildTimers {
     if (over) {
       end();
     }
+  }
+
+  /** When an {@code @Every} method is due; empty while it runs or waits for its turn. */
+  Optional<Instant> nextRun(String method) {
+    return Optional.ofNullable(periodic.get(method)).flatMap(Timed::dueAt);
   }
 
   Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
@@ -167,7 +179,7 @@ final class ChildTimers {
       try {
         next = host.threads().later(() -> child.take(this), millis);
       } catch (RejectedExecutionException ended) {
-        ChildLog.LOG.trace("nothing runs by the clock after the end of the node", ended);
+        ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
       }
     }
 
@@ -178,6 +190,12 @@ final class ChildTimers {
       if (next != null) {
         next.cancel(false);
       }
+    }
+
+    private synchronized Optional<Instant> dueAt() {
+      return next == null || next.isDone()
+          ? Optional.empty()
+          : Optional.of(host.clock().instant().plusMillis(next.getDelay(TimeUnit.MILLISECONDS)));
     }
 
     private synchronized boolean isCancelled() {

@@ -85,7 +85,7 @@ final class CronTimer implements Delivery {
       try {
         next = threads.later(this::look, Math.max(0, wait.toMillis()));
       } catch (RejectedExecutionException ended) {
-        ChildLog.LOG.trace("nothing runs by the clock after the end of the node", ended);
+        ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
       }
     }
   }
@@ -131,9 +131,7 @@ final class CronTimer implements Delivery {
       return;
     }
     isDone(now);
-    run.of(
-        run.monitored(method.name(), running -> running.invoke(method.method(), new Object[0])),
-        instance);
+    run.of(run.job(method.method()), instance);
     waitForNext();
   }
 

@@ -1,5 +1,7 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.metrics.LatencyHistogram;
+import io.supervised.engine.metrics.NodeMetrics;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,15 +9,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Map.Entry;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The calls of the last minute to children of this node. Each child counts its own, so calls pay for nothing in common. Thread-safe. */
+/** Builds the {@link CallReport} of this node. Thread-safe. */
 final class NodeCalls {
 
   private final Collection<LiveChild> children;
   private volatile boolean counted;
-  private final Map<String, RecentCalls> over = new ConcurrentHashMap<>(); // by bean
+  private final NodeMetrics metrics = new NodeMetrics(System.nanoTime());
 
   NodeCalls(Collection<LiveChild> children) {
     this.children = children;
@@ -30,15 +31,8 @@ final class NodeCalls {
     return counted;
   }
 
-  /** An activation has ended; its calls still count for its bean. */
-  void ended(LiveChild child) {
-    if (counted) {
-      child
-          .calls()
-          .giveFigures(
-              over.computeIfAbsent(child.bean().name(), none -> new RecentCalls()),
-              System.nanoTime());
-    }
+  NodeMetrics metrics() {
+    return metrics;
   }
 
   /**
@@ -49,24 +43,31 @@ final class NodeCalls {
    */
   CallReport report(Collection<String> named, int busiest) {
     long now = System.nanoTime();
-    Map<String, CallFigures> beans = new HashMap<>();
-    Map<String, CallFigures> called = new HashMap<>();
-    over.forEach((bean, calls) -> beans.put(bean, calls.figures(now)));
+    Map<String, LatencyHistogram> beans = new HashMap<>();
+    Map<String, LatencyHistogram> called = new HashMap<>();
+    metrics
+        .methods(now)
+        .forEach(method -> beans.merge(method.bean(), method.calls(), LatencyHistogram::plus));
     for (LiveChild child : children) {
-      CallFigures figures = child.calls().figures(now);
+      LatencyHistogram figures = child.calls().figures(now);
       if (figures.calls() > 0) {
-        beans.merge(child.bean().name(), figures, CallFigures::plus);
         called.put(child.plan().name(), figures);
       }
     }
     Set<String> told = new HashSet<>(named);
     called.entrySet().stream()
         .sorted(Comparator.comparingDouble(
-            (Entry<String, CallFigures> child) -> -child.getValue().busy()))
+            (Entry<String, LatencyHistogram> child) -> -child.getValue().busy()))
         .limit(busiest)
         .forEach(child -> told.add(child.getKey()));
     called.keySet().retainAll(told);
-    return new CallReport(counted, beans, called, work(named));
+    return new CallReport(counted, forWire(beans), forWire(called), work(named));
+  }
+
+  private static Map<String, CallFigures> forWire(Map<String, LatencyHistogram> histograms) {
+    Map<String, CallFigures> figures = new HashMap<>();
+    histograms.forEach((name, histogram) -> figures.put(name, new CallFigures(histogram.counts())));
+    return figures;
   }
 
   private Map<String, ChildWork> work(Collection<String> named) {

@@ -1,6 +1,8 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,15 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
                 child, true, () -> CompletableFuture.completedStage(keeper.tryCheckpoint()))
             .completeOnTimeout(false, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     return checked.thenApply(done -> keeper.failure().map(failure -> Thrown.text(failure.cause())));
+  }
+
+  /** As {@link StateKeeper#replace}, and restarts the child, so that it derives its other fields and its timers from the new state. Called in its turn. */
+  public Optional<CompletableFuture<WriteOutcome>> replace(Snapshot expected, Snapshot next) {
+    Optional<CompletableFuture<WriteOutcome>> write = keeper.replace(expected, next);
+    if (write.isPresent()) {
+      child.end().forReload();
+    }
+    return write;
   }
 
   /** Restarts the child if it has only restored its state and the cluster has a newer one by now. May block. */

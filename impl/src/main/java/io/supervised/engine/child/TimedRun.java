@@ -3,10 +3,11 @@ package io.supervised.engine.child;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.log.ChildLog;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.List;
 
 /** How what is due by the clock runs: as a call that nobody has made. */
-record TimedRun(LiveChild child, CallChains chains, ChildProblems problems) {
+record TimedRun(LiveChild child, ChildHost host) {
 
   /** What runs at its time. */
   interface Work {
@@ -18,16 +19,21 @@ record TimedRun(LiveChild child, CallChains chains, ChildProblems problems) {
     return instance -> {
       try {
         work.on(instance);
-        problems.ran(child.plan(), method);
+        host.problems().ran(child.plan(), method);
       } catch (InvocationTargetException | RuntimeException | Error thrown) {
-        problems.runFailed(child.plan(), method, thrown);
+        host.problems().runFailed(child.plan(), method, thrown);
         throw thrown;
       }
     };
   }
 
+  /** The run of an {@code @Every} or {@code @Cron} method. */
+  Work job(Method method) {
+    return monitored(method.getName(), host.jobs().recorded(child, method, run -> {}));
+  }
+
   void of(Work work, Instance instance) {
-    CallChains.Link before = chains.enter(List.of(), child.plan().name());
+    CallChains.Link before = host.chains().enter(List.of(), child.plan().name());
     try {
       work.on(instance);
     } catch (InvocationTargetException thrown) {
@@ -35,7 +41,7 @@ record TimedRun(LiveChild child, CallChains chains, ChildProblems problems) {
     } catch (IllegalAccessException | RuntimeException | Error thrown) {
       failed(thrown);
     } finally {
-      chains.leave(before);
+      host.chains().leave(before);
     }
   }
 

@@ -304,6 +304,10 @@ final class HostedSegment extends HostContext {
     closing.letGoIfWritten();
   }
 
+  SegmentStates states() {
+    return states;
+  }
+
   PendingOperations operations() {
     return operations;
   }

@@ -206,6 +206,12 @@ public final class SegmentHost implements AutoCloseable {
         segments.values().forEach(segment -> segment.supervisor().forEachPassivated(consumer)));
   }
 
+  /** The same for the children that should run, whether or not they can. */
+  void forEachWanted(BiConsumer<String, ChildEntry> consumer) {
+    threads.execute(
+        () -> segments.values().forEach(segment -> segment.supervisor().forEachWanted(consumer)));
+  }
+
   /** Passivates or activates a child in its segment; the reply is {@code UNSETTLED} if this node does not hold that. */
   public CompletableFuture<Reply> passivation(
       String child, Function<SegmentPassivation, CompletionStage<Reply>> operation) {

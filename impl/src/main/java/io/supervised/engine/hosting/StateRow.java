@@ -11,6 +11,7 @@ import io.supervised.engine.store.TransactionalRows;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The database row of a state that is written in the application's transactions. Its version fences former writers. All methods block. */
 record StateRow(TransactionalRows rows, String key, String child) {
@@ -24,11 +25,7 @@ record StateRow(TransactionalRows rows, String key, String child) {
     try {
       while (true) {
         byte[] row = rows.read(key);
-        Optional<ChildEntry> stored = Optional.ofNullable(row)
-            .map(frame ->
-                EntryCodec.read(key, frame).orElseThrow(NewerStateException::unknownFormat));
-        Optional<ChildEntry> newest = Stream.concat(stored.stream(), replicated.stream())
-            .reduce((one, other) -> other.isNewerThan(one) ? other : one);
+        Optional<ChildEntry> newest = newer(row, replicated);
         DesiredState state = newest
             .map(ChildEntry::desired)
             .orElse(new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.NONE));
@@ -42,6 +39,22 @@ record StateRow(TransactionalRows rows, String key, String child) {
     } catch (SQLException failed) {
       throw SegmentLog.LOG.rowFailed(child, String.valueOf(failed.getMessage()));
     }
+  }
+
+  /** Returns the newer of the row and the state in the data grid, without fencing anyone. */
+  Optional<ChildEntry> read(Optional<ChildEntry> replicated) {
+    try {
+      return newer(rows.read(key), replicated);
+    } catch (SQLException failed) {
+      throw SegmentLog.LOG.rowFailed(child, String.valueOf(failed.getMessage()));
+    }
+  }
+
+  private Optional<ChildEntry> newer(byte @Nullable [] row, Optional<ChildEntry> replicated) {
+    Optional<ChildEntry> stored = Optional.ofNullable(row)
+        .map(frame -> EntryCodec.read(key, frame).orElseThrow(NewerStateException::unknownFormat));
+    return Stream.concat(stored.stream(), replicated.stream())
+        .reduce((one, other) -> other.isNewerThan(one) ? other : one);
   }
 
   void writeInTransaction(ChildEntry state) {

@@ -3,11 +3,13 @@ package io.supervised.engine.node;
 import io.supervised.engine.backup.BackupContext;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.lock.LockTable;
+import io.supervised.engine.operator.ClusterOperator;
+import io.supervised.engine.operator.LocalOperator;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.replica.Replicas;
 import java.util.Set;
 
-/** Connects backups and the operator's view of locks to a running node. */
+/** Connects backups, the view of locks and operators' requests to a running node. */
 public final class MaintenanceWiring {
 
   private MaintenanceWiring() {}
@@ -40,5 +42,26 @@ public final class MaintenanceWiring {
   /** Makes the segments that have no current replica available, and returns them. */
   public static Set<Integer> acceptLoss(Node node) {
     return node.parts.open.cluster().replicas().map(Replicas::acceptLoss).orElse(Set.of());
+  }
+
+  static LocalOperator localOperator(NodeWiring parts) {
+    return new LocalOperator(
+        parts.plan.beans(),
+        parts.host,
+        parts.segments,
+        parts.plan.codec(parts.configuration.supervision().maxState()),
+        parts.formats,
+        parts.configuration.cluster().store(),
+        parts.threads.callbacks());
+  }
+
+  public static ClusterOperator operator(Node node) {
+    NodeWiring parts = node.parts;
+    return new ClusterOperator(
+        localOperator(parts),
+        parts.loop::state,
+        parts.names,
+        new RegistryLookup(parts.registry, parts.names::homeOf),
+        parts.calls.router().completingOn(parts.threads.endings()));
   }
 }

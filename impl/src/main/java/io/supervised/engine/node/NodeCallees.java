@@ -6,12 +6,15 @@ import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.Holdings;
 import io.supervised.engine.hosting.SegmentHost;
+import io.supervised.engine.operator.LocalOperator;
+import io.supervised.engine.operator.OperatorEndpoint;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
 import org.jspecify.annotations.Nullable;
 
 /** What can be called on a node: the children that run there, and the registrars of its segments. */
-record NodeCallees(String node, ChildHost children, SegmentHost segments) implements Callees {
+record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalOperator operator)
+    implements Callees {
 
   @Override
   public @Nullable Callee find(String called) {
@@ -21,6 +24,11 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments) implem
     if (!RegistrarNames.isOne(called)) {
       return children.callee(called);
     }
+    Callee registrar = registrar(called);
+    return registrar == null ? null : new OperatorEndpoint(registrar, operator);
+  }
+
+  private @Nullable Callee registrar(String called) {
     String place = RegistrarNames.node(called);
     if (place == null) {
       return segments.registrar(RegistrarNames.segment(called));

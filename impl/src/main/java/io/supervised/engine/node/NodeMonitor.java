@@ -6,6 +6,7 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.metrics.NodeMetrics;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.problem.Problem;
@@ -65,6 +66,14 @@ public final class NodeMonitor {
     restores.start(parts);
     parts.watchTimer.every(
         UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.endings()));
+    if (parts.host.countsCalls()) {
+      parts.watchTimer.every(
+          NodeMetrics.INTERVAL,
+          () -> parts
+              .host
+              .metrics()
+              .sample(System.nanoTime(), parts.calls.router().unanswered()));
+    }
     parts.segments.answerProblemsWith(this::localProblems);
     for (CertificateMonitor certificate : certificates) {
       certificate.check(Instant.now());

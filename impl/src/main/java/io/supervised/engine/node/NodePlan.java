@@ -6,6 +6,7 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.placement.PlacementOptions;
 import io.supervised.engine.rollout.ClusterRollout;
@@ -60,6 +61,7 @@ public record NodePlan(
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
     List<Class<?>> called = new ArrayList<>(types);
     called.add(Registrar.class);
+    called.add(NodeOperator.class);
     Set<Class<? extends Throwable>> kept =
         beans.stream().flatMap(bean -> bean.policy().keepOn().stream()).collect(Collectors.toSet());
     return new Codec(

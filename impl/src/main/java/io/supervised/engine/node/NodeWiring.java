@@ -299,7 +299,7 @@ final class NodeWiring {
             this::givenUp,
             host.problems()::startFailure,
             open.network()::certificateOf),
-        new NodeCallees(name, host, segments),
+        new NodeCallees(name, host, segments, MaintenanceWiring.localOperator(this)),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         host.chains(),
         specifications.codec(),

@@ -47,6 +47,7 @@ public final class SegmentSupervisor {
   private final KnownNames names;
   private final Compaction compaction;
   private final Set<String> stopping = new HashSet<>(); // while it is being closed
+  private final Set<String> suspended = new HashSet<>();
   private volatile Phase phase = Phase.CLOSED;
 
   public SegmentSupervisor(List<DeclaredChild> declared, Token grant, SegmentContext context) {
@@ -83,6 +84,15 @@ public final class SegmentSupervisor {
     return controller == null || !controller.entry().isGivenUp()
         ? Optional.empty()
         : controller.entry().child().flatMap(ChildInfo::reason);
+  }
+
+  /** Visits the children that should run, including those that were given up. */
+  public void forEachWanted(BiConsumer<String, ChildEntry> consumer) {
+    if (phase == Phase.OPEN) {
+      names.children().stream()
+          .filter(ChildController::isWanted)
+          .forEach(child -> consumer.accept(child.name(), child.entry()));
+    }
   }
 
   public void forEachPassivated(BiConsumer<String, ChildEntry> consumer) {
@@ -295,7 +305,11 @@ public final class SegmentSupervisor {
 
   /** Does what is to be done for a name, after something about it has changed. */
   private void look(ChildController controller) {
-    controller.reconcile(phase == Phase.OPEN);
+    boolean waits =
+        isOpen() && controller.activation().isIdle() && suspended.contains(controller.name());
+    if (!waits) {
+      controller.reconcile(phase == Phase.OPEN);
+    }
     names.restIfOver(controller);
   }
 
@@ -313,6 +327,16 @@ public final class SegmentSupervisor {
 
   SegmentContext context() {
     return context;
+  }
+
+  /** Keeps a child from starting or moving until {@link #resume}; false if it is suspended already. */
+  public boolean suspend(String child) {
+    return suspended.add(child);
+  }
+
+  public void resume(String child) {
+    suspended.remove(child);
+    look(child);
   }
 
   /** Replicates the state that a child brings from another segment. */

@@ -90,7 +90,7 @@ class AdminCommandTest {
     assertThat(run("explain", "a lamp", "--at=" + Instant.now())).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("node a, since", "because started on a");
     assertThat(run("explain", "a lamp", "--at=noon")).isEqualTo(ExitCodes.FAILED);
-    assertThat(said).contains("give a time in UTC");
+    assertThat(said).contains("SUPV01121");
     assertThat(run("explain", "no lamp")).isEqualTo(ExitCodes.FAILED);
     assertThat(run("problems")).isEqualTo(ExitCodes.OK);
     assertThat(run("health", "ready")).isEqualTo(ExitCodes.OK);
@@ -150,7 +150,7 @@ class AdminCommandTest {
     assertThat(run("explain")).isEqualTo(ExitCodes.USAGE);
     assertThat(said).contains("supervised explain", "<child>");
     assertThat(run("status")).isEqualTo(ExitCodes.UNREACHABLE);
-    assertThat(said).contains("Nobody answers at http://127.0.0.1:" + port);
+    assertThat(said).contains("http://127.0.0.1:" + port);
     assertThat(run("completion")).isEqualTo(ExitCodes.OK);
     assertThat(said).contains("explain", " top ");
   }

@@ -123,7 +123,7 @@ class ChildHistoryTest {
         .hasEntrySatisfying(
             "because",
             because -> assertThat((String) because)
-                .startsWith("nothing is known")
+                .startsWith("no events")
                 .endsWith("2026-12-21T00:00:01Z: node up on a"));
   }
 

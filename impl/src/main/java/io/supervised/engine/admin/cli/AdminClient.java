@@ -24,6 +24,9 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class AdminClient {
 
+  /** The additional time for a request that waits for a child's turn. */
+  static final Duration CHILD_TIMEOUT = Duration.ofSeconds(15);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int CHUNK_BYTES = 64 * 1024;
   private static final int HIGHEST_PORT = 65_535;
@@ -144,7 +147,7 @@ final class AdminClient {
     } catch (IOException silence) {
       throw new CommandFailure(
           ExitCodes.UNREACHABLE,
-          "Nobody answers at " + url + ": " + silence.getMessage()
+          "No response from " + url + ": " + silence.getMessage()
               + ". Set supervised.admin.port on a node, and give its address with --url or SUPERVISED_ADMIN_URL (https:// if it uses TLS)");
     }
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may do what. From this machine everybody may read. To change something, or to read from another machine, takes the token.
+ * Authorizes requests. Local clients may read; write requests and remote clients need the token.
  *
  * @param options with the token, if there is one
  */
@@ -26,8 +26,8 @@ record Access(AdminOptions options) {
     }
     return Optional.of(
         options.token().isEmpty()
-            ? "That takes a token, and supervised.admin.token is not set on this node"
-            : "That takes the value of supervised.admin.token, as in 'Authorization: Bearer …'");
+            ? "This request requires the admin token, but supervised.admin.token is not set on this node"
+            : "This request requires the value of supervised.admin.token. Send it with --token or as 'Authorization: Bearer …'");
   }
 
   private boolean hasToken(Headers headers) {

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -40,12 +41,7 @@ public final class AdminServer implements AutoCloseable {
       LongSupplier nanoTime)
       throws IOException {
     server = bind(options, tls);
-    ThreadFactory factory = task -> {
-      Thread thread = new Thread(task, "supervised-admin");
-      thread.setDaemon(true);
-      thread.setContextClassLoader(loader);
-      return thread;
-    };
+    ThreadFactory factory = DaemonThreads.factory("supervised-admin", loader);
     threads = Executors.newCachedThreadPool(factory);
     watchdog = Executors.newSingleThreadScheduledExecutor(factory);
     StallGuard stalls = new StallGuard(nanoTime);

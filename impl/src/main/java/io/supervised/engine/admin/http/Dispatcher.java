@@ -76,7 +76,7 @@ final class Dispatcher {
       return;
     }
     if (permission == Permission.TOKEN) {
-      audit(exchange, Set.of(), outcome(refusal));
+      audit(exchange, entry.map(Routes.Entry::query).orElse(Set.of()), outcome(refusal));
     }
     writer.send(refusal);
   }
@@ -142,7 +142,7 @@ final class Dispatcher {
         .filter(pair -> known.contains(pair.split("=", 2)[0]))
         .collect(Collectors.joining("&"));
     HttpLog.LOG.audit(
-        uri.getRawPath() + (query.isEmpty() ? "" : "?" + query),
+        exchange.getRequestMethod() + " " + uri.getRawPath() + (query.isEmpty() ? "" : "?" + query),
         exchange.getRemoteAddress().getAddress().getHostAddress(),
         outcome);
   }

@@ -20,9 +20,12 @@ public final class Routes {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Adds a route for GET and HEAD. A segment such as <code>{name}</code> matches any text, and becomes a parameter. */
-  public void get(String path, Permission permission, Route route) {
-    entries.add(new Entry("GET", segments(path), Set.of(), permission, route));
+  /** Adds a route for GET and HEAD. A segment such as <code>{name}</code> matches any text, and becomes a parameter.
+   *
+   * @param logged the query parameters that the audit log shows
+   */
+  public void get(String path, Permission permission, Route route, String... logged) {
+    entries.add(new Entry("GET", segments(path), Set.of(logged), permission, route));
   }
 
   /**

@@ -1,0 +1,128 @@
+package io.supervised.engine.operator;
+
+import io.supervised.Child;
+import io.supervised.QuorumLostException;
+import io.supervised.WrongTypeException;
+import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.core.State;
+import io.supervised.engine.directory.ChildNames;
+import io.supervised.engine.operator.NodeOperator.JobProgress;
+import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.stub.StubClass;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Sends operators' requests to the nodes that can answer them. Methods block; thread-safe. */
+public final class ClusterOperator {
+
+  /** A node that hangs must not hold up a report. */
+  private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final StubClass<NodeOperator> stub = StubClass.of(NodeOperator.class);
+  private final NodeOperator local;
+  private final Supplier<State> state;
+  private final ChildNames names;
+  private final RegistryLookup registry;
+  private final CallRouter router;
+
+  public ClusterOperator(
+      NodeOperator local,
+      Supplier<State> state,
+      ChildNames names,
+      RegistryLookup registry,
+      CallRouter router) {
+    this.local = local;
+    this.state = state;
+    this.names = names;
+    this.registry = registry;
+    this.router = router;
+  }
+
+  /** The address of each member, by name. */
+  public Map<String, String> addresses() {
+    Map<String, String> addresses = new TreeMap<>();
+    state
+        .get()
+        .members()
+        .forEach(member ->
+            addresses.put(member.name(), NodePorts.of(member.address()).toString()));
+    return addresses;
+  }
+
+  /** Returns the answers by node name. Nodes that are silent for a second, or too old to know the question, are missing. */
+  public <R> Map<String, R> survey(Function<NodeOperator, R> question) {
+    String self = state.get().self().name();
+    Map<String, R> answers = new ConcurrentHashMap<>();
+    CompletableFuture<?>[] pending = addresses().keySet().stream()
+        .filter(node -> !node.equals(self))
+        .map(node -> CompletableFuture.completedFuture(at(RegistrarNames.at(node), SURVEY_TIMEOUT))
+            .thenCompose(operator -> operator.callAsync(question::apply)) // throws without a quorum
+            .thenAccept(answer -> answers.put(node, answer)))
+        .toArray(CompletableFuture<?>[]::new);
+    answers.put(self, question.apply(local));
+    return CompletableFuture.allOf(pending)
+        .orTimeout(SURVEY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .handle((all, someSilent) -> new TreeMap<>(answers))
+        .join();
+  }
+
+  public JobProgress runJob(String child, String method) {
+    return askHolder(child, (operator, segment) -> operator.runJob(segment, child, method));
+  }
+
+  public JsonState readState(String child) {
+    return askHolder(child, (operator, segment) -> operator.readState(segment, child));
+  }
+
+  public void replaceState(String child, JsonState document) {
+    var unused =
+        askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
+  }
+
+  /** Never repeats a request whose outcome is unknown. */
+  private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
+    String node = names.nodeIn(child);
+    if (child.chars().anyMatch(Character::isISOControl)
+        || (node != null && !addresses().containsKey(node))) {
+      throw OperatorLog.LOG.noChild(child);
+    }
+    long end = System.nanoTime() + TargetChild.WAIT.toNanos();
+    do {
+      int segment = registry.segmentOf(child);
+      try {
+        Optional<R> answer = at(
+                node == null ? RegistrarNames.of(segment) : RegistrarNames.at(node),
+                REQUEST_TIMEOUT)
+            .call(operator -> request.apply(operator, segment));
+        if (answer.isPresent()) {
+          return answer.get();
+        }
+      } catch (WrongTypeException olderRelease) {
+        throw OperatorLog.LOG.olderNode(child);
+      } catch (QuorumLostException lost) {
+        throw OperatorLog.LOG.noQuorum(child);
+      }
+      LockSupport.parkNanos(RETRY_NANOS);
+    } while (System.nanoTime() - end < 0);
+    throw OperatorLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
+  }
+
+  private Child<NodeOperator> at(String registrar, Duration timeout) {
+    return new ChildReference<>(stub, registrar, name -> router).within(timeout);
+  }
+}

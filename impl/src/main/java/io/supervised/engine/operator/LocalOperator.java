@@ -1,0 +1,82 @@
+package io.supervised.engine.operator;
+
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.hosting.HeldChild;
+import io.supervised.engine.hosting.SegmentHost;
+import io.supervised.engine.metrics.CallSample;
+import io.supervised.engine.metrics.MethodCalls;
+import io.supervised.engine.metrics.NodeMetrics;
+import io.supervised.engine.store.Store;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * Executes operators' requests on this node. Thread-safe.
+ *
+ * @param codec reads and writes states
+ * @param executor runs requests, which block and may load the application's classes
+ */
+public record LocalOperator(
+    List<SupervisedBean> beans,
+    ChildHost host,
+    SegmentHost segments,
+    Codec codec,
+    FormatGate formats,
+    Optional<Store> store,
+    Executor executor)
+    implements NodeOperator {
+
+  @Override
+  public NodeFacts facts() {
+    return NodeFacts.of(host);
+  }
+
+  @Override
+  public Optional<List<MethodCalls>> methods() {
+    return metrics().map(calls -> calls.methods(System.nanoTime()));
+  }
+
+  @Override
+  public Optional<List<CallSample>> history() {
+    return metrics().map(calls -> calls.history(System.nanoTime()));
+  }
+
+  private Optional<NodeMetrics> metrics() {
+    return host.countsCalls() ? Optional.of(host.metrics()) : Optional.empty();
+  }
+
+  @Override
+  public List<JobStatus> jobs(String namePart, int limit) {
+    return new JobOperations(beans, host, segments).list(namePart, limit);
+  }
+
+  @Override
+  public List<JobStatus> jobsOf(String child) {
+    return new JobOperations(beans, host, segments).of(child);
+  }
+
+  @Override
+  public Optional<JobProgress> runJob(int segment, String child, String method) {
+    return find(segment, child)
+        .flatMap(target -> new JobOperations(beans, host, segments).run(target, method));
+  }
+
+  @Override
+  public Optional<JsonState> readState(int segment, String child) {
+    return find(segment, child).flatMap(target -> new StateEditor(target, this).read());
+  }
+
+  @Override
+  public Optional<Boolean> replaceState(int segment, String child, JsonState document) {
+    return find(segment, child).flatMap(target -> new StateEditor(target, this).replace(document));
+  }
+
+  private Optional<TargetChild> find(int segment, String child) {
+    return HeldChild.find(segments, segment, child).map(TargetChild::of);
+  }
+}

@@ -1,0 +1,44 @@
+package io.supervised.engine.operator;
+
+import io.supervised.ByReference;
+import io.supervised.engine.child.JobRun;
+import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.metrics.CallSample;
+import io.supervised.engine.metrics.MethodCalls;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that a node executes for the admin endpoint of any node. They are sent as calls under the name of a registrar, so release
+ * d8b219a refuses them as calls of an unknown type. Signatures and records are wire format.
+ *
+ * <p>An empty result for a child means that nothing was done because the child is starting, stopping or moving; the sender tries again.
+ */
+@ByReference
+public interface NodeOperator {
+
+  NodeFacts facts();
+
+  /** The last minute of each method; empty, like the history, on a node without an admin endpoint. */
+  Optional<List<MethodCalls>> methods();
+
+  Optional<List<CallSample>> history();
+
+  /** The scheduled jobs of up to {@code limit} children of this node, those with a failure first. */
+  List<JobStatus> jobs(String namePart, int limit);
+
+  /** The scheduled jobs of one child; none unless this node holds it. */
+  List<JobStatus> jobsOf(String child);
+
+  /** Runs a job, and returns when it has ended or has run for some seconds. */
+  Optional<JobProgress> runJob(int segment, String child, String method);
+
+  Optional<JsonState> readState(int segment, String child);
+
+  /** Returns once the state is replicated and stored. */
+  Optional<Boolean> replaceState(int segment, String child, JsonState document);
+
+  /** The result of a manual run; {@code run} is null while it continues. */
+  record JobProgress(@Nullable JobRun run) {}
+}

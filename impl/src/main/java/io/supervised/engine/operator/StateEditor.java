@@ -1,0 +1,204 @@
+package io.supervised.engine.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.child.Thrown;
+import io.supervised.engine.hosting.HeldChild;
+import io.supervised.engine.segment.SegmentRepair;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateJson;
+import io.supervised.engine.state.StateRules;
+import io.supervised.engine.state.WriteOutcome;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Reads or replaces the state of one child on the node that holds it: in the child's turn if it is active, and otherwise in the registry,
+ * without creating an instance. Methods block, and return empty if the request should be repeated.
+ */
+final class StateEditor {
+
+  private static final int REVISION_BYTES = 12;
+  private static final Set<String> STORE_DOWN = Set.of("store-failing");
+  private static final Set<String> STORE_INCOMPLETE =
+      Set.of("store-failing", "store-rejected-rows", "store-second-cluster");
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final TargetChild child;
+  private final HeldChild held;
+  private final LocalOperator node;
+
+  StateEditor(TargetChild child, LocalOperator node) {
+    this.child = child;
+    this.held = child.held();
+    this.node = node;
+  }
+
+  private StateRules rules() {
+    return child
+        .bean()
+        .state()
+        .orElseThrow(() -> OperatorLog.LOG.stateless(child.name(), child.bean().name()));
+  }
+
+  Optional<JsonState> read() {
+    return active()
+        .map(state -> inTurn(state, () -> current(state)))
+        .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(stored()))
+        .map(state -> JsonState.of(revision(state), json(state)));
+  }
+
+  /** A state that no deployed bean claims can be shown, but not replaced. */
+  private String json(Snapshot state) {
+    return isClaimed() || state.isNone()
+        ? StateJson.show(state, rules(), node.codec())
+        : StateJson.show(state);
+  }
+
+  Optional<Boolean> replace(JsonState document) {
+    var unused = rules(); // refuses a child without state before anything waits
+    if (hasStoreProblem(STORE_DOWN)) {
+      throw OperatorLog.LOG.storeFailing(child.name());
+    }
+    return active()
+        .map(state -> replaceActive(state, document))
+        .orElseGet(() -> replaceInactive(document))
+        .map(write -> {
+          OperatorLog.LOG.replacing(child.name(), document.revision());
+          confirm(write);
+          return true;
+        });
+  }
+
+  private boolean mayHaveNewerState() {
+    return isClaimed() && held.ask(SegmentRepair::hasInstance).orElse(true);
+  }
+
+  private boolean isClaimed() {
+    return child.deployedBean().flatMap(SupervisedBean::state).isPresent();
+  }
+
+  private Optional<StateOperations> active() {
+    return node.host().find(child.name()).flatMap(LiveChild::state);
+  }
+
+  private <T> Optional<T> inTurn(StateOperations state, Supplier<T> work) {
+    OperatorTask<T> task = OperatorTask.submit(state.child(), work);
+    if (!child.awaitEnd(task)) {
+      throw OperatorLog.LOG.unconfirmed(child.name(), "its snapshot is still running");
+    }
+    return task.result().join();
+  }
+
+  private Snapshot current(StateOperations state) {
+    Snapshot current = state.keeper().savepoint();
+    if (current == null) {
+      throw OperatorLog.LOG.noSnapshot(
+          child.name(),
+          state
+              .keeper()
+              .failure()
+              .map(failure -> Thrown.text(failure.cause()))
+              .orElse("the child is stopping or changing it concurrently"));
+    }
+    return current;
+  }
+
+  private Snapshot stored() {
+    return held.readState(child.entry())
+        .map(entry -> entry.stateOf(child.life()))
+        .orElse(Snapshot.NONE);
+  }
+
+  private Optional<CompletionStage<WriteOutcome>> replaceActive(
+      StateOperations state, JsonState document) {
+    return inTurn(state, () -> {
+          Snapshot current = current(state);
+          Snapshot next = validated(document, current);
+          held.resetBackoff(); // or each replacement would double the delay of the restart
+          return state.replace(current, next);
+        })
+        .flatMap(write -> write);
+  }
+
+  /** The suspension keeps an activation from reading the old state between the comparison and the write. */
+  private Optional<CompletionStage<WriteOutcome>> replaceInactive(JsonState document) {
+    if (!held.suspend()) {
+      return Optional.empty();
+    }
+    try {
+      if (!awaitNoActivation()) {
+        return Optional.empty();
+      }
+      held.fence(child.entry());
+      Snapshot current = stored();
+      Snapshot next = validated(document, current).begunIn(current.begun());
+      Optional<CompletionStage<WriteOutcome>> write = held.ask(
+              segment -> segment.write(child.entry(), child.life(), next))
+          .flatMap(begun -> begun);
+      if (write.isPresent() && node.host().problems().startFailure(child.name()).isPresent()) {
+        var unused = held.ask(SegmentRepair::wake); // the problem is listed until a start succeeds
+      }
+      return write;
+    } finally {
+      held.resume();
+    }
+  }
+
+  /** A child that fails to start is often in the middle of another attempt. */
+  private boolean awaitNoActivation() {
+    long end = System.nanoTime() + TargetChild.WAIT.toNanos();
+    while (held.ask(SegmentRepair::isStarting).orElse(false) && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return held.ask(segment -> !segment.isStarting() && !segment.hasInstance()).orElse(false);
+  }
+
+  private Snapshot validated(JsonState document, Snapshot current) {
+    if (!revision(current).equals(document.revision())) {
+      throw OperatorLog.LOG.changed(child.name(), document.revision());
+    }
+    return StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());
+  }
+
+  private void confirm(CompletionStage<WriteOutcome> write) {
+    WriteOutcome outcome = TargetChild.await(write)
+        .orElseThrow(
+            () -> OperatorLog.LOG.unconfirmed(child.name(), "replication is still in progress"));
+    if (outcome != WriteOutcome.REPLICATED) {
+      throw OperatorLog.LOG.unconfirmed(child.name(), outcome.description());
+    } else if (hasStoreProblem(STORE_INCOMPLETE)) {
+      throw OperatorLog.LOG.unconfirmed(
+          child.name(), "the state is replicated, but the store may lack it");
+    }
+  }
+
+  /** Also with the failure policy {@code continue}, under which calls are acknowledged without the store. */
+  private boolean hasStoreProblem(Set<String> kinds) {
+    return node.store().stream()
+        .flatMap(store -> store.problems().stream())
+        .anyMatch(problem -> kinds.contains(problem.kind()));
+  }
+
+  /** Depends on the content, so it outlasts passivation and moves, and on the name, so a file cannot be applied to the wrong child. */
+  private String revision(Snapshot state) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update((child.name() + "\n" + state.version() + "\n").getBytes(UTF_8));
+      return HexFormat.of().formatHex(digest.digest(state.bytes()), 0, REVISION_BYTES);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.supervised.engine.segment;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/** The segment's part in an operator's request for one child. Not thread-safe. */
+public record SegmentRepair(SegmentSupervisor segment, String child) {
+
+  /** Whether this segment can answer for the child now; false during a failover or a move. */
+  public boolean isResponsible() {
+    ChildEntry entry = segment.known(child);
+    return segment.mayDecide() && (entry == null || entry.isOfChild());
+  }
+
+  /** The child's entry, if the child exists. */
+  public Optional<ChildEntry> entry() {
+    return Optional.ofNullable(segment.known(child))
+        .filter(known -> known.runs() || known.isPassivated());
+  }
+
+  /** Whether an instance is active or stopping, and so may have a newer state than the replicated one. */
+  public boolean hasInstance() {
+    return activation()
+        .filter(last -> last.active().isPresent() || last.isEnding())
+        .isPresent();
+  }
+
+  public boolean isStarting() {
+    return !hasInstance() && activation().filter(Activation::isRunning).isPresent();
+  }
+
+  private Optional<Activation> activation() {
+    return Optional.ofNullable(segment.controller(child)).map(ChildController::activation);
+  }
+
+  /** Activates the child if it is passivated. */
+  public CompletionStage<Reply> wake() {
+    return new SegmentPassivation(segment).awake(child, Reply.of(Kind.DONE)::now);
+  }
+
+  /**
+   * Replicates a state for a suspended child, and ends its restart backoff.
+   *
+   * @return empty if the child was terminated, moved or restored since {@code before}
+   */
+  public Optional<CompletionStage<WriteOutcome>> write(
+      ChildEntry before, UUID life, Snapshot state) {
+    if (!isResponsible() || entry().filter(now -> isSameChild(before, now)).isEmpty()) {
+      return Optional.empty();
+    }
+    Snapshot next =
+        state.begun() == 0 ? state.begunIn(segment.nextVersion().grant().round()) : state;
+    CompletionStage<WriteOutcome> write =
+        segment.importState(child, new DesiredState.Kept(life, next));
+    resetBackoff();
+    return Optional.of(write);
+  }
+
+  /** Forgets the child's past restarts, so that it starts promptly, even if it was given up. */
+  public void resetBackoff() {
+    ChildController controller = segment.controller(child);
+    if (controller != null && controller.isWanted()) {
+      controller.takeBack();
+      controller.activation().endPause();
+      segment.look(child);
+    }
+  }
+
+  private static boolean isSameChild(ChildEntry before, ChildEntry now) {
+    return before.desired().life().equals(now.desired().life())
+        && before.history().course().equals(now.history().course());
+  }
+}

@@ -1,0 +1,190 @@
+package io.supervised.engine.admin;
+
+import static io.supervised.engine.Patience.SOON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.AfterRestore;
+import io.supervised.ChildSpec;
+import io.supervised.Cron;
+import io.supervised.Durability;
+import io.supervised.Every;
+import io.supervised.Keep;
+import io.supervised.Secret;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.TestNodes;
+import io.supervised.engine.TestPorts;
+import io.supervised.engine.admin.cli.CommandRunner;
+import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.state.StateRules;
+import io.supervised.engine.store.Store;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** A cluster with orders, carts that are passivated, and scheduled jobs; with its command line. */
+final class ShopCluster implements AutoCloseable {
+
+  static final String TOKEN = "only-for-operators";
+
+  static class Order {
+    @Keep
+    private long cents;
+
+    @Keep
+    private String note = "";
+
+    @Keep
+    @Secret
+    private String card = "";
+
+    long pay(long amount) {
+      cents += amount;
+      return cents;
+    }
+
+    void describe(String note, String card) {
+      this.note = note;
+      this.card = card;
+    }
+
+    String card() {
+      return card;
+    }
+
+    @AfterRestore
+    void check() {
+      if (cents < 0) {
+        throw new IllegalStateException("negative amount");
+      }
+    }
+
+    void cancel() throws IOException {
+      throw new IOException("already shipped");
+    }
+  }
+
+  static class Cart extends Order {
+    void remind() {
+      pay(1);
+    }
+  }
+
+  static class Billing {
+    @Keep
+    private String failure = "";
+
+    void failWith(String message) {
+      failure = message;
+    }
+
+    void settle() {
+      if (!failure.isEmpty()) {
+        throw new IllegalStateException(failure);
+      }
+    }
+
+    @Every("1h")
+    void refreshRates() {}
+  }
+
+  private final TestNodes nodes;
+  private final AdminOptions admin =
+      new AdminOptions(TestPorts.draw(), "127.0.0.1", Optional.of(TOKEN), false);
+
+  ShopCluster(String name) {
+    nodes = new TestNodes(name);
+  }
+
+  ClusterSupervisor start(String node) {
+    return nodes.start(admin, node, beans(Order::new));
+  }
+
+  /** Starts a node with a store, and with the given release of the bean "order". */
+  ClusterSupervisor start(String node, Path directory, Supplier<?> order) {
+    ClusterOptions options = nodes.options();
+    Store store = Store.in(directory, options.name(), options.segments(), false, Clock.systemUTC());
+    return nodes.start(
+        nodes.configuration().in(options.with(store)).with(admin).named(node), beans(order));
+  }
+
+  private static SupervisedBean[] beans(Supplier<?> order) {
+    OnDemand carts =
+        new OnDemand(Pattern.compile("cart-.+"), Optional.of(Duration.ofMillis(500)), true);
+    return new SupervisedBean[] {
+      bean("order", order, false),
+      bean("cart", Cart::new, false)
+          .under(BeanPolicy.DEFAULT.starting(carts))
+          .running(yearly(Cart.class, "remind")),
+      bean("billing", Billing::new, true).running(yearly(Billing.class, "settle"))
+    };
+  }
+
+  private static SupervisedBean bean(String name, Supplier<?> constructor, boolean autoStart) {
+    Class<?> type = constructor.get().getClass();
+    SupervisedBean bean =
+        new SupervisedBean(name, type, 1, false, autoStart, InstanceFactory.of(constructor));
+    return StateRules.of(type, Durability.HANDOFF, Duration.ofHours(1), 0)
+        .map(bean::keeping)
+        .orElse(bean);
+  }
+
+  private static List<CronMethod> yearly(Class<?> bean, String name) {
+    Method method = ReflectionSupport.findMethod(bean, name).orElseThrow();
+    method.setAccessible(true);
+    Timetable newYear =
+        after -> Optional.of(LocalDate.of(after.atZone(ZoneOffset.UTC).getYear() + 1, 1, 1)
+            .atStartOfDay(ZoneOffset.UTC)
+            .toInstant());
+    return List.of(new CronMethod(method, newYear, Cron.Missed.RUN_ONCE, "0 0 1 1 *"));
+  }
+
+  /** Starts an order on that node. */
+  static Order order(ClusterSupervisor node, String name) {
+    node.startChild(
+        ChildSpec.of(Order.class).named(name).onNode(node.localNode().name()).build());
+    return node.child(Order.class, name).proxy();
+  }
+
+  static Cart passivatedCart(ClusterSupervisor node, String name, long cents) {
+    Cart cart = node.child(Cart.class, name).proxy();
+    cart.pay(cents);
+    await().atMost(SOON).until(() -> node.isPassivated(name));
+    return cart;
+  }
+
+  /** Runs a command with the token and {@code --json}, and returns its output, followed by the exit code unless that is 0. */
+  static String command(ClusterSupervisor node, String... words) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(output, true, UTF_8);
+    Stream<String> options =
+        Stream.of("--json", "--url=" + node.adminUrl().orElseThrow(), "--token=" + TOKEN);
+    int exitCode = CommandRunner.run(
+        false, stream, stream, Stream.concat(options, Stream.of(words)).toArray(String[]::new));
+    return output.toString(UTF_8) + (exitCode == 0 ? "" : "exit " + exitCode);
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+}
