@@ -1,0 +1,133 @@
+// The dialog of one child: its facts, state, jobs and history.
+
+import {act, get, notify, post, request} from './page-api.js';
+import {badge, byId, childStatus, count, duration, figure, fill, link, make, note, time, update} from './page-view.js';
+
+let shown = null;
+let loadedState = '';
+
+export const CHILD_COLUMN = ['Child', row => row.child && link(row.child, () => openChild(row.child)), 'long'];
+
+/** Event kinds are part of the HTTP API, so only their labels can differ. */
+const EVENT_LABELS = {'stood still': 'paused', 'went on': 'resumed', 'leaves': 'node leaves'};
+
+export const EVENT_COLUMNS = [
+  ['Time (UTC)', row => time(row.at)],
+  ['Event', row => EVENT_LABELS[row.event] ?? row.event],
+  CHILD_COLUMN,
+  ['Node', row => row.node],
+  ['Detail', row => row.detail, 'long'],
+];
+
+const RESULT_TONES = {succeeded: 'good', failed: 'bad', none: 'soft'};
+
+export const JOB_COLUMNS = [
+  CHILD_COLUMN,
+  ['Method', row => row.method],
+  ['Schedule', row => row.schedule],
+  ['Last run (UTC)', row => time(row.lastRun)],
+  ['Result', row => [badge(row.result, RESULT_TONES[row.result]), ' ', row.failure || (row.lastRun ? duration(row.millis) : '')], 'long'],
+  ['Next run (UTC)', row => row.running ? badge('running', 'accent') : time(row.nextRun)],
+  ['', runButton, 'number'],
+];
+
+function runButton({child, method, running}) {
+  const job = method + ' of ' + child;
+  const onclick = ({target}) => confirm(`Run ${job} now?`) && act(target, async () => {
+    const {result, failure} = await post('child/run', {name: child, method});
+    if (result === 'failed') {
+      throw new Error(`${job} failed: ${failure}`);
+    }
+    return job + (result === 'running' ? ' is still running.' : ' succeeded.');
+  });
+  return make('button', {type: 'button', className: 'run', ariaLabel: 'Run now: ' + job, disabled: running, onclick}, 'Run now');
+}
+
+function facts(child) {
+  return [
+    ['Status', child.state && childStatus(child.state)],
+    ['Bean', child.bean],
+    ['Node', child.node ?? child.holder],
+    ['Since (UTC)', time(child.since)],
+    ['Restarts', count(child.restarts)],
+    ['Last failure', child.reason],
+    ['Running', child.running && `${child.running} for ${duration(child.runningMillis)}`],
+    ['Queued calls', child.waiting && count(child.waiting)],
+    ['Last minute', child.calls && `${count(child.calls)} calls, ${count(child.failed)} failed, mean ${duration(child.meanMillis)}, `
+      + `p99 ${duration(child.p99Millis)}, ${figure(child.busyPercent)} % busy`],
+  ].filter(([, value]) => value).flatMap(([label, value]) => [make('dt', {}, label), make('dd', {}, value)]);
+}
+
+/** Leaves the state editor alone: each read of a state is logged, and the operator may be typing. */
+export async function refreshChild() {
+  const child = shown && await get('child', {name: shown});
+  if (child && child.child === shown) {
+    const withoutChild = columns => columns.filter(column => column !== CHILD_COLUMN);
+    byId('child-name').textContent = shown;
+    byId('child-why').textContent = (child.exists ? '' : 'There is no such child. ') + child.why;
+    byId('child-existing').hidden = !child.exists;
+    byId('child-scheduled').hidden = !child.jobs.length;
+    update(byId('child-facts'), child, () => facts(child));
+    fill('child-jobs', withoutChild(JOB_COLUMNS), child.jobs);
+    fill('child-events', withoutChild(EVENT_COLUMNS), child.events.reverse(), 'No events since this node joined');
+  }
+}
+
+/** Puts the name into the URL, so that the link can be shared. */
+export async function openChild(name) {
+  shown = name;
+  showState('');
+  note('child-notice', '');
+  history.replaceState(null, '', '#' + encodeURIComponent(name));
+  await refreshChild().then(() => shown === name && byId('child').showModal(), failed => notify(failed.message, 'bad'));
+}
+
+/** The state stays text, because JavaScript would round its large numbers. */
+function showState(json) {
+  loadedState = json;
+  byId('state-json').value = json;
+  byId('state-editor').hidden = !json;
+  byId('state-show').textContent = json ? 'Reload state' : 'Show state';
+}
+
+async function loadState(name) {
+  const json = await request('child/state', {name});
+  if (name === shown) {
+    showState(json);
+  }
+}
+
+byId('state-show').addEventListener('click', ({target}) => act(target, () => loadState(shown)));
+byId('state-replace').addEventListener('click', ({target}) => {
+  const name = shown;
+  if (confirm(`Replace the state of ${name}? An active child restarts.`)) {
+    act(target, async () => {
+      await post('child/state', {name}, byId('state-json').value);
+      await loadState(name).catch(() => showState('')); // the replacement itself has succeeded
+      return `The state of ${name} was replaced.`;
+    });
+  }
+});
+byId('state-export').addEventListener('click', () => {
+  const href = URL.createObjectURL(new Blob([loadedState], {type: 'application/json'}));
+  make('a', {href, download: shown + '.json'}).click();
+  URL.revokeObjectURL(href);
+});
+
+const DONE = {restart: 'was restarted.', move: 'was moved.', terminate: 'was terminated.'};
+
+byId('child-actions').addEventListener('click', ({target}) => {
+  const [name, action] = [shown, target.dataset.action];
+  if (action && (action !== 'terminate' || confirm(`Terminate ${name} and delete its state?`))) {
+    const query = action === 'move' ? {name, node: byId('target').value} : {name};
+    act(target, () => post('child/' + action, query).then(() => name + ' ' + DONE[action]));
+  }
+});
+byId('child').addEventListener('close', () => {
+  if (!document.activeElement.closest('main, header')) { // a refresh has replaced the link that opened the dialog
+    [...document.querySelectorAll('main button.name')].find(button => button.textContent === shown)?.focus({preventScroll: true});
+  }
+  shown = null;
+  showState('');
+  history.replaceState(null, '', '#');
+});

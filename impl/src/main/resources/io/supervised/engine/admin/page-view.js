@@ -1,0 +1,70 @@
+// Builds elements and formats values. Data from the cluster becomes text nodes only, never HTML.
+
+export const byId = id => document.getElementById(id);
+
+export function make(tag, properties = {}, ...content) {
+  const element = Object.assign(document.createElement(tag), properties);
+  element.append(...content);
+  return element;
+}
+
+export const link = (text, onclick) => make('button', {className: 'name', type: 'button', onclick}, text);
+export const badge = (text, tone) => make('span', {className: 'badge ' + tone}, text);
+
+export const count = value => value?.toLocaleString('en') ?? '';
+export const figure = value => value.toLocaleString('en', {maximumSignificantDigits: 3});
+export const failures = value => make('span', {className: value ? 'bad' : ''}, count(value));
+export const duration = millis => millis < 1000 ? figure(millis) + ' ms' : figure(millis / 1000) + ' s';
+export const bytes = value => value < 2 ** 30 ? Math.round(value / 2 ** 20) + ' MiB' : figure(value / 2 ** 30) + ' GiB';
+
+/** All times are in UTC, as on the command line. */
+export const clock = at => new Date(at).toISOString().slice(11, 19);
+export const time = at => at ? new Date(at).toISOString().slice(0, 10) + ' ' + clock(at) : '';
+
+export function uptime(seconds) {
+  const parts = [[seconds / 86400, 'd'], [seconds / 3600 % 24, 'h'], [seconds / 60 % 60, 'min'], [seconds % 60, 's']];
+  const first = parts.findIndex(([value, unit]) => value >= 1 || unit === 's');
+  return parts.slice(first, first + 2).map(([value, unit]) => Math.floor(value) + ' ' + unit).join(' ');
+}
+
+export function bar(fraction) {
+  const filled = make('span');
+  filled.style.width = 100 * fraction + '%';
+  return make('span', {className: 'bar'}, filled);
+}
+
+const STATUS_TONES = {ACTIVE: 'good', PASSIVATED: 'soft', GIVEN_UP: 'bad'};
+export const childStatus = state => badge(state.toLowerCase().replace('_', ' '), STATUS_TONES[state] ?? 'warn');
+
+/** Shows a paragraph if there is text for it. */
+export function note(id, text) {
+  Object.assign(byId(id), {textContent: text || '', hidden: !text});
+}
+
+/** Renders the elements only if their data has changed, and keeps the keyboard focus. */
+export function update(parent, data, render) {
+  const json = JSON.stringify(data);
+  if (parent.rendered !== json) {
+    parent.rendered = json;
+    const label = button => button.ariaLabel ?? button.textContent;
+    const focused = parent.contains(document.activeElement) ? label(document.activeElement) : null;
+    parent.replaceChildren(...render());
+    [...parent.querySelectorAll('button')].find(button => label(button) === focused)?.focus({preventScroll: true});
+  }
+}
+
+/** A column is a title, a function from a row to the cell's content, and the cell's class. */
+export function fill(id, columns, rows, whenEmpty = '') {
+  const head = () => make('tr', {}, ...columns.map(([title, , className = '']) => make('th', {className, scope: 'col'}, title)));
+  const line = row => make('tr', {}, ...columns.map(([, cell, className = '']) => make('td', {className}, ...[cell(row) ?? ''].flat())));
+  update(byId(id), rows, () => rows.length ? [head(), ...rows.map(line)] : [make('tr', {}, make('td', {className: 'soft'}, whenEmpty))]);
+}
+
+/** Replaces the options that have a value, and keeps the selection. */
+export function options(select, names) {
+  const chosen = select.value;
+  update(select, names, () => [
+    ...[...select.options].filter(option => !option.value),
+    ...names.map(name => make('option', {value: name, selected: name === chosen}, name)),
+  ]);
+}

@@ -1,0 +1,131 @@
+package io.supervised.engine.admin;
+
+import static io.supervised.engine.Patience.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.TestNodes;
+import io.supervised.engine.admin.ShopCluster.Billing;
+import io.supervised.engine.admin.ShopCluster.Order;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the page in a browser, with markup in names, states and exception messages. Leaves screenshots in {@code target/screenshots}. */
+@Tag("processes")
+class AdminPageTest {
+
+  private static final String MARKUP = "</textarea><img src=x onerror=alert(1)>&amp;'#?%+";
+
+  private final ShopCluster cluster = new ShopCluster("admin-page-test");
+  private Chromium page;
+
+  @AfterEach
+  void stop() {
+    if (page != null) {
+      page.close();
+    }
+    cluster.close();
+  }
+
+  @Test
+  void an_operator_finds_a_child_repairs_its_state_and_runs_a_job(@TempDir Path profile)
+      throws IOException {
+    assumeTrue(Chromium.executable().isPresent(), "needs chromium on the PATH, or -Dchromium=FILE");
+    page = new Chromium(profile);
+    ClusterSupervisor node = cluster.start("north");
+    ClusterSupervisor other = cluster.start("south");
+    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(node, other)));
+    Order order = ShopCluster.order(other, "a" + MARKUP);
+    order.describe(MARKUP, "4111-1111");
+    order.pay(9007199254740993L);
+    ShopCluster.passivatedCart(node, "cart-" + MARKUP, 1);
+    node.child(Billing.class, "billing").proxy().failWith(MARKUP);
+
+    page.open(node.adminUrl().orElseThrow());
+    page.awaitText("#nodes", "north", "south", "127.0.0.1:", "MiB");
+    page.awaitText("#methods", "order.pay");
+    page.type("#search input", "<IMG");
+    page.awaitText("#results", "a" + MARKUP, "cart-" + MARKUP, "passivated");
+    page.click("#results button");
+    page.awaitText("#child-name", "a" + MARKUP);
+
+    page.click("#state-show");
+    enterToken();
+    exportState();
+    replaceState(order);
+    page.click("#child form button");
+    runFailingJob();
+
+    await()
+        .atMost(SOON)
+        .until(
+            () -> page.evaluate("document.querySelectorAll('polyline').length").equals("5"));
+    check("overview");
+    page.resize(390, 800);
+    check("phone");
+    node.close();
+    page.awaitText(".stale #state", "No response");
+  }
+
+  private void enterToken() {
+    page.type("#token input", "wrong");
+    page.click("#token .primary");
+    page.awaitText("#token-error", "token");
+    page.type("#token input", ShopCluster.TOKEN);
+    page.click("#token .primary");
+  }
+
+  private void exportState() {
+    String state = page.awaitText("#state-json", "\"note\": \"" + MARKUP, "9007199254740993");
+    assertThat(state).doesNotContain("4111-1111");
+    page.click("#state-export");
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(new File(page.downloads()).listFiles())
+            .singleElement()
+            .satisfies(file -> assertThat(file).hasContent(state)));
+  }
+
+  private void replaceState(Order order) throws IOException {
+    order.pay(2);
+    page.click("#state-replace");
+    page.awaitText("#child-notice.bad", "SUPV02207", MARKUP);
+
+    page.click("#state-show");
+    page.type(
+        "#state-json",
+        page.awaitText("#state-json", "9007199254740995")
+            .replace("9007199254740995", "9007199254740997"));
+    page.click("#state-replace");
+    page.awaitText("#child-notice.good", MARKUP);
+    assertThat(order.pay(0)).isEqualTo(9007199254740997L);
+    check("child");
+  }
+
+  private void runFailingJob() {
+    page.click("#jobs [aria-label$='settle of billing']");
+    page.awaitText("#notice.bad", MARKUP);
+    page.awaitText("#jobs", "IllegalStateException: " + MARKUP);
+    page.awaitText("#problems", "scheduled-run-failed", MARKUP);
+  }
+
+  private void check(String screenshot) throws IOException {
+    page.screenshot(Path.of("target", "screenshots", screenshot + ".png"));
+    assertThat(page.evaluate("document.images.length"))
+        .as("elements from markup")
+        .isEqualTo("0");
+    assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth"))
+        .as("fits the window")
+        .isEqualTo("true");
+    assertThat(page.errors()).isEmpty();
+  }
+}
