@@ -7,16 +7,16 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** What the extension logs from now on. */
-final class LogBook extends Handler {
+public final class LogBook extends Handler implements AutoCloseable {
 
   private final Logger logger = Logger.getLogger("io.supervised.cdi");
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
-  LogBook() {
+  public LogBook() {
     logger.addHandler(this);
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return lines;
   }
 

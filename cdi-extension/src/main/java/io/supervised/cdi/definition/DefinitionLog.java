@@ -33,4 +33,8 @@ interface DefinitionLog extends BasicLogger {
           "Supervised bean %s has @%s. The container runs such methods, and their runAt schedules, outside the mailbox:"
               + " concurrently with other calls, and without failover. Remove the annotation, and use callAsync, @OneWay or @Cron")
   void asynchronous(String bean, String annotation);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(id = 2803, value = "Supervised does not run a schedule of %s, because %s() %s")
+  void scheduleIgnored(String bean, String method, String reason);
 }

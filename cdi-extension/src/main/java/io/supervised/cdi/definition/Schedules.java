@@ -54,7 +54,7 @@ public final class Schedules {
         .forEach(mapper -> mapper.map(bean, schedules));
     AnnotatedMethods.named(bean, Set.of(CONCURRENCY_SCHEDULE))
         .forEach(
-            method -> schedules.reject(
+            method -> ignore(
                 method,
                 "has @Schedule of Jakarta Concurrency, which a container runs on every node: use @Cron or jakarta.ejb.Schedule"));
     return schedules;
@@ -97,7 +97,7 @@ public final class Schedules {
       crons.put(
           method, new CronMethod(method, both, missed, other.expression() + "; " + expression));
     } else {
-      reject(
+      ignore(
           method,
           "has schedules that treat missed runs differently: give each a method of its own");
     }
@@ -106,6 +106,11 @@ public final class Schedules {
   /** Reports a deployment error. {@code why} continues a sentence whose subject is the method. */
   public void reject(Method method, String why) {
     errors.accept("its method " + method.getName() + "() " + why);
+  }
+
+  /** Logs a standard schedule that cannot be mapped. It is no deployment error, because earlier releases deployed such beans. */
+  static void ignore(Method method, String why) {
+    DefinitionLog.LOG.scheduleIgnored(method.getDeclaringClass().getName(), method.getName(), why);
   }
 
   /** Quotes a value for a message, with the placeholder that it came from. */

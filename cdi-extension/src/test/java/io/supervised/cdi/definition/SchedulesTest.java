@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Cron;
 import io.supervised.Every;
+import io.supervised.cdi.LogBook;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.bean.TimedMethod;
@@ -105,17 +106,26 @@ class SchedulesTest {
   }
 
   @Test
-  void ejb_schedules_of_a_method_are_merged_and_unmappable_ones_reported() {
+  void ejb_schedules_of_a_method_are_merged() {
     assertThat(read(Migrated.class, Map.of()).crons()).singleElement().satisfies(twice -> {
       assertThat(twice.missed()).isEqualTo(Cron.Missed.SKIP);
       Instant first = twice.times().next(NOON).orElseThrow();
       assertThat(first).isEqualTo("2026-11-25T18:00:00Z");
       assertThat(twice.times().next(first)).contains(Instant.parse("2026-11-26T06:00:00Z"));
     });
-    assertThat(errors)
-        .hasSize(4)
-        .asString()
-        .contains("withTimer()", "late()", "never()", "nowhere()");
+  }
+
+  @Test
+  void unmappable_ejb_schedules_are_logged_and_do_not_fail_the_deployment() {
+    try (LogBook log = new LogBook()) {
+      assertThat(read(Migrated.class, Map.of()).crons()).hasSize(1);
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("SUPV02803"))
+          .hasSize(4)
+          .asString()
+          .contains("withTimer()", "late()", "never()", "nowhere()");
+    }
+    assertThat(errors).isEmpty();
   }
 
   @ParameterizedTest
