@@ -13,12 +13,13 @@ import java.lang.annotation.Target;
  * {@code @PostConstruct} and before the first call. For custom snapshots implement {@link Stateful}
  * instead; a bean cannot use both.
  *
- * <p>The field must be neither static nor final. Its value is serialized like a call argument:
- * primitives, strings, collections, records and other serializable types are supported. The whole
- * state is limited to {@code supervised.state.max-size} (default: 1 MiB).
+ * <p>The field must be neither static nor final. Primitives, JDK value types, collections, enums,
+ * records, plain classes and serializable types are supported. The whole state is limited to
+ * {@code supervised.state.max-size} (default: 1 MiB) and 256 levels of nesting.
  *
- * <p>Fields are matched by name: a new field retains its initial value, and a removed field is
- * ignored. If a saved value cannot be assigned to its field, the child fails to start.
+ * <p>Fields are matched by name or {@link FormerNames}, at any depth. A new field keeps its initial
+ * value, and the value of a removed field is retained for a rollback. If a saved value does not fit
+ * its field, the child does not start and the state is unchanged; see {@link Migration}.
  *
  * <p>Values are read between calls, but concurrently with a {@link Run} method and
  * {@link Concurrent} calls.

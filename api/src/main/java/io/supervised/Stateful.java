@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Run} method and {@link Concurrent} calls, so data shared with those needs synchronization.
  * Their duration counts towards the child's start and shutdown time.
  *
- * @param <S> the snapshot type; it is serialized like a call argument, to at most
+ * @param <S> the snapshot type; it is stored like a {@link Keep} field, in at most
  *     {@code supervised.state.max-size} bytes (default: 1 MiB)
  */
 public interface Stateful<S> {

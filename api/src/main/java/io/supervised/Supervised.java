@@ -273,7 +273,8 @@ public @interface Supervised {
 
   /**
    * The version of the state format. Increase it on an incompatible change;
-   * {@link Stateful#restore(Object, int)} receives the version that wrote a state. A bean never
+   * a {@link Migration}, or else {@link Stateful#restore(Object, int)}, receives the version that
+   * wrote a state. A state keeps its version until it changes. A bean never
    * receives a state of a higher version: the child waits for a node that supports it. Also
    * increase it when switching between {@link Keep} and {@link Stateful}, whose formats differ.
    * Default: 0.
