@@ -24,7 +24,17 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
         : SaveStateTask.submit(
                 child, true, () -> CompletableFuture.completedStage(keeper.tryCheckpoint()))
             .completeOnTimeout(false, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-    return checked.thenApply(done -> keeper.failure().map(failure -> Thrown.text(failure.cause())));
+    return checked.thenApply(done -> snapshotFailure());
+  }
+
+  /** Why the last snapshot failed, if it did. */
+  public Optional<String> snapshotFailure() {
+    return keeper.failure().map(failure -> Thrown.text(failure.cause()));
+  }
+
+  /** The present state; empty if it cannot be saved. Called in the child's turn. */
+  public Optional<Snapshot> current() {
+    return Optional.ofNullable(keeper.savepoint());
   }
 
   /** As {@link StateKeeper#replace}, and restarts the child, so that it derives its other fields and its timers from the new state. Called in its turn. */

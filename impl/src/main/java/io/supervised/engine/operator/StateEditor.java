@@ -6,7 +6,6 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.child.StateOperations;
-import io.supervised.engine.child.Thrown;
 import io.supervised.engine.hosting.HeldChild;
 import io.supervised.engine.segment.SegmentRepair;
 import io.supervised.engine.state.Snapshot;
@@ -102,17 +101,11 @@ final class StateEditor {
   }
 
   private Snapshot current(StateOperations state) {
-    Snapshot current = state.keeper().savepoint();
-    if (current == null) {
-      throw OperatorLog.LOG.noSnapshot(
-          child.name(),
-          state
-              .keeper()
-              .failure()
-              .map(failure -> Thrown.text(failure.cause()))
-              .orElse("the child is stopping or changing it concurrently"));
-    }
-    return current;
+    return state
+        .current()
+        .orElseThrow(() -> OperatorLog.LOG.noSnapshot(
+            child.name(),
+            state.snapshotFailure().orElse("the child is stopping or changing it concurrently")));
   }
 
   private Snapshot stored() {
