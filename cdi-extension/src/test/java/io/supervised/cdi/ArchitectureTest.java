@@ -77,7 +77,7 @@ class ArchitectureTest {
       .areStatic()
       .and()
       .areDeclaredInClassesThat()
-      .resideInAPackage("io.supervised..")
+      .resideInAPackage("io.supervised.cdi..")
       .should()
       .beFinal();
 }

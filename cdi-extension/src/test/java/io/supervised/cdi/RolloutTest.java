@@ -15,10 +15,12 @@ import io.supervised.engine.TestPorts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two releases of an application in one cluster. */
 @SuppressWarnings("SameNameButDifferent") // as in two releases
+@Tag("nodes")
 class RolloutTest {
   private static final int PORT = TestPorts.draw();
   private static final List<String> ORDERS =

@@ -147,7 +147,7 @@ class ArchitectureTest {
     uses.put("rollout", "bean core operation placement registry state");
     uses.put(
         "operator",
-        "bean call child codec core directory hosting metrics peer registry segment state store stub");
+        "bean call child codec commit core directory hosting metrics peer registry segment state store stub");
     uses.put(
         "node",
         "backup bean call child cluster codec core directory event executor group hosting lock log metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");

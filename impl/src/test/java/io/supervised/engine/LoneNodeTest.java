@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** One of three nodes is cut off: nothing of it reaches the others, nor of them it; then it comes back as another life. */
 @Tag("proves:quorum-loss")
+@Tag("nodes")
 class LoneNodeTest {
 
   private static final Duration LEASE = Duration.ofSeconds(2);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 /** What a node says of the children of others at the moment when its start has returned; nothing here waits for it to learn. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:true-answers")
+@Tag("nodes")
 class NewcomerTest {
 
   private static final int FREE = 60;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes that find each other by one name, of which the DNS knows late and in part where it leads; each at an address of its own. */
 @Tag("proves:pods")
+@Tag("nodes")
 class PodsTest {
 
   private static final int TIMES = Integer.getInteger("pods.times", 1);
@@ -98,7 +99,6 @@ class PodsTest {
   }
 
   @Test
-  @Tag("nodes")
   void ten_pods_that_start_together_are_one_cluster_each_time() {
     for (int time = 0; time < TIMES; time++) {
       List<ClusterSupervisor> pods =

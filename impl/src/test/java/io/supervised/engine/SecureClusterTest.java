@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes whose connections are encrypted. */
 @Tag("proves:trust")
+@Tag("nodes")
 class SecureClusterTest {
 
   private static final String SECRET = "what-only-our-nodes-know";
@@ -120,7 +121,6 @@ class SecureClusterTest {
 
   /** As an operator does it: the new secret behind the old one, before it, alone. */
   @Test
-  @Tag("nodes")
   void a_secret_is_changed_under_load_without_a_failed_call(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("secret");
     Files.writeString(file, SECRET);
@@ -133,7 +133,6 @@ class SecureClusterTest {
 
   /** A new certificate, and then a new authority: trusted beside the old one, signing, trusted alone. */
   @Test
-  @Tag("nodes")
   void certificates_are_renewed_under_load_without_a_failed_call(@TempDir Path folder)
       throws Exception {
     Authority old = new Authority("old");

@@ -6,7 +6,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.DeclaredChild;
-import io.supervised.engine.segment.SegmentRepair;
+import io.supervised.engine.segment.StateReplacement;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,13 +25,13 @@ public final class HeldChild {
 
   private final SegmentHost host;
   private final HostedSegment segment;
-  private final SegmentRepair repair;
+  private final StateReplacement repair;
   private final String name;
 
   private HeldChild(SegmentHost host, HostedSegment segment, String name) {
     this.host = host;
     this.segment = segment;
-    this.repair = new SegmentRepair(segment.supervisor(), name);
+    this.repair = new StateReplacement(segment.supervisor(), name);
     this.name = name;
   }
 
@@ -120,7 +120,7 @@ public final class HeldChild {
   }
 
   /** Asks on the segment thread; empty if the segment is no longer held under the same grant. */
-  public <T> Optional<T> ask(Function<SegmentRepair, T> question) {
+  public <T> Optional<T> ask(Function<StateReplacement, T> question) {
     return host.ask(
             segment.number,
             Optional.<T>empty(),

@@ -10,7 +10,7 @@ import io.supervised.engine.hosting.HeldChild;
 import io.supervised.engine.hosting.SegmentHost;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.segment.SegmentRepair;
+import io.supervised.engine.segment.StateReplacement;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
@@ -77,7 +77,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     }
     Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {
-      var unused = child.held().ask(SegmentRepair::wake);
+      var unused = child.held().ask(StateReplacement::wake);
       return Optional.empty();
     }
     OperatorTask<JobRun> task = host.jobs().runNow(live.get(), method);

@@ -7,7 +7,7 @@ import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.hosting.HeldChild;
-import io.supervised.engine.segment.SegmentRepair;
+import io.supervised.engine.segment.StateReplacement;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateJson;
 import io.supervised.engine.state.StateRules;
@@ -81,7 +81,7 @@ final class StateEditor {
   }
 
   private boolean mayHaveNewerState() {
-    return isClaimed() && held.ask(SegmentRepair::hasInstance).orElse(true);
+    return isClaimed() && held.ask(StateReplacement::hasInstance).orElse(true);
   }
 
   private boolean isClaimed() {
@@ -141,7 +141,8 @@ final class StateEditor {
               segment -> segment.write(child.entry(), child.life(), next))
           .flatMap(begun -> begun);
       if (write.isPresent() && node.host().problems().startFailure(child.name()).isPresent()) {
-        var unused = held.ask(SegmentRepair::wake); // the problem is listed until a start succeeds
+        var unused =
+            held.ask(StateReplacement::wake); // the problem is listed until a start succeeds
       }
       return write;
     } finally {
@@ -152,7 +153,7 @@ final class StateEditor {
   /** A child that fails to start is often in the middle of another attempt. */
   private boolean awaitNoActivation() {
     long end = System.nanoTime() + TargetChild.WAIT.toNanos();
-    while (held.ask(SegmentRepair::isStarting).orElse(false) && System.nanoTime() - end < 0) {
+    while (held.ask(StateReplacement::isStarting).orElse(false) && System.nanoTime() - end < 0) {
       LockSupport.parkNanos(POLL_NANOS);
     }
     return held.ask(segment -> !segment.isStarting() && !segment.hasInstance()).orElse(false);

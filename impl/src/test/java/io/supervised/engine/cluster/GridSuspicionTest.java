@@ -27,9 +27,11 @@ import org.jgroups.protocols.TP;
 import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In an encrypted grid the end of a connection is all that tells of a death. */
+@Tag("nodes")
 class GridSuspicionTest {
 
   private static final String CLUSTER = "suspicion-test";

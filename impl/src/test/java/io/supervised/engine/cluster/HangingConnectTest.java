@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.infinispan.remoting.transport.Address;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A member whose channel lives and whose Infinispan does not answer, as that of one that dies in the middle of it. */
 @Isolated("it looks at all threads")
 @Timeout(value = 60, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("nodes")
 class HangingConnectTest {
 
   private static final String CLUSTER = "hanging-test";

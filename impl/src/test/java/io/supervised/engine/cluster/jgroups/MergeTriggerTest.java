@@ -23,11 +23,13 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two parts of a data grid write for themselves and meet again. */
+@Tag("nodes")
 class MergeTriggerTest {
 
   private static final long NEVER = Duration.ofHours(1).toMillis();

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /** The segment's part in an operator's request for one child. Not thread-safe. */
-public record SegmentRepair(SegmentSupervisor segment, String child) {
+public record StateReplacement(SegmentSupervisor segment, String child) {
 
   /** Whether this segment can answer for the child now; false during a failover or a move. */
   public boolean isResponsible() {
