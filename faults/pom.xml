@@ -58,7 +58,7 @@
   </dependencies>
 
   <profiles>
-    <!-- mvn verify -P faults -pl faults -am -DskipTests: faults on real processes, see docs/testing.md -->
+    <!-- mvn verify -P faults -pl faults -am -DskipTests: faults on real processes, see docs/internals/testing.md -->
     <profile>
       <id>faults</id>
       <properties>

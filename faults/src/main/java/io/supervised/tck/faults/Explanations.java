@@ -67,7 +67,7 @@ record Explanations(int named, List<String> missed, int forgotten, int harmless)
         : said;
   }
 
-  /** Whether an answer names what the table in {@code docs/testing.md} asks for. */
+  /** Whether an answer names what the table in {@code docs/internals/testing.md} asks for. */
   static boolean names(String answer, Interruption fault) {
     if (fault.deserted()) {
       return answer.contains("first event") && answer.contains("node up");

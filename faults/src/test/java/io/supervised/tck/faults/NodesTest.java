@@ -17,10 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real node as a process: it is started, stopped in its tracks, killed, and leaves when it is asked to. */
+@Tag("processes")
 class NodesTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Processes that are killed with {@code kill -9} beside one that lives. */
 @Tag("proves:takeover")
 @Tag("proves:survivor")
+@Tag("processes")
 class TakeoverTest {
 
   private final ByteArrayOutputStream told = new ByteArrayOutputStream();
