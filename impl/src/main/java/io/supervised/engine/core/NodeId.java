@@ -8,6 +8,9 @@ public record NodeId(UUID incarnation) implements Comparable<NodeId> {
   /** The proposer of the epoch before the first. */
   static final NodeId NOBODY = new NodeId(new UUID(0, 0));
 
+  /** Sorts before every node. {@link #NOBODY} does not, because UUIDs compare as signed numbers. */
+  static final NodeId LOWEST = new NodeId(new UUID(Long.MIN_VALUE, Long.MIN_VALUE));
+
   /** The third opinion that two equal halves ask; it votes, and is never a member. */
   public static final NodeId TIE_BREAKER = new NodeId(new UUID(0, 1));
 

@@ -401,7 +401,7 @@ public final class State {
    * @param round the last one of which this node knows
    */
   public State remembering(long round) {
-    Epoch next = new Epoch(round + 1, NodeId.NOBODY);
+    Epoch next = new Epoch(round + 1, NodeId.LOWEST);
     return copy(copy -> {
       copy.remembers = true;
       copy.proposer = proposer.knowing(round);

@@ -6,7 +6,9 @@ import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.Weather;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +34,21 @@ class FoundingTest {
     world.boot(2);
     world.run(SOON);
     assertThat(lives(world)).hasSize(3).containsAll(patient);
+  }
+
+  /** Incarnations are random UUIDs, which compare as signed numbers. */
+  @ParameterizedTest
+  @ValueSource(longs = {Long.MIN_VALUE, -1, 1, Long.MAX_VALUE})
+  void a_node_with_a_store_joins_in_the_round_after_its_last_write_under_any_leader(long leader) {
+    World world = new World(
+        new Plan(0, Family.REFOUNDING, 3, 2, false, false, SLOW, Adversary.NONE, List.of()), null);
+    world.boot(0);
+    State joiner = world.living().iterator().next().state().remembering(41);
+    Epoch next = new Epoch(42, new NodeId(new UUID(leader, 7)));
+    EpochRecord admitting = EpochRecord.of(
+        next, List.of(new EpochRecord.Enrolled(joiner.self(), next, false)), Map.of());
+
+    assertThat(Epochs.decided(joiner, admitting).state().epoch()).isEqualTo(admitting);
   }
 
   private static Set<NodeId> lives(World world) {
