@@ -16,6 +16,9 @@ import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.Store;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -87,6 +90,26 @@ class PartitionedStateTest {
       assertCounts(replicated, 102);
     }
     assertCounts(start("a", single.with(disk("a"))), 103);
+  }
+
+  /** The journals of two crashed nodes, with replica state 1. */
+  @Test
+  void stored_replica_states_show_which_segments_are_in_sync() throws IOException {
+    for (String host : List.of("a", "b")) {
+      try (InputStream journal =
+          getClass().getResourceAsStream("/store/replica-" + host + ".journal")) {
+        Files.copy(
+            journal,
+            Files.createDirectories(directory.resolve(host)).resolve(host + "-1-1.journal"));
+      }
+    }
+    ClusterSupervisor a = start("a", single.with(disk("a")));
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(problems(a)).singleElement().asString().contains("SUPV02400", "[b]"));
+    start("b", single.with(disk("b")));
+    assertRecovers(a);
   }
 
   @Test
