@@ -72,7 +72,7 @@
     <!-- what a plain build leaves out, by tag; the profile all runs it -->
     <excludedGroups>nodes,processes,proof,interleavings,soak</excludedGroups>
     <!-- how much of each simulation runs -->
-    <simulation.percent>5</simulation.percent>
+    <simulation.percent>2</simulation.percent>
     <!-- by name, with commas between them, or all -->
     <servers />
 

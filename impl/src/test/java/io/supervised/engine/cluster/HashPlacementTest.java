@@ -17,11 +17,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is predicted for the survivors of a cluster, against what real caches of real nodes do then. */
+@Tag("nodes")
 class HashPlacementTest {
 
   private final List<NodePorts> places = FreePlaces.draw(4);

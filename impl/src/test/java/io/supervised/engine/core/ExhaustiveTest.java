@@ -25,8 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("simulation")
 class ExhaustiveTest {
 
+  private static final int FOR_SIX_STEPS = 3_000;
   private static final int MOST_SITUATIONS =
-      Integer.getInteger("situations", SimulationSize.of(60_000));
+      Integer.getInteger("situations", Math.max(FOR_SIX_STEPS, SimulationSize.of(60_000)));
 
   @ParameterizedTest
   @CsvSource({"2, 1", "2, 2", "3, 1", "3, 2"})
