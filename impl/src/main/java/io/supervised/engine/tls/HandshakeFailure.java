@@ -30,8 +30,9 @@ public final class HandshakeFailure {
       return certificate;
     }
     String message = String.valueOf(failed.getMessage());
-    if (message.startsWith(ALERT)) {
-      return Optional.of("it rejected this node with '" + message.substring(ALERT.length())
+    int alert = message.indexOf(ALERT); // newer JDKs add a prefix
+    if (alert >= 0) {
+      return Optional.of("it rejected this node with '" + message.substring(alert + ALERT.length())
           + "'; its log has the reason");
     }
     if (isEnd(failed)) {
