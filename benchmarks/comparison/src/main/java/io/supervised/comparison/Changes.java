@@ -64,7 +64,7 @@ final class Changes implements Row {
       throws IOException, InterruptedException {
     TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
     String[] seen = cluster.first().ask("watched").split(" ", -1);
-    figures.add("longest silence in a " + change + ", ms", Double.parseDouble(seen[0]));
+    figures.add("longest downtime in a " + change + ", ms", Double.parseDouble(seen[0]));
     figures.add("failed calls in a " + change, Double.parseDouble(seen[1]));
   }
 }
