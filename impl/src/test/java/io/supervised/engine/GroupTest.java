@@ -258,7 +258,7 @@ class GroupTest {
         .hasMessageContaining("SUPV00046")
         .hasMessageContaining(
             "group 'pipeline': it has more than one strategy, {ONE_FOR_ALL=[writer], REST_FOR_ONE=[reader, parser]}")
-        .hasMessageContainingAll("SUPV00046", "101", "100");
+        .hasMessageContainingAll("101", "100");
   }
 
   private void crashAndAwaitAll(String name) {
