@@ -12,6 +12,17 @@
   <name>Supervised: faults</name>
   <description>Campaigns of faults on real processes and networks, and the checker of their histories</description>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- HikariCP and Lincheck each bring a different one -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>2.0.17</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.supervised</groupId>
@@ -20,6 +31,29 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <!-- for whole applications in processes; optional, so that the TCK does not deploy them -->
+    <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-cdi-extension</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.weld.se</groupId>
+      <artifactId>weld-se-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>7.1.0</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <!-- judges the order of calls, in a JVM of its own -->
     <dependency>

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Arguments of the form {@code --name=value}, or {@code --name} for yes. What nobody asks for is an error. */
-final class CommandLine {
+public final class CommandLine {
 
   private final Map<String, String> values = new TreeMap<>();
 
-  CommandLine(String[] arguments, Set<String> known) {
+  public CommandLine(String[] arguments, Set<String> known) {
     for (String argument : arguments) {
       String[] part = argument.split("=", 2);
       String name = part[0].replaceFirst("^--", "");
@@ -22,12 +22,12 @@ final class CommandLine {
     }
   }
 
-  String text(String name, String usual) {
+  public String text(String name, String usual) {
     return values.getOrDefault(name, usual);
   }
 
   /** One of some words, the first if none is given. */
-  String choice(String name, String... words) {
+  public String choice(String name, String... words) {
     String value = text(name, words[0]);
     if (!List.of(words).contains(value)) {
       throw new IllegalArgumentException(
@@ -36,11 +36,11 @@ final class CommandLine {
     return value;
   }
 
-  boolean yes(String name) {
+  public boolean yes(String name) {
     return Boolean.parseBoolean(text(name, "false"));
   }
 
-  int number(String name, int usual, int least) {
+  public int number(String name, int usual, int least) {
     return number(name, text(name, Integer.toString(usual)), least);
   }
 

@@ -3,7 +3,7 @@ package io.supervised.tck.faults;
 import java.io.IOException;
 
 /** How a command ends: with 0 if all promises held, 1 if one was broken, 2 for wrong arguments or a machine that can't do it. */
-final class ExitCode {
+public final class ExitCode {
 
   private static final int BROKEN = 1;
   private static final int UNUSABLE = 2;
@@ -12,7 +12,7 @@ final class ExitCode {
 
   /** Says whether all promises held. */
   @FunctionalInterface
-  interface Command {
+  public interface Command {
 
     /**
      * Runs it.
@@ -23,7 +23,8 @@ final class ExitCode {
   }
 
   /** Runs a command, and ends this process; if it can't be run, the help is shown. */
-  static void endWith(Command command, String... help) throws IOException, InterruptedException {
+  public static void endWith(Command command, String... help)
+      throws IOException, InterruptedException {
     try {
       System.exit(command.run() ? 0 : BROKEN);
     } catch (IllegalArgumentException unusable) {

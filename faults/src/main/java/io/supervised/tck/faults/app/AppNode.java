@@ -1,0 +1,85 @@
+package io.supervised.tck.faults.app;
+
+import io.supervised.cdi.SupervisedExtension;
+import io.supervised.engine.ClusterSupervisor;
+import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.enterprise.inject.se.SeContainerInitializer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** A Weld SE application that answers one command per line. It halts when its input ends, so it cannot outlive the driver. */
+public final class AppNode {
+
+  /** The setting that enables the connection pool. */
+  public static final String JDBC_URL = "app.jdbc-url";
+
+  /** The bean name of the connection pool. */
+  public static final String DATA_SOURCE = "database";
+
+  static final String REPLY = "reply: ";
+  static final String FAILURE = "failure: ";
+
+  private AppNode() {}
+
+  /**
+   * Runs the node, which is configured by system properties.
+   *
+   * @param beans class names; one class implements {@link AppCommands}
+   */
+  public static void main(String[] beans) {
+    try {
+      serve(start(beans));
+    } catch (IOException | ClassNotFoundException | RuntimeException failure) {
+      report(failure);
+    }
+    Runtime.getRuntime().halt(1);
+  }
+
+  private static SeContainer start(String[] beans) throws ClassNotFoundException {
+    SeContainerInitializer initializer = SeContainerInitializer.newInstance()
+        .disableDiscovery()
+        .addExtensions(new SupervisedExtension());
+    for (String bean : beans) {
+      initializer.addBeanClasses(Class.forName(bean));
+    }
+    if (System.getProperty(JDBC_URL) != null) {
+      initializer.addBeanClasses(AppDatabase.class);
+    }
+    return initializer.initialize();
+  }
+
+  private static void serve(SeContainer container) throws IOException {
+    ClusterSupervisor node = container.select(ClusterSupervisor.class).get();
+    AppCommands commands = container.select(AppCommands.class).get();
+    BufferedReader input =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String line = input.readLine(); line != null; line = input.readLine()) {
+      try {
+        Object reply = switch (line) {
+          case "node.joined" -> node.localNode();
+          case "node.heap" -> liveHeap();
+          case "node.balanced" ->
+            node.hasQuorum() && node.isAtRest() ? node.nodes().size() : 0;
+          default -> commands.execute(List.of(line.split(" ", -1)));
+        };
+        System.out.println(REPLY + reply);
+      } catch (Exception failure) {
+        report(failure);
+      }
+    }
+  }
+
+  private static long liveHeap() {
+    System.gc();
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+  }
+
+  private static void report(Exception failure) {
+    failure.printStackTrace(System.err);
+    System.out.println(FAILURE + failure.toString().replace('\n', ' '));
+  }
+}
