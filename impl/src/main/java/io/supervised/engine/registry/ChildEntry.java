@@ -3,7 +3,9 @@ package io.supervised.engine.registry;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -136,5 +138,24 @@ public record ChildEntry(
       return kept.life().equals(life) ? kept.state() : kept.state().emptied();
     }
     return Snapshot.NONE;
+  }
+
+  /** The reminders and messages of a passivated child; none for any other entry. */
+  public PendingWork work() {
+    return desired instanceof DesiredState.Passivated passivated
+        ? passivated.work()
+        : PendingWork.NONE;
+  }
+
+  /** When a passivated child must be activated for a reminder or a message. */
+  public Optional<Instant> due() {
+    return work().due() == PendingWork.NEVER
+        ? Optional.empty()
+        : Optional.of(Instant.ofEpochMilli(work().due()));
+  }
+
+  /** The number of parked deliveries of a passivated child. */
+  public int parked() {
+    return work().parked();
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.engine.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
 import java.util.List;
 import java.util.UUID;
@@ -57,7 +58,11 @@ public sealed interface DesiredState {
    *
    * @param life the operation that started it, to which its state belongs
    */
-  record Passivated(UUID life, StoredSpec spec) implements DesiredState {
+  record Passivated(UUID life, StoredSpec spec, PendingWork work) implements DesiredState {
+    public Passivated(UUID life, StoredSpec spec) {
+      this(life, spec, PendingWork.NONE);
+    }
+
     /** Release d8b219a stores and requests a passivation as an {@link Ended} with this operation. */
     public static UUID marker(UUID life) {
       return UUID.nameUUIDFromBytes((life + " sleeps").getBytes(UTF_8));

@@ -4,6 +4,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -66,6 +67,9 @@ public final class EntryCodec {
         out.writeBoolean(false);
         write(passivated.life(), out);
         passivated.spec().write(out);
+        if (!passivated.work().isNone()) {
+          passivated.work().write(out);
+        }
       }
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -246,7 +250,10 @@ public final class EntryCodec {
     if (desired instanceof DesiredState.Ended ended) {
       boolean passing = in.available() > 0 && in.readBoolean();
       return ended.isLegacyPassivation() && in.available() > 0
-          ? new DesiredState.Passivated(uuid(in), StoredSpec.read(in))
+          ? new DesiredState.Passivated(
+              uuid(in),
+              StoredSpec.read(in),
+              in.available() > 0 ? PendingWork.read(in) : PendingWork.NONE)
           : new DesiredState.Ended(ended.operation(), passing);
     } else if (desired instanceof DesiredState.Kept kept) {
       Snapshot state = kept.state();

@@ -36,11 +36,7 @@ final class DocumentReader {
     TreeNode root = node(0);
     Map<String, byte[]> sections = new HashMap<>();
     if (Cbor.hasNext(in)) {
-      Cbor.require(in.currentToken() == JsonToken.START_OBJECT);
-      for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-        Cbor.expect(in, JsonToken.VALUE_EMBEDDED_OBJECT);
-        sections.put(name, in.getBinaryValue());
-      }
+      Sections.readMap(in, sections);
       Cbor.expect(in, JsonToken.END_ARRAY);
     }
     Cbor.require(root.kind() == NodeKind.OBJECT && !root.isShared() && in.nextToken() == null);

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +47,7 @@ final class DocumentWriter {
     out.writeStartArray(null, document.sections().isEmpty() ? 2 : 3);
     out.writeNumber(StateDocument.FORMAT);
     node(document.root(), 0);
-    if (!document.sections().isEmpty()) {
-      out.writeStartObject();
-      for (Map.Entry<String, byte[]> section : new TreeMap<>(document.sections()).entrySet()) {
-        out.writeBinaryField(section.getKey(), section.getValue());
-      }
-      out.writeEndObject();
-    }
+    Sections.write(document.sections(), out);
     out.writeEndArray();
     out.flush();
     shapes.clear();
