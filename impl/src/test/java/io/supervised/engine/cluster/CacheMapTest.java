@@ -43,6 +43,8 @@ class CacheMapTest {
       grid.channel().raw().getProtocolStack().getTransport().enableStats(true);
       grids.add(grid);
     }
+    // a topology change makes Infinispan reject a batch, and state transfer adds to the traffic
+    await().atMost(SOON).until(() -> grids.stream().allMatch(grid -> grid.isBalancedOver(2)));
   }
 
   @AfterEach

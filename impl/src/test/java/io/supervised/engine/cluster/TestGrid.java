@@ -108,6 +108,13 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
     return cache;
   }
 
+  /** Whether this node has seen the end of the rebalance among that many members. */
+  boolean isBalancedOver(int members) {
+    var topology = cache.getAdvancedCache().getDistributionManager().getCacheTopology();
+    return topology.getPendingCH() == null
+        && topology.getCurrentCH().getMembers().size() == members;
+  }
+
   /** Only for a grid that has told of something, which it does once it has started. */
   public News newest() {
     return told.get(told.size() - 1);
