@@ -184,6 +184,30 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- shading rewrites the jar in each build; if it is unchanged, its old timestamp spares later modules a compilation -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>keep-timestamp</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <target>
+                <copy todir="${project.build.directory}/last-jar" overwrite="true">
+                  <fileset file="${project.build.directory}/${project.build.finalName}.jar">
+                    <different targetdir="${project.build.directory}/last-jar" />
+                  </fileset>
+                </copy>
+                <copy file="${project.build.directory}/last-jar/${project.build.finalName}.jar" todir="${project.build.directory}" overwrite="true" preservelastmodified="true" />
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -205,7 +229,7 @@
             </goals>
             <configuration>
               <groups>nodes,processes</groups>
-              <argLine>@{test.agent} -Xmx${test.heap} -XX:+UseG1GC -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+              <argLine>@{test.agent} -Xmx${test.heap} -XX:+UseG1GC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
             </configuration>
           </execution>
           <execution>
@@ -224,8 +248,6 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- the jar of the last build is shaded already -->
-          <forceCreation>true</forceCreation>
           <archive>
             <manifestEntries>
               <!-- WildFly shows sun.reflect to those alone who ask -->
@@ -236,6 +258,13 @@
           </archive>
         </configuration>
         <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <!-- the jar of the last build is shaded already -->
+              <forceCreation>true</forceCreation>
+            </configuration>
+          </execution>
           <execution>
             <id>nodes-for-other-tests</id>
             <goals>

@@ -90,6 +90,8 @@ class StatefulSetTest {
         name,
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "-Djdk.net.hosts.file=" + folder.resolve("hosts"),

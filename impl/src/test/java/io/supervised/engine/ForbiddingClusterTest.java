@@ -141,6 +141,7 @@ class ForbiddingClusterTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx128m",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-Djdk.serialFilter=!*",
             "-cp",
             System.getProperty("java.class.path"),

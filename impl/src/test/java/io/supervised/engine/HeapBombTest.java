@@ -82,6 +82,7 @@ class HeapBombTest {
             ProcessHandle.current().info().command().orElse("java"),
             "-Xmx64m",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             HeapBomb.class.getName(),

@@ -97,6 +97,7 @@ final class LedgerProcesses implements AutoCloseable {
             ProcessHandle.current().info().command().orElse("java"),
             "-Xmx128m",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             LedgerProcess.class.getName(),

@@ -89,6 +89,8 @@ class QuickStartTest {
   private Process launch(Path folder, int paceMillis) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
         "-Xmx64m",
         "-Dfolder=" + folder,
         "-Dquick-start.pace=" + paceMillis,

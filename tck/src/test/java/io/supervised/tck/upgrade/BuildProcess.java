@@ -29,6 +29,8 @@ final class BuildProcess implements AutoCloseable {
       throws IOException {
     process = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "-Xmx128m",
             "-Dsupervised.node.name=" + node,
             "-Dsupervised.cluster.name=upgrade-test",
