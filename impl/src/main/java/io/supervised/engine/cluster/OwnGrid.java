@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import io.supervised.engine.cluster.jgroups.MergeOrder;
 import io.supervised.engine.tls.Sockets;
 import org.infinispan.Cache;
+import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 
 /** A cache manager and a channel that begin and end with the node. */
 final class OwnGrid implements Grid {
@@ -31,7 +32,10 @@ final class OwnGrid implements Grid {
 
   @Override
   public Cache<String, byte[]> start() {
-    return caches.start();
+    Cache<String, byte[]> cache = caches.start();
+    DiscardedRequests.retryAfterMerges(
+        (JGroupsTransport) cache.getAdvancedCache().getRpcManager().getTransport());
+    return cache;
   }
 
   @Override

@@ -34,6 +34,8 @@ public final class ConnectionThreads implements ThreadFactory {
     if (task instanceof Runner sender) {
       Receiving receiving = withoutSender.remove(Thread.currentThread());
       if (receiving != null) {
+        // Runner.stop joins under the lock that the thread needs to end, so it always times out
+        sender.joinTimeout(0);
         receiving.endsWithIt(sender);
       }
     }

@@ -9,8 +9,11 @@ import java.util.Map;
 import org.jgroups.conf.ProtocolConfiguration;
 import org.jgroups.conf.ProtocolStackConfigurator;
 import org.jgroups.conf.XmlConfigurator;
+import org.jgroups.protocols.FD_SOCK2;
+import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
 
@@ -25,9 +28,18 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
 
   /** What is ours instead of the protocols that the XML names. */
   private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> OURS = Map.of(
-      TCP.class, GridTransport.class,
-      TCPPING.class, GridDiscovery.class,
-      GMS.class, GridMembership.class);
+      TCP.class,
+      GridTransport.class,
+      TCPPING.class,
+      GridDiscovery.class,
+      MERGE3.class,
+      SplitDetector.class,
+      FD_SOCK2.class,
+      SocketFailureDetector.class,
+      VERIFY_SUSPECT2.class,
+      SuspectVerifier.class,
+      GMS.class,
+      GridMembership.class);
 
   public static FixedStack of(String xml) throws IOException {
     ByteArrayInputStream bytes = new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8));

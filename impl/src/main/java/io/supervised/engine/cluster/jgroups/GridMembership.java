@@ -1,13 +1,13 @@
 package io.supervised.engine.cluster.jgroups;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jgroups.Address;
-import org.jgroups.Event;
+import org.jgroups.MergeView;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
-import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.util.ByteArray;
 import org.jgroups.util.Digest;
@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The override of {@link #installView} can be removed with JGroups 5.5.7, and that of {@link #init} together with {@link GridMerger}.
  */
 public final class GridMembership extends GMS {
+
+  private volatile Runnable afterExclusion = () -> {};
 
   /** Speaks with the usual membership of other nodes. */
   public GridMembership() {
@@ -37,10 +39,28 @@ public final class GridMembership extends GMS {
   public void installView(View view, @Nullable Digest digest) {
     lock.lock();
     try {
+      if (view instanceof MergeView merged && wasDropped(merged)) {
+        afterExclusion.run();
+      }
       super.installView(view, digest);
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Sets a task to run before a merge with members that had excluded this node without its knowledge, and so have discarded its messages. */
+  public void afterExclusion(Runnable task) {
+    afterExclusion = task;
+  }
+
+  private boolean wasDropped(MergeView merged) {
+    View current = view();
+    return current != null
+        && merged.getViewId().compareToIDs(current.getViewId()) > 0
+        && merged.containsMember(local_addr)
+        && merged.getSubgroups().stream()
+            .filter(part -> !part.containsMember(local_addr))
+            .anyMatch(part -> !Collections.disjoint(part.getMembers(), current.getMembers()));
   }
 
   /** Removes the selected members from the view unless they answer a probe. Returns at once. */
@@ -48,10 +68,7 @@ public final class GridMembership extends GMS {
     View current = view();
     List<Address> suspects = new ArrayList<>(current == null ? List.of() : current.getMembers());
     suspects.removeIf(suspected.negate());
-    if (!suspects.isEmpty()) {
-      VERIFY_SUSPECT2 verification = stack.findProtocol(VERIFY_SUSPECT2.class);
-      timer.execute(() -> verification.up(new Event(Event.SUSPECT, suspects)));
-    }
+    stack.<SuspectVerifier>findProtocol(SuspectVerifier.class).suspect(suspects, true);
   }
 
   /** As it travels in a message, without a digest. */

@@ -12,6 +12,7 @@ import org.jgroups.BytesMessage;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.MergeData;
 import org.jgroups.protocols.pbcast.Merger;
 import org.jgroups.util.MergeId;
 
@@ -24,10 +25,13 @@ import org.jgroups.util.MergeId;
 final class GridMerger extends Merger {
 
   /** So long a part waits for its leader, so that it comes as a whole. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Leaders that did not answer the last time. */
   private final Map<Address, Long> silentSince = new HashMap<>();
+
+  /** The members of all parts in the last merge that this node began. */
+  private volatile Set<Address> involved = Set.of();
 
   GridMerger(GMS membership) {
     super(membership);
@@ -41,9 +45,17 @@ final class GridMerger extends Merger {
   @Override
   public void merge(Map<Address, View> views) {
     Map<Address, View> ready = ready(views, System.nanoTime());
-    if (ready.size() > 1) {
+    if (ready.size() > 1 && !gms.isLeaving() && !isMergeTaskRunning() && isCurrent(views)) {
+      involved = views.values().stream()
+          .flatMap(view -> view.getMembers().stream())
+          .collect(Collectors.toSet());
       super.merge(ready);
     }
+  }
+
+  private boolean isCurrent(Map<Address, View> views) {
+    View own = views.get(gms.getAddress());
+    return own == null || own.equals(gms.view());
   }
 
   /** Without members whose leader has not answered, or, after a while, with these as parts of their own. */
@@ -69,11 +81,34 @@ final class GridMerger extends Merger {
   @Override
   public void handleMergeRequest(
       Address leader, MergeId merge, Collection<? extends Address> members) {
-    if (isMergeInProgress() && !matchMergeId(merge)) {
+    if (gms.isLeaving() || (isMergeInProgress() && !matchMergeId(merge))) {
       sendMergeRejectedResponse(leader, merge);
     } else {
       super.handleMergeRequest(leader, merge, members);
     }
+  }
+
+  /** A rejection cancels the merge. JGroups would continue, and drop the healthy members that are still installing the previous merge. */
+  @Override
+  public void handleMergeResponse(MergeData response, MergeId merge) {
+    if (response.getDigest() == null && matchMergeId(merge)) { // only a rejection has no digest
+      merge_rsps.reset();
+    } else {
+      super.handleMergeResponse(response, merge);
+    }
+  }
+
+  /** JGroups notifies only coordinators. The other members would ignore the next merge, and be dropped by it. */
+  @Override
+  protected void sendMergeCancelledMessage(Collection<Address> coordinators, MergeId merge) {
+    super.sendMergeCancelledMessage(involved, merge);
+  }
+
+  /** A cancellation can overtake its request, which the history then blocks. */
+  @Override
+  public void handleMergeCancelled(MergeId merge) {
+    withLock(() -> merge_id_history.add(merge));
+    super.handleMergeCancelled(merge);
   }
 
   /** JGroups alone says so without a view, and then does not read it. */

@@ -8,9 +8,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.Connection;
+import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,8 @@ public final class GridTransport extends TCP {
   private static final long BROKEN_MILLIS = 5_000;
 
   private static final long LOOK_MILLIS = 1_000;
+
+  private static final short VERIFIER = ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class);
 
   private @Nullable ExecutorService connecting;
   private @Nullable PendingConnections first;
@@ -59,6 +65,15 @@ public final class GridTransport extends TCP {
     if (connecting != null) {
       connecting.shutdownNow();
     }
+  }
+
+  /** A probe and its answer must not queue behind the installation of a view. */
+  @Override
+  public Object down(Message message) {
+    if (message instanceof EmptyMessage && message.getHeader(VERIFIER) != null) {
+      message.setFlag(Message.Flag.OOB);
+    }
+    return super.down(message);
   }
 
   @Override
@@ -111,6 +126,11 @@ public final class GridTransport extends TCP {
         System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(BROKEN_MILLIS - SILENT_MILLIS));
   }
 
+  boolean isConnectedTo(Address member) {
+    PhysicalAddress address = getPhysicalAddressFromCache(member);
+    return address != null && srv.connectionEstablishedTo(address);
+  }
+
   private boolean answers(Address peer) {
     try {
       srv.getConnection(peer);
@@ -130,7 +150,8 @@ public final class GridTransport extends TCP {
   public void retainAll(Collection<Address> members) {
     srv.forAllConnections((peer, connection) -> {
       if (!members.contains(peer) && !is_member.test((PhysicalAddress) peer)) {
-        srv.closeConnection(connection);
+        // closing can wait for a connection attempt, which must not delay the view
+        getTimer().execute(() -> srv.closeConnection(connection));
       }
     });
   }

@@ -40,22 +40,13 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
         .<TCPPING>findProtocol(TCPPING.class)
         .discoveryRequestReceived(null, null, address); // it may be where nobody was before
     if (transport.closeSilent(address) || !isMember(address)) {
-      compareViews(address);
+      MERGE3 views = channel.getProtocolStack().findProtocol(MERGE3.class);
+      views.sendInfo();
+      after(AGAIN_MILLIS, views::sendInfo);
     }
     tellLastMessage(); // whoever closed the connection, what was under way in it is lost
     after(ANSWERED_MILLIS, this::tellLastMessage);
     after(AGAIN_MILLIS, this::tellLastMessage);
-  }
-
-  private void compareViews(IpAddress address) {
-    MERGE3 views = channel.getProtocolStack().findProtocol(MERGE3.class);
-    views.sendInfo();
-    after(ANSWERED_MILLIS, views::checkInconsistencies);
-    after(AGAIN_MILLIS, () -> {
-      if (!isMember(address)) { // else a merge that is just ending would begin anew
-        views.checkInconsistencies();
-      }
-    });
   }
 
   /** Unless the channel is closed by then. */

@@ -7,15 +7,14 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
-import org.jgroups.MergeView;
 import org.jgroups.View;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
 import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.Merger;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.util.MergeId;
 import org.jgroups.util.UUID;
@@ -42,7 +41,7 @@ class GridMergerTest {
   @Test
   void wait_for_a_leader_that_does_not_answer() {
     assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 0)).containsOnlyKeys(ann);
-    assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 3 * SECOND)).containsOnlyKeys(ann);
+    assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), SECOND)).containsOnlyKeys(ann);
   }
 
   @Test
@@ -62,31 +61,42 @@ class GridMergerTest {
   }
 
   @Test
-  void do_not_wait_for_a_node_that_takes_part_in_another_merge() throws Exception {
-    try (JChannel one = channel();
-        JChannel other = channel()) {
-      one.connect("shop");
-      other.connect("shop");
-      List<JChannel> byAddress = Stream.of(one, other)
-          .sorted((a, b) -> a.getAddress().compareTo(b.getAddress()))
-          .toList();
-      JChannel leader = byAddress.get(0);
-      JChannel busy = byAddress.get(1);
+  void neither_wait_for_nor_drop_a_node_that_takes_part_in_another_merge() throws Exception {
+    try (JChannel leader = channel(1);
+        JChannel busy = channel(2)) {
+      leader.connect("merger-test");
+      busy.connect("merger-test");
       membership(busy).getMerger().setMergeId(null, MergeId.create(busy.getAddress()));
-      membership(leader)
-          .getMerger()
-          .merge(Map.of(leader.getAddress(), alone(leader), busy.getAddress(), alone(busy)));
-      await().atMost(SOON).until(() -> leader.getView() instanceof MergeView);
+      View before = leader.getView();
+      Merger leading = membership(leader).getMerger();
+      leading.merge(Map.of(leader.getAddress(), before, busy.getAddress(), alone(busy)));
+
+      await()
+          .atMost(SOON)
+          .until(() -> !leading.isMergeTaskRunning() && !leading.isMergeInProgress());
+      assertThat(leading.getMergeIdHistory()).contains(leader.getAddress().toString());
+      assertThat(leader.getView().getViewId()).isEqualTo(before.getViewId());
+      membership(busy).cancelMerge();
     }
   }
 
-  private static JChannel channel() throws Exception {
+  @Test
+  void ignore_a_request_that_its_cancellation_has_overtaken() {
+    MergeId merge = MergeId.create(ann);
+
+    merger.handleMergeCancelled(merge);
+
+    assertThat(merger.setMergeId(null, merge)).isFalse();
+  }
+
+  private static JChannel channel(long address) throws Exception {
     return new JChannel(
-        new SHARED_LOOPBACK(),
-        new SHARED_LOOPBACK_PING(),
-        new NAKACK2(),
-        new UNICAST3(),
-        new GridMembership().setMergeTimeout(Duration.ofHours(1).toMillis()));
+            new SHARED_LOOPBACK(),
+            new SHARED_LOOPBACK_PING(),
+            new NAKACK2(),
+            new UNICAST3(),
+            new GridMembership().setMergeTimeout(Duration.ofHours(1).toMillis()))
+        .addAddressGenerator(() -> new UUID(1, address));
   }
 
   private static GMS membership(JChannel channel) {

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster.jgroups;
 import static io.supervised.engine.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.supervised.engine.cluster.Grid;
 import io.supervised.engine.cluster.TestGrid;
@@ -12,15 +13,24 @@ import io.supervised.engine.registry.TestFrames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.infinispan.distribution.LocalizedCacheTopology;
+import org.jgroups.Address;
+import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.ProtocolStack;
+import org.jgroups.util.Tuple;
+import org.jgroups.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +103,7 @@ class MergeTriggerTest {
   }
 
   @Test
-  void they_are_one_again_as_soon_as_they_can_reach_each_other() throws Exception {
+  void they_are_one_again_as_soon_as_one_reaches_the_other() throws Exception {
     for (NodePorts place : places.subList(0, 2)) {
       TestGrid grid = start(place, false);
       MERGE3 views = stack(grid).findProtocol(MERGE3.class);
@@ -103,8 +113,47 @@ class MergeTriggerTest {
     split();
     heal();
     grids.get(0).channel().reached(places.get(1));
-    grids.get(1).channel().reached(places.get(0));
+
     together();
+  }
+
+  @Test
+  void a_write_of_a_node_that_was_excluded_unawares_is_retried_after_the_merge() throws Exception {
+    TestGrid left = start(places.get(0), false);
+    TestGrid right = start(places.get(1), false);
+    together();
+    stack(right).removeProtocol(FD_ALL3.class);
+    stack(right).removeProtocol(FD_SOCK2.class);
+    right.cache().getCacheConfiguration().clustering().remoteTimeout(NEVER);
+    stack(left)
+        .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
+    isolate(left);
+    await().atMost(SOON).until(() -> left.newest().view().members().size() == 1);
+    List<CompletableFuture<byte[]>> writes = IntStream.range(0, 16)
+        .mapToObj(key -> right.cache().putAsync("key-" + key, TestFrames.running(1)))
+        .toList();
+
+    stack(left).removeProtocol(DISCARD.class);
+
+    assertThat(CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)))
+        .succeedsWithin(SOON);
+    together();
+  }
+
+  @Test
+  void a_view_is_installed_while_the_failure_detector_waits_for_a_member() throws Exception {
+    TestGrid grid = start(places.get(0), false);
+    stack(grid).<FD_SOCK2>findProtocol(FD_SOCK2.class).setValue("connect_timeout", (int) NEVER);
+    JChannel channel = grid.channel().raw();
+    Address silent = UUID.randomUUID();
+    channel.down(new Event(
+        Event.ADD_PHYSICAL_ADDRESS,
+        new Tuple<>(silent, new IpAddress(places.get(1).host(), places.get(1).port()))));
+    Event view = new Event(
+        Event.VIEW_CHANGE, View.create(channel.getAddress(), 9, channel.getAddress(), silent));
+
+    assertTimeoutPreemptively(
+        SOON, () -> stack(grid).<FD_SOCK2>findProtocol(FD_SOCK2.class).down(view));
   }
 
   private TestGrid start(NodePorts place, boolean distributed) throws Exception {
@@ -118,17 +167,18 @@ class MergeTriggerTest {
       stack(grid)
           .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
     }
-    for (TestGrid grid : grids) {
-      JChannel channel = grid.channel().raw();
-      ViewId next =
-          new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
-      GMS membership = stack(grid).findProtocol(GMS.class);
-      membership.installView(new View(next, List.of(channel.getAddress())));
-    }
+    grids.forEach(MergeTriggerTest::isolate);
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(grids)
             .allSatisfy(grid -> assertThat(grid.newest().view().members()).hasSize(1)));
+  }
+
+  private static void isolate(TestGrid grid) {
+    JChannel channel = grid.channel().raw();
+    ViewId next = new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
+    GMS membership = stack(grid).findProtocol(GMS.class);
+    membership.installView(new View(next, List.of(channel.getAddress())));
   }
 
   private void heal() {

@@ -1,0 +1,43 @@
+package io.supervised.engine.cluster;
+
+import io.supervised.engine.cluster.jgroups.GridMembership;
+import io.supervised.engine.log.ClusterLog;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.infinispan.remoting.transport.impl.Request;
+import org.infinispan.remoting.transport.impl.RequestRepository;
+import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
+import org.infinispan.remoting.transport.jgroups.SuspectException;
+
+/**
+ * Has Infinispan retry the requests that were in flight while other members had excluded this node. The targets never left this node's view, so
+ * each request would hold its key until the remote timeout.
+ *
+ * <p>Can be removed once Infinispan retries pending requests after a merge.
+ */
+record DiscardedRequests(RequestRepository requests, Executor executor) {
+
+  static void retryAfterMerges(JGroupsTransport transport) {
+    GridMembership membership =
+        transport.getChannel().getProtocolStack().findProtocol(GridMembership.class);
+    try {
+      Field requests = JGroupsTransport.class.getDeclaredField("requests");
+      requests.setAccessible(true);
+      membership.afterExclusion(new DiscardedRequests(
+          (RequestRepository) requests.get(transport),
+          membership.getTransport().getTimer()::execute)::fail);
+    } catch (ReflectiveOperationException | RuntimeException otherVersion) {
+      ClusterLog.LOG.debug("discarded requests will wait for their timeout", otherVersion);
+    }
+  }
+
+  /** They must fail: a write that merely skipped the missing replies would count as replicated. */
+  private void fail() {
+    List<Request<?, ?>> pending = new ArrayList<>();
+    requests.forEach(pending::add);
+    executor.execute(() -> pending.forEach(
+        request -> request.cancel(new SuspectException("the request was sent before a merge"))));
+  }
+}
