@@ -101,6 +101,13 @@ public final class PendingStateWrites {
     writes.of(child).ifPresent(last -> around.put(child, last));
   }
 
+  /** The data grid has a newer entry. The write is refused, unless that entry is this holder's and a later write in flight will answer. */
+  void superseded(String child, Version version, Version by) {
+    if (!by.grant().equals(version.grant()) || writes.isSettledBy(child, version)) {
+      superseded(child, version);
+    }
+  }
+
   /** Another holder has taken over: what was written then is refused. */
   void superseded(String child, Version version) {
     answer(child, version, WriteOutcome.SUPERSEDED);

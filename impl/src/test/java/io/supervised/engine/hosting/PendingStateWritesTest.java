@@ -117,6 +117,19 @@ class PendingStateWritesTest {
     assertThat(second).isCompletedWithValue(WriteOutcome.REPLICATED);
   }
 
+  @Test
+  void the_last_write_does_not_stay_in_flight_when_an_entry_of_the_same_holder_supersedes_it() {
+    CompletableFuture<WriteOutcome> first = keep(1);
+    CompletableFuture<WriteOutcome> last = keep(2);
+
+    states.superseded("x", version(1), version(2));
+    assertThat(first).isNotDone();
+    states.superseded("x", version(2), version(3));
+
+    assertThat(last).isCompletedWithValue(WriteOutcome.SUPERSEDED);
+    assertThat(states.areDone()).isTrue();
+  }
+
   private CompletableFuture<WriteOutcome> keep(int number) {
     DesiredState kept = new DesiredState.Kept(new UUID(0, 1), new Snapshot(number, new byte[] {1}));
     ChildEntry state = new ChildEntry(kept, version(number), version(number), null);
