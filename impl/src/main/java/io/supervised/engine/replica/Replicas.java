@@ -2,9 +2,12 @@ package io.supervised.engine.replica;
 
 import io.supervised.engine.call.FrameChannel;
 import io.supervised.engine.core.InSyncTable;
+import io.supervised.engine.core.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.replica.ReplicaRequest.Heir;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +15,9 @@ import java.util.UUID;
 
 /** Tracks the in-sync replicas of a partitioned registry on one node. Created before the cache starts, and closed before it stops. Thread-safe. */
 public final class Replicas implements FrameChannel.Receiver {
+
+  private static final Duration FOUNDERS_TIMEOUT = Duration.ofSeconds(5);
+  private static final long POLL_MILLIS = 100;
 
   private final ReplicaContext context;
   private final LocalReplica local;
@@ -82,8 +88,28 @@ public final class Replicas implements FrameChannel.Receiver {
     return journal;
   }
 
+  /**
+   * On the leader of a new cluster, waits a few seconds at most until all members own segments. The leader would otherwise grant itself all
+   * segments, and then load them from the other nodes one by one.
+   */
   public void attach(PartitionedCache cache) {
     local.attach(cache);
+    long deadline = System.nanoTime() + FOUNDERS_TIMEOUT.toNanos();
+    try {
+      while (context.state().get().leads()
+          && !allOwnSegments(cache)
+          && System.nanoTime() - deadline < 0) {
+        local.awaitChange(POLL_MILLIS);
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean allOwnSegments(PartitionedCache cache) {
+    Set<UUID> owners = new HashSet<>();
+    cache.owners().forEach(owners::addAll);
+    return context.state().get().members().stream().map(Member::data).allMatch(owners::contains);
   }
 
   /** Called once the node is a member and its cache is attached. */
