@@ -7,7 +7,9 @@ import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.replica.CatchUpGuard;
 import io.supervised.engine.replica.ReplicaContext;
 import io.supervised.engine.replica.Replicas;
 import io.supervised.engine.tls.Sockets;
@@ -43,6 +45,7 @@ public final class Cluster {
   private @Nullable Object given;
   private volatile @Nullable Connection connection;
   private volatile Optional<Replicas> replicas = Optional.empty();
+  private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
 
   /**
    * Not connected yet.
@@ -130,12 +133,18 @@ public final class Cluster {
     return grid().channel().openFrames(receiving);
   }
 
-  /** Starts tracking the replicas of a partitioned registry. Must be called before {@link #startData}. */
-  public Replicas trackReplicas(ReplicaContext context) {
+  /** Starts tracking the replicas of the registry. Must be called before {@link #startData}. */
+  public ReplicaGuard trackReplicas(ReplicaContext context) {
+    if (!options.distributed()) {
+      CatchUpGuard guard =
+          grid().channel().openFrames("/replicas", frames -> new CatchUpGuard(context, frames));
+      catchUp = Optional.of(guard);
+      return guard;
+    }
     Replicas opened =
         grid().channel().openFrames("/replicas", frames -> new Replicas(context, frames));
     replicas = Optional.of(opened);
-    return opened;
+    return opened.guard();
   }
 
   /** Empty unless the registry is partitioned. */
@@ -171,6 +180,7 @@ public final class Cluster {
       cache.addListener(new OutdatedWrites(cache));
       tracked.attach(new DistributedCache(cache, map));
     });
+    catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
     HashListener listener = new HashListener(cache, Caches.factory(options), events);
     cache.addListener(listener);
     listener.tell();
@@ -239,6 +249,7 @@ public final class Cluster {
     Connection open = connection;
     if (open != null) {
       replicas.ifPresent(tracked -> Closing.quietly("replicas", tracked::leave));
+      catchUp.ifPresent(CatchUpGuard::close);
       open.close();
     }
     if (given == null) { // else the application's Infinispan goes on

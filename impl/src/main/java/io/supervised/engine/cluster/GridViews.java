@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.infinispan.Cache;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.remoting.transport.Address;
 import org.infinispan.topology.CacheTopology.Phase;
@@ -33,5 +34,12 @@ final class GridViews {
         ? Set.of()
         : topology.getActualMembers().stream().map(Caches::uuid).collect(Collectors.toSet());
     return new GridView(topology.getTopologyId(), members);
+  }
+
+  /** Returns the view of a replicated cache if this node has all entries in it, and otherwise {@link GridView#NONE}. */
+  static GridView ifReadable(Cache<?, ?> cache, GridView view) {
+    LocalizedCacheTopology topology =
+        cache.getAdvancedCache().getDistributionManager().getCacheTopology();
+    return topology.isSegmentReadOwner(0) ? view : GridView.NONE;
   }
 }

@@ -35,9 +35,7 @@ final class RegistryStartup {
 
   /** To be called before the others hear of this node. */
   void restore() {
-    if (parts.configuration.cluster().distributed()) {
-      trackReplicas();
-    }
+    trackReplicas();
     Optional<Store> store = parts.configuration.cluster().store();
     if (store.isPresent()) {
       try {
@@ -63,7 +61,7 @@ final class RegistryStartup {
         cluster::segmentOfKey,
         cluster::reaches,
         parts.segments::recovered);
-    parts.registry.guardWith(cluster.trackReplicas(context).guard());
+    parts.registry.guardWith(cluster.trackReplicas(context));
   }
 
   private void restore(Store store) throws InterruptedException {

@@ -3,10 +3,10 @@ package io.supervised.engine.registry;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Prevents decisions based on an empty or stale replica of a partitioned registry. Thread-safe. */
+/** Prevents decisions based on an empty or stale replica of the registry. Thread-safe. */
 public interface ReplicaGuard {
 
-  /** For a registry that every member holds in full. */
+  /** Allows every read and write. */
   ReplicaGuard NONE = new ReplicaGuard() {};
 
   /**

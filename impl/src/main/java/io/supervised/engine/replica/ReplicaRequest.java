@@ -9,7 +9,9 @@ import static io.supervised.engine.replica.ReplicaCodec.REPLICA;
 import static io.supervised.engine.replica.ReplicaCodec.REPORT;
 import static io.supervised.engine.replica.ReplicaCodec.TABLE;
 import static io.supervised.engine.replica.ReplicaCodec.TEXT;
+import static io.supervised.engine.replica.ReplicaCodec.VIEW;
 
+import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaPeers.Digest;
@@ -28,6 +30,13 @@ record ReplicaRequest<Q, R>(
    * @param stays false if it is leaving too
    */
   record Heir(boolean stays, boolean hasQuorum, InSyncTable active) {}
+
+  /**
+   * A node's copy of a replicated registry.
+   *
+   * @param current whether the node knows that it has missed no write
+   */
+  record Copy(boolean current, GridView view) {}
 
   private static final Duration CONTROL = Duration.ofSeconds(3);
   private static final Duration PAGE = Duration.ofSeconds(10);
@@ -61,4 +70,16 @@ record ReplicaRequest<Q, R>(
   /** The receiver now has all entries that these replicas had of these segments. */
   static final ReplicaRequest<Map<Integer, Set<ReplicaId>>, Boolean> INHERIT =
       new ReplicaRequest<>(8, REPLICA.set().by(INT), FLAG, PAGE);
+
+  /** The question is ignored. */
+  static final ReplicaRequest<Boolean, Copy> COPY = new ReplicaRequest<>(
+      9,
+      FLAG,
+      new ReplicaCodec<>(
+          (out, copy) -> {
+            out.writeBoolean(copy.current());
+            VIEW.write(out, copy.view());
+          },
+          in -> new Copy(in.readBoolean(), VIEW.read(in))),
+      CONTROL);
 }
