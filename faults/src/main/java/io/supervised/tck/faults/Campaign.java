@@ -72,6 +72,10 @@ public final class Campaign {
   private ScheduleResult run(CampaignOptions one, Abilities abilities, Network network)
       throws IOException, InterruptedException {
     Schedule schedule = new ScheduleGenerator(one.schedules(abilities)).schedule(one.firstSeed());
+    if (one.cluster().replicas() > 0) {
+      schedule = schedule.killingAtMost(
+          one.cluster().replicas() - 1, one.cluster().ownership().lease().multipliedBy(2));
+    }
     ScheduleResult result = new ScheduleRun(one.cluster(), network, schedule).run(one.keep());
     out.println(result.line());
     if (!result.isGreen()) {

@@ -57,6 +57,7 @@ record CampaignOptions(
       --nodes=3          2-7 draws their number
       --children=30 --effect=20 (ms between effects of a child) --heap=96 (MB) --port=19200
       --counters=4       children with state, which each node increments; 0 for none
+      --call=40          ms between two calls of a node to a counter
       --durability=each-call   or handoff, every: when they keep it
       --lease=3000       ms, of the nodes; pauses and cuts are chosen around it
       --takeover=fast    or strict     --partition=safe   or available: as the settings of a node

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** How a node's JVM is started: small, on its own host if there is one, with what it says in a file beside its history. */
+/** How a node's JVM is started: small, on its own host if there is one, with what it says in a file beside its history. The system property {@code faults.jvm} adds JVM options, such as a CDS archive. */
 record NodeCommand(ClusterOptions options, Network network, String cluster, Path folder) {
 
   static String name(int node) {
@@ -29,6 +30,9 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
         "-XX:+ExitOnOutOfMemoryError",
         "-Dorg.jboss.logging.provider=jdk",
         "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n"));
+    Stream.of(System.getProperty("faults.jvm", "").split(" "))
+        .filter(option -> !option.isEmpty())
+        .forEach(command::add);
     command.addAll(settings(node, life).options());
     command.add(FaultyNode.class.getName());
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -25,6 +25,7 @@ final class SecondJudge {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx512m",
         "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
         "-XX:+EnableDynamicAgentLoading",
         "-Dlincheck.logLevel=ERROR",
         CallOrder.class.getName(),

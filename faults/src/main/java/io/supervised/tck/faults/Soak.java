@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * campaign asks for must be true, and what processes hold must not have grown. The first node is never killed, so that one lives
  * all the time.
  *
- * <p>Arguments: {@code --minutes=60 --seed=1 --nodes=4} and those of {@link ClusterOptions}. Exit code: {@link ExitCode}.
+ * <p>Arguments: {@code --minutes=60 --seed=1 --nodes=4}, {@code --unrest=5000} (ms between the moves and crashes that each node causes) and those of {@link ClusterOptions}. Exit code: {@link ExitCode}.
  */
 public final class Soak {
 
@@ -62,11 +62,11 @@ public final class Soak {
   /** Whether all promises held. */
   static boolean run(PrintStream out, String... arguments)
       throws IOException, InterruptedException {
-    CommandLine line = ClusterOptions.read(arguments, "minutes", "seed");
+    CommandLine line = ClusterOptions.read(arguments, "minutes", "seed", "unrest");
     int minutes = line.number("minutes", 60, 1);
     int usageMillis = Math.toIntExact(Duration.ofMinutes(minutes).toMillis() / LOOKS);
     ClusterOptions options = ClusterOptions.of(line, line.number("nodes", 4, 2), 30, 1000, 4)
-        .withLoad(new Load(1000, 5000, usageMillis));
+        .withLoad(new Load(1000, line.number("unrest", 5000, 1), usageMillis));
     Abilities abilities = Abilities.ofThisMachine();
     abilities.lacks().forEach(out::println);
     Schedule schedule = schedule(options, abilities, line.number("seed", 1, 0), minutes);

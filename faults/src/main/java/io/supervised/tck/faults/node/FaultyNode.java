@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public final class FaultyNode {
 
-  private static final int SEGMENTS = 256;
+  private static final int SEGMENTS = Integer.getInteger("faults.segments", 256);
   private static final String SECRET = "known-to-the-nodes-of-campaigns";
   private static final Duration SAVE_EVERY = Duration.ofSeconds(1);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);

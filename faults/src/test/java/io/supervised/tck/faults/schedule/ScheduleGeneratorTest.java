@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleGeneratorTest {
@@ -29,6 +30,21 @@ class ScheduleGeneratorTest {
         .collect(Collectors.toSet());
     ScheduleGenerator generator = generator(nodes, possible);
     return IntStream.range(0, SEEDS).mapToObj(generator::schedule).toList();
+  }
+
+  @Test
+  void kills_beyond_a_limit_become_pauses() {
+    Duration time = Duration.ofSeconds(1);
+    Fault kill = new ProcessFault.Kill(1, time);
+    List<Schedule.Planned> faults = Stream.of(
+            kill, new ProcessFault.KillPair(2, 3, time), kill, kill)
+        .map(fault -> new Schedule.Planned(time, fault))
+        .toList();
+
+    assertThat(new Schedule(1, Set.of(), faults).killingAtMost(2, time).faults())
+        .map(Schedule.Planned::fault)
+        .containsExactly(
+            kill, new ProcessFault.Pause(2, time), kill, new ProcessFault.Pause(1, time));
   }
 
   @Test
