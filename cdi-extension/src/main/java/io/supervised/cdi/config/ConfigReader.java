@@ -45,16 +45,16 @@ public final class ConfigReader {
     Optional<String> name = keys.text("supervised.node.name", NAME_FORM, ConfigReader::isName);
     Duration childStopTimeout =
         keys.duration("supervised.node.child-stop-timeout", defaults.childStopTimeout());
-    Discovery discovery = new TransportReader(keys).discovery();
     String clusterName = keys.text("supervised.cluster.name", NAME_FORM, ConfigReader::isName)
         .orElse(cluster.name());
+    Discovery discovery = new TransportReader(keys).discovery(clusterName, dataSources);
     Duration startTimeout = keys.duration("supervised.node.start-timeout", cluster.startTimeout());
     ClusterOptions plain = new ReplicaReader(keys)
         .addTo(new ClusterOptions(
             clusterName,
             discovery,
             keys.number("supervised.segments", 1, 65_536, cluster.segments()),
-            keys.choice("supervised.registry", "replicated", "distributed").equals("distributed"),
+            new ReplicaReader(keys).isDistributed(discovery),
             startTimeout));
     ClusterOptions trusting = new CredentialsReader(keys)
         .credentials(clusterName, discovery)

@@ -55,6 +55,20 @@ record ListedHosts(List<NodePorts> places, Lookup dns) {
         .toList();
   }
 
+  /** Whether the list has this place under any name. */
+  boolean hasAliasOf(NodePorts other) {
+    InetAddress address = address(other.host());
+    return address != null
+        && places.stream()
+            .anyMatch(
+                place -> place.port() == other.port() && address.equals(address(place.host())));
+  }
+
+  /** Whether a listed name is this machine's, even if the DNS still has the address of a previous pod. */
+  boolean names(String machine) {
+    return places.stream().anyMatch(place -> (place.host() + ".").startsWith(machine + "."));
+  }
+
   boolean areLoopback() {
     return places.stream().map(place -> address(place.host())).allMatch(ListedHosts::isLoopback);
   }

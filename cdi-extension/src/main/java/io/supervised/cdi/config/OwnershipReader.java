@@ -2,7 +2,9 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.options.OwnershipOptions;
+import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
+import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.LocalDiscovery;
 import io.supervised.engine.tiebreak.JdbcTieBreaker;
 import io.supervised.engine.tiebreak.TieBreaker;
@@ -14,6 +16,7 @@ import java.util.OptionalInt;
 final class OwnershipReader {
 
   private static final String QUORUM = "supervised.quorum.size";
+  private static final String FORMAT_LEVEL = "supervised.cluster.format-level";
   private static final int MOST_PODS = 100;
   private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
   private static final Duration LONGEST_LEASE = Duration.ofMinutes(5);
@@ -52,22 +55,47 @@ final class OwnershipReader {
         "an ISO-8601 duration from PT0S up to supervised.node.start-timeout, which is "
             + startTimeout,
         startTimeout.dividedBy(2));
-    return new OwnershipOptions(
+    OwnershipOptions options = new OwnershipOptions(
         lease,
         quorum,
         !strict,
         available,
         tieBreaker(cluster, lease),
         patience,
-        keys.number(
-            "supervised.cluster.format-level",
-            FormatGate.BASELINE,
-            FormatGate.CURRENT,
-            FormatGate.CURRENT));
+        keys.number(FORMAT_LEVEL, FormatGate.BASELINE, FormatGate.CURRENT, FormatGate.CURRENT));
+    if (discovery instanceof DatabaseDiscovery database) {
+      checkElastic(options, TransportReader.DATA_SOURCE + " is set");
+      if (database.outageTolerance().compareTo(lease.multipliedBy(3)) < 0) {
+        keys.problem(
+            TransportReader.TOLERANCE,
+            database.outageTolerance().toString(),
+            "at least three times supervised.lease.duration, which is " + lease);
+      }
+    } else if (discovery instanceof HostsDiscovery hosts
+        && hosts.isUnlisted()
+        && keys.problems().isEmpty()) {
+      checkElastic(options, hosts.self() + " is not in supervised.transport.hosts");
+    }
+    return options;
+  }
+
+  private void checkElastic(OwnershipOptions options, String reason) {
+    if (options.available()) {
+      keys.problem("supervised.partition", "available", "'safe', since " + reason);
+    }
+    if (options.formatLevel() == FormatGate.BASELINE) {
+      keys.problem(FORMAT_LEVEL, "1", "at least 2, since " + reason);
+    }
   }
 
   /** How many pods there are can't be seen. So it must be said how many are too many for a second cluster. */
   private OptionalInt quorum(Discovery discovery) {
+    if (discovery instanceof DatabaseDiscovery) {
+      keys.raw(QUORUM)
+          .ifPresent(value -> keys.problem(
+              QUORUM, value, "no value, since " + TransportReader.DATA_SOURCE + " is set"));
+      return OptionalInt.empty();
+    }
     if (discovery.changes() && keys.raw(QUORUM).isEmpty()) {
       keys.problem(
           QUORUM,
@@ -83,8 +111,11 @@ final class OwnershipReader {
   }
 
   private Optional<TieBreaker> tieBreaker(String cluster, Duration lease) {
-    String kind = keys.choice("supervised.quorum.tie-breaker", "none", "jdbc");
-    String name = keys.raw("supervised.quorum.data-source").orElse("");
+    Optional<String> database = keys.raw(TransportReader.DATA_SOURCE);
+    String key = "supervised.quorum.tie-breaker";
+    String kind =
+        database.isPresent() ? keys.choice(key, "jdbc", "none") : keys.choice(key, "none", "jdbc");
+    String name = keys.raw("supervised.quorum.data-source").or(() -> database).orElse("");
     return kind.equals("jdbc")
         ? Optional.of(new JdbcTieBreaker(() -> dataSources.find(name), cluster, lease))
         : Optional.empty();

@@ -2,13 +2,22 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.peer.DatabaseDiscovery;
+import io.supervised.engine.peer.Discovery;
 import java.util.Optional;
 
 /** Reads the placement of copies in a partitioned registry. */
 record ReplicaReader(Keys keys) {
 
+  private static final String REGISTRY = "supervised.registry";
   private static final String REPLICAS = "supervised.replicas";
   private static final int MAX_COPIES = 16;
+
+  boolean isDistributed(Discovery discovery) {
+    return keys.raw(REGISTRY).isEmpty()
+        ? discovery instanceof DatabaseDiscovery
+        : keys.choice(REGISTRY, "replicated", "distributed").equals("distributed");
+  }
 
   ClusterOptions addTo(ClusterOptions cluster) {
     Optional<Integer> copies = keys.optionalNumber(REPLICAS, 1, MAX_COPIES);

@@ -1,11 +1,14 @@
 package io.supervised.cdi.config;
 
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.DnsDiscovery;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.LocalDiscovery;
 import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.peer.NodeTable;
+import io.supervised.engine.tiebreak.JdbcNodeTable;
 import io.supervised.engine.tls.SharedSecret;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -18,6 +21,10 @@ import java.util.regex.Pattern;
 /** Reads {@code supervised.transport.*}. */
 final class TransportReader {
 
+  static final String DATA_SOURCE = "supervised.transport.data-source";
+  static final String TOLERANCE = "supervised.transport.outage-tolerance";
+
+  private static final Duration DEFAULT_TOLERANCE = Duration.ofSeconds(30);
   private static final String PORT = "supervised.transport.port";
   private static final String DNS = "supervised.transport.dns";
   private static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9._-]{1,253}");
@@ -38,13 +45,26 @@ final class TransportReader {
     this.keys = keys;
   }
 
-  Discovery discovery() {
+  Discovery discovery(String cluster, DataSourceLookup dataSources) {
     int port = keys.number(PORT, 1024, HIGHEST_PORT, Configuration.DEFAULT_PORT);
     int range = keys.number("supervised.transport.port-range", 1, 99, Configuration.DEFAULT_RANGE);
     Optional<String> listed = keys.raw(HOSTS);
     Optional<String> bind = keys.raw(BIND);
     Optional<String> service = keys.text(DNS, "a host name", SERVICE.asMatchPredicate());
     boolean insecure = keys.flag(INSECURE, false);
+    Optional<String> source = keys.text(
+        DATA_SOURCE,
+        "the JNDI name of a DataSource, or the name of its bean",
+        name -> !name.isBlank() && !name.contains("\""));
+    if (source.isPresent()) {
+      return database(
+          new JdbcNodeTable(() -> dataSources.find(source.get()), cluster), bind, port, insecure);
+    }
+    if (keys.raw(DATA_SOURCE).isEmpty()) {
+      keys.raw(TOLERANCE)
+          .ifPresent(
+              value -> keys.problem(TOLERANCE, value, "a value only together with " + DATA_SOURCE));
+    }
     if (service.isPresent()) {
       if (listed.isPresent()) {
         keys.problem(DNS, service.get(), "no value, since " + HOSTS + " is set");
@@ -64,6 +84,44 @@ final class TransportReader {
           "a port whose range of " + range + " ends at " + HIGHEST_PORT + " or below");
     }
     return new LocalDiscovery(port, range);
+  }
+
+  private Discovery database(NodeTable table, Optional<String> bind, int port, boolean insecure) {
+    for (String other : List.of(HOSTS, DNS)) {
+      keys.raw(other)
+          .ifPresent(
+              value -> keys.problem(other, value, "no value, since " + DATA_SOURCE + " is set"));
+    }
+    Optional<InetAddress> self = ownAddress(bind);
+    if (!insecure && !self.map(InetAddress::isLoopbackAddress).orElse(true)) {
+      needsSecret();
+    }
+    return new DatabaseDiscovery(
+        place(self, port),
+        table,
+        keys.duration(
+            TOLERANCE,
+            Duration.ofSeconds(1),
+            Duration.ofDays(1),
+            "a duration from PT1S to PT24H",
+            DEFAULT_TOLERANCE));
+  }
+
+  /** The address that a node announces if no list names it; empty after a problem was reported. */
+  private Optional<InetAddress> ownAddress(Optional<String> bind) {
+    Optional<InetAddress> self =
+        bind.isPresent() ? OwnAddress.named(bind.get()) : OwnAddress.ofMachine();
+    if (self.isEmpty()) {
+      keys.problem(
+          BIND,
+          bind.orElse(""),
+          "the one address of this machine at which the other nodes reach it");
+    }
+    return self;
+  }
+
+  private static NodePorts place(Optional<InetAddress> address, int port) {
+    return new NodePorts(address.orElseGet(InetAddress::getLoopbackAddress).getHostAddress(), port);
   }
 
   private Discovery pods(String service, Optional<String> bind, int port, boolean insecure) {
@@ -128,6 +186,10 @@ final class TransportReader {
     if (bind.isPresent()) {
       NodePorts said = new NodePorts(bind.get(), port);
       if (!hosts.places().contains(said)) {
+        if (mayBeUnlisted(hosts) && !hosts.hasAliasOf(said)) {
+          new ListedHosts(List.of(said), hosts.dns()).here(patience());
+          return place(ownAddress(bind), port);
+        }
         keys.problem(
             BIND, bind.get(), "an address listed in supervised.transport.hosts, with port " + port);
         return said;
@@ -136,11 +198,20 @@ final class TransportReader {
       return said;
     }
     List<NodePorts> here = hosts.here(patience());
+    // a name that does not resolve may be this machine's
+    if (here.isEmpty() && hosts.unknown().isEmpty() && mayBeUnlisted(hosts)) {
+      return place(ownAddress(bind), port);
+    }
     if (here.size() != 1) {
       keys.problem(HOSTS, listed, here.isEmpty() ? missing(hosts.unknown()) : several(here));
       return hosts.places().get(0);
     }
     return here.get(0);
+  }
+
+  private boolean mayBeUnlisted(ListedHosts hosts) {
+    return new CredentialsReader(keys).areGiven()
+        && (hosts.areLoopback() || !hosts.names(OwnAddress.hostName()));
   }
 
   /** No time is lost for a configuration that is refused anyway. */

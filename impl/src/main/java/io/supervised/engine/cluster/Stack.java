@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.peer.Discovery;
+import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,13 @@ public final class Stack {
    * all: among those that it knows there may be no coordinator.
    */
   public static String xml(Discovery discovery, NodePorts self, List<NodePorts> places) {
+    return xml(discovery, self, places, false);
+  }
+
+  /** With credentials, the coordinator may be an unlisted node. */
+  static String xml(
+      Discovery discovery, NodePorts self, List<NodePorts> places, boolean authenticated) {
+    boolean partial = discovery.changes() || (authenticated && discovery instanceof HostsDiscovery);
     String hosts = places.stream()
         .map(place -> place.host() + "[" + place.port() + "]")
         .collect(Collectors.joining(","));
@@ -32,7 +40,7 @@ public final class Stack {
         .replace("@bind@", self.host())
         .replace("@port@", Integer.toString(self.port()))
         .replace("@hosts@", hosts)
-        .replace("@partial@", Boolean.toString(discovery.changes()))
+        .replace("@partial@", Boolean.toString(partial))
         .replace("@offset@", Integer.toString(NodePorts.DETECTOR_OFFSET))
         .replace("@join@", discovery.isAnybodyThere(self) ? WAIT_FOR_COORDINATOR : WAIT_FOR_NOBODY);
   }

@@ -3,6 +3,9 @@ package io.supervised.engine.core;
 /** Where a node listens for its peers: its life socket. */
 public record Address(String host, int port) implements Comparable<Address> {
 
+  /** The distance from a node's configured port to its life socket. */
+  public static final int LIFE_OFFSET = 200;
+
   @Override
   public int compareTo(Address other) {
     int order = host.compareTo(other.host);

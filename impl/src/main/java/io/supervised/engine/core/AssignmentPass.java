@@ -2,6 +2,8 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.Assignment.Entry;
 import io.supervised.engine.core.Assignment.Stage;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,7 +20,7 @@ final class AssignmentPass {
   private final Map<NodeId, SortedMap<Integer, Long>> grants = new TreeMap<>();
   private final Map<NodeId, SortedMap<Integer, GrantId>> moves = new TreeMap<>();
   private final Map<Integer, NodeId> destinations;
-  private final Map<NodeId, Long> running;
+  private final Map<NodeId, Long> running = new HashMap<>();
   private Moves underWay;
   private long lastGrant;
 
@@ -27,10 +29,12 @@ final class AssignmentPass {
     this.epoch = epoch;
     this.limits = state.setup().limits();
     this.table = new TreeMap<>(state.assignment().table());
-    this.destinations = Destinations.of(state, epoch.members()).wanted();
-    this.running = table.values().stream()
-        .filter(entry -> entry.stage() == Stage.HELD)
-        .collect(Collectors.groupingBy(Entry::holder, TreeMap::new, Collectors.counting()));
+    this.destinations = Destinations.of(state, state.members()).wanted();
+    for (Entry entry : table.values()) {
+      if (entry.stage() == Stage.HELD) {
+        running.merge(entry.holder(), 1L, Long::sum);
+      }
+    }
     this.underWay = state.assignment().moves().at(state.mono());
     this.lastGrant = state.assignment().lastGrant();
   }
@@ -67,10 +71,15 @@ final class AssignmentPass {
    * What is held does: it would move twice.
    */
   private void grantTheRest() {
-    List<Member> informed =
-        epoch.members().stream().filter(member -> isInformed(member.id())).toList();
-    if (informed.size() == epoch.members().size()
-        && informed.stream().noneMatch(member -> state.isDraining(member.id()))) {
+    List<Member> informed = new ArrayList<>();
+    boolean anyDrains = false;
+    for (Member member : state.members()) {
+      if (isInformed(member.id())) {
+        informed.add(member);
+        anyDrains |= state.isDraining(member.id());
+      }
+    }
+    if (informed.size() == state.members().size() && !anyDrains) {
       return;
     }
     Destinations now = Destinations.of(state, informed);
@@ -125,7 +134,7 @@ final class AssignmentPass {
    * moves is silent for as long.
    */
   private boolean isGridSettled() {
-    return epoch.members().stream()
+    return state.members().stream()
         .map(Member::data)
         .collect(Collectors.toSet())
         .containsAll(state.grid().members());

@@ -16,11 +16,19 @@ public final class AwaitedNodes {
   public AwaitedNodes(State state) {
     this.state = state;
     this.hosts = state.setup().hosts();
-    this.candidates = FoundingQuorum.candidates(state);
+    this.candidates = FoundingQuorum.holders(state, FoundingQuorum.candidates(state));
   }
 
   /** Where nodes are awaited before this one can begin a cluster with those that it has met. */
   public List<Address> addresses() {
+    if (hosts.hasDatabase()) {
+      return state.nodeTable().rows().values().stream()
+          .map(each -> each.row().address())
+          .toList();
+    }
+    if (FoundingQuorum.isUnlisted(state)) {
+      return hosts.addresses();
+    }
     if (hosts.needsAll()) {
       return uncovered();
     }
@@ -45,10 +53,20 @@ public final class AwaitedNodes {
    * @param names what a user calls an address
    */
   public String whatIsMissing(Function<Address, String> names) {
+    if (hosts.hasDatabase()) {
+      return "the other nodes in table supervised_nodes are "
+          + addresses().stream().map(names).toList()
+          + "; check that they and this node can reach each other and the database";
+    }
+    if (FoundingQuorum.isUnlisted(state)) {
+      return "this node is not in supervised.transport.hosts, so it can only join a running cluster of "
+          + addresses().stream().map(names).toList() + " whose members all run this release";
+    }
     if (!hosts.needsAll() && areTooFew()) {
       return "a new cluster needs " + hosts.quorum() + " of "
           + hosts.addresses().stream().map(names).toList()
-          + " (supervised.quorum.size), and of these only " + present() + " are reachable";
+          + " (supervised.quorum.size), and of these only " + present() + " are reachable"
+          + (state.isElastic() ? " and have this list" : "");
     }
     List<String> silent = uncovered().stream().map(names).toList();
     return silent.isEmpty()

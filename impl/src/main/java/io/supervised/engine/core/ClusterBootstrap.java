@@ -25,6 +25,9 @@ final class ClusterBootstrap {
   /** For so many leases a newcomer waits for its place; then it is told that there is none. */
   private static final int CROWDED_FOR = 8;
 
+  /** The same for a node with another host list, which may only depend on a host that is still joining. */
+  private static final int OTHER_LIST_FOR = 2;
+
   private ClusterBootstrap() {}
 
   /** A fresh node looks around. */
@@ -131,20 +134,27 @@ final class ClusterBootstrap {
     return NextEpoch.objection(newcomer, staying)
         .or(() -> FormatLevels.objection(newcomer, epoch))
         .or(() -> isCrowded(state, newcomer, staying))
+        .or(() -> hasWaited(state, newcomer, OTHER_LIST_FOR)
+            ? HostListAdmission.objection(state, newcomer, staying)
+            : Optional.empty())
         .map(reason -> Step.of(state, new Send(newcomer.id(), new Refuse(reason))))
         .orElseGet(() -> MembershipWatcher.tick(state));
   }
 
   /** Not said at once: a node whose place the newcomer takes, at another address, may be about to be left out. */
   private static Optional<String> isCrowded(State state, Member newcomer, List<Member> staying) {
-    Seeker seeker = state.peers().seekers().get(newcomer.id());
-    boolean waited = seeker != null
-        && state.mono() - seeker.first() > CROWDED_FOR * state.timing().lease();
+
     Hosts hosts = state.setup().hosts();
-    return waited && !NextEpoch.hasRoom(state, newcomer, staying)
+    return hasWaited(state, newcomer, CROWDED_FOR) && !NextEpoch.hasRoom(state, newcomer, staying)
         ? Optional.of("supervised.quorum.size is " + hosts.quorum() + ", which is enough for "
             + hosts.most() + " nodes, and the cluster already has that many")
         : Optional.empty();
+  }
+
+  private static boolean hasWaited(State state, Member newcomer, int leases) {
+    Seeker seeker = state.peers().seekers().get(newcomer.id());
+    return seeker != null
+        && state.mono() - seeker.first() > leases * state.timing().lease();
   }
 
   static Step refused(State state, Refuse refusal) {
@@ -155,11 +165,15 @@ final class ClusterBootstrap {
 
   /** The place of a fresh node in the order in which they begin. */
   static int rank(State state) {
-    return List.copyOf(FoundingQuorum.candidates(state)).indexOf(state.id());
+    if (state.setup().hosts().hasDatabase()) {
+      return 0; // the database has chosen one founder
+    }
+    return List.copyOf(FoundingQuorum.holders(state, FoundingQuorum.candidates(state)))
+        .indexOf(state.id());
   }
 
   /** Whether a lease is beyond hope: too many witnesses are dead, or it has been missing for a long time. */
-  private static boolean isAdrift(State state) {
+  static boolean isAdrift(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || state.lease().inForce()) {
       return false;
@@ -168,7 +182,7 @@ final class ClusterBootstrap {
     Set<NodeId> living =
         witnesses.stream().filter(id -> !state.peers().isDead(id)).collect(Collectors.toSet());
     return 2 * living.size() < witnesses.size()
-        || epoch.addresses(living).size() < state.setup().hosts().floor()
+        || !HostLists.blockBootstrap(state, epoch, living)
         || state.mono() - LeaseKeeper.missingSince(state) > state.timing().adriftAfter();
   }
 }

@@ -25,6 +25,12 @@ public record ClusterSettings(
     String partition,
     String eligible) {
 
+  /** Replaces the quorum of a node that is not on its host list, so that older releases refuse it. */
+  public static final String UNLISTED = "unlisted";
+
+  /** The places of nodes that register in a database. */
+  public static final String DATABASE = "database";
+
   private static final String OF = " of ";
   private static final String DNS = "dns:";
   private static final String RANGE = "\\S+:\\d+-\\d+";
@@ -43,11 +49,19 @@ public record ClusterSettings(
     return differences;
   }
 
+  ClusterSettings withQuorumOf(ClusterSettings other) {
+    return new ClusterSettings(
+        segments, registry, wire, lease, other.quorum, tieBreaker, partition, eligible);
+  }
+
   /** Who has other places needs another number of them: that is not what is wrong then. */
   private static void compareQuorum(List<String> differences, String here, String there) {
     String placesHere = places(here);
     String placesThere = places(there);
-    if (placesHere.equals(placesThere)) {
+    if (here.startsWith(UNLISTED) != there.startsWith(UNLISTED)) {
+      differences.add(
+          "a node outside supervised.transport.hosts needs format level 2 and this release on all members");
+    } else if (placesHere.equals(placesThere)) {
       compare(differences, "supervised.quorum.size", here, there);
     } else {
       compare(differences, keyOf(placesHere, placesThere), placesHere, placesThere);
@@ -55,6 +69,9 @@ public record ClusterSettings(
   }
 
   private static String keyOf(String here, String there) {
+    if (here.equals(DATABASE) || there.equals(DATABASE)) {
+      return "supervised.transport.data-source";
+    }
     if (here.startsWith(DNS) || there.startsWith(DNS)) {
       return "supervised.transport.dns";
     }

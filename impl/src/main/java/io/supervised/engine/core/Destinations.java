@@ -1,5 +1,6 @@
 package io.supervised.engine.core;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,11 +15,16 @@ record Destinations(Map<Integer, NodeId> wanted, Map<Integer, NodeId> lastResort
 
   /** For these members, without those that are dead or leave, and with those that are drained only where nobody else may stand in. */
   static Destinations of(State state, List<Member> members) {
-    List<Member> able = members.stream()
-        .filter(member -> !state.peers().isDead(member.id()) && !state.isLeaving(member.id()))
-        .toList();
-    List<Member> drained =
-        able.stream().filter(member -> state.isDraining(member.id())).toList();
+    List<Member> able = new ArrayList<>();
+    List<Member> drained = new ArrayList<>();
+    for (Member member : members) {
+      if (!state.peers().isDead(member.id()) && !state.isLeaving(member.id())) {
+        able.add(member);
+        if (state.isDraining(member.id())) {
+          drained.add(member);
+        }
+      }
+    }
     if (drained.isEmpty()) { // against segments for the drained
       Map<Integer, NodeId> owners = state.placement().among(able);
       return new Destinations(owners, owners);

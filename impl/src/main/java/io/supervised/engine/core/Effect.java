@@ -44,4 +44,11 @@ public sealed interface Effect {
 
   /** The cluster does not take this node. */
   record Refused(String reason) implements Effect {}
+
+  /**
+   * Accesses the database, and is answered by {@link Input.TableRead}. Each step is committed before the next begins: write
+   * the row, advance a lower generation to this one, read the generation, delete the expired rows if unchanged, read all rows.
+   */
+  record Heartbeat(NodeRow row, Epoch generation, List<NodeRow> expired, Time sent)
+      implements Effect {}
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.core;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param enrolled the members, oldest first
  * @param ghosts nodes that were excluded without proof of their death, and may still be there; with their addresses
+ * @param hostLists see {@link HostLists#toRecord}
+ * @param generation of a cluster with {@link DatabaseArbitration}, otherwise {@link Epoch#NONE}
  */
 public record EpochRecord(
-    Epoch epoch, Map<NodeId, Enrolled> enrolled, Map<NodeId, Address> ghosts) {
+    Epoch epoch,
+    Map<NodeId, Enrolled> enrolled,
+    Map<NodeId, Address> ghosts,
+    List<HostList> hostLists,
+    Epoch generation) {
 
   /**
    * A member.
@@ -36,6 +42,12 @@ public record EpochRecord(
   public EpochRecord {
     enrolled = Collections.unmodifiableMap(new LinkedHashMap<>(enrolled));
     ghosts = Collections.unmodifiableMap(new TreeMap<>(ghosts));
+    hostLists = List.copyOf(hostLists);
+  }
+
+  /** A record that format level 1 can express. */
+  public EpochRecord(Epoch epoch, Map<NodeId, Enrolled> enrolled, Map<NodeId, Address> ghosts) {
+    this(epoch, enrolled, ghosts, List.of(), Epoch.NONE);
   }
 
   /** Members oldest first. */
@@ -85,11 +97,15 @@ public record EpochRecord(
   }
 
   /** The different addresses of these members. */
-  Set<Address> addresses(Set<NodeId> of) {
-    return of.stream()
-        .flatMap(id -> member(id).stream())
-        .map(Member::address)
-        .collect(Collectors.toSet());
+  List<Address> addresses(Collection<NodeId> of) {
+    List<Address> addresses = new ArrayList<>(of.size());
+    for (NodeId id : of) {
+      Enrolled found = enrolled.get(id);
+      if (found != null && !addresses.contains(found.member().address())) {
+        addresses.add(found.member().address());
+      }
+    }
+    return addresses;
   }
 
   List<NodeId> oldest(int most) {

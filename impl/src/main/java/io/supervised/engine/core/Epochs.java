@@ -9,7 +9,9 @@ import io.supervised.engine.core.Message.Reject;
 import io.supervised.engine.core.Message.Report;
 import io.supervised.engine.core.Message.Seek;
 import io.supervised.engine.core.State.Standing;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a node does when it learns of an epoch that is decided: it installs the epoch if it has been a member all along, and
@@ -77,6 +79,7 @@ final class Epochs {
     return state.epoch() == null
         && !state.setup().available()
         && vote.promised().isAfter(next.epoch())
+        && !state.isWithinMargin(next.epoch())
         && (accepted == null || !accepted.epoch().epoch().equals(next.epoch()));
   }
 
@@ -139,8 +142,8 @@ final class Epochs {
   }
 
   private static List<Member> minus(List<Member> these, List<Member> those) {
-    return these.stream()
-        .filter(one -> those.stream().noneMatch(other -> other.id().equals(one.id())))
-        .toList();
+    Set<NodeId> ids = new HashSet<>();
+    those.forEach(member -> ids.add(member.id()));
+    return these.stream().filter(member -> !ids.contains(member.id())).toList();
   }
 }

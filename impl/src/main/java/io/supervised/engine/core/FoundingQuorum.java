@@ -1,6 +1,7 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.Peers.Seeker;
+import java.util.HashSet;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
@@ -39,11 +40,18 @@ final class FoundingQuorum {
     if (!ballot.collectsPromises()) {
       return true;
     }
+    if (state.isElastic() && awaitsSurvivors(state, ballot)) { // against forgetting unlisted nodes
+      return false;
+    }
+    if (state.setup().hosts().hasDatabase()) {
+      return suffice(state, voters, 0);
+    }
     long least = state.mono() - ballot.begun(); // against voters younger than the ballot
     boolean available = state.setup().available();
     boolean all = haveAllDisks(state, voters); // against forgetting what is on another disk
     boolean covered = available || (all && coversAll(state, voters, least));
     boolean nobodyElse = covered
+        && !state.isElastic() // against leases of unlisted nodes
         && (available
             || !state.setup().hosts().changing()); // against clusters that nobody has heard of
     LongSummaryStatistics ages = ages(state, ballot);
@@ -54,6 +62,55 @@ final class FoundingQuorum {
         && (covered
             || ages.getMax()
                 > state.setup().hosts().patience()); // against forgetting what the silent know
+  }
+
+  /** Whether a node that may have state has not voted. Unreachable nodes are awaited as long as listed hosts are. */
+  private static boolean awaitsSurvivors(State state, Ballot ballot) {
+    Set<NodeId> awaited = new HashSet<>();
+    if (state.mono() - state.proposer().coveredSince() < 2 * state.timing().lease()) {
+      awaited.addAll(candidates(state));
+    }
+    if (ages(state, ballot).getMax() <= state.setup().hosts().patience()) {
+      awaited.addAll(state.nodeTable().rows().keySet());
+      for (Contact contact : state.peers().contacts().values()) {
+        NodeId node = contact.node();
+        if (node != null) {
+          awaited.add(node);
+        }
+      }
+    }
+    awaited.removeIf(state.peers()::isDead);
+    return !ballot.promises().keySet().containsAll(awaited);
+  }
+
+  /** Those of the nodes whose votes count for this node's list. */
+  static Set<NodeId> holders(State state, Set<NodeId> nodes) {
+    if (!HostLists.isElastic(state.self())) { // against founders with different lists
+      return nodes;
+    }
+    Set<NodeId> holders = new TreeSet<>(nodes);
+    for (NodeId node : nodes) {
+      Seeker seeker = state.peers().seekers().get(node);
+      boolean same = seeker != null
+          && seeker.member().settings().quorum().equals(state.self().settings().quorum());
+      if (!same && !node.equals(state.id())) {
+        holders.remove(node);
+      }
+    }
+    return holders;
+  }
+
+  static boolean isUnlisted(State state) {
+    return state.self().settings().quorum().startsWith(ClusterSettings.UNLISTED);
+  }
+
+  /** A host that has just died may have granted a lease to an unlisted node. */
+  private static boolean hasRecentVacancy(State state) {
+    return state.setup().hosts().addresses().stream()
+        .map(state.peers().contacts()::get)
+        .anyMatch(contact -> contact != null
+            && contact.isVacant()
+            && state.mono() - contact.vacantSince() <= state.timing().granted());
   }
 
   /** Whether all hosts vote that may know something, if each finds on a disk of its own what it knew. */
@@ -83,9 +140,20 @@ final class FoundingQuorum {
     if (state.setup().available() && state.age() > state.timing().lease()) {
       return true;
     }
-    return hosts.needsAll()
-        ? coversAll(state, voters, sinceAtLeast)
-        : countAddresses(state, voters) >= hosts.quorum();
+    if (hosts.hasDatabase()) {
+      return DatabaseArbitration.allowsBootstrap(state, voters);
+    }
+    if (isUnlisted(state)) { // against unlisted founders
+      return false;
+    }
+    Set<NodeId> holders = holders(state, voters);
+    if (!hosts.needsAll()) {
+      return countAddresses(state, holders) >= hosts.quorum();
+    }
+    if (state.isElastic() && hasRecentVacancy(state)) { // against leases from vacant hosts
+      return false;
+    }
+    return coversAll(state, holders, sinceAtLeast);
   }
 
   /**
@@ -103,7 +171,7 @@ final class FoundingQuorum {
     });
   }
 
-  private static boolean isVacant(State state, Contact contact, long sinceAtLeast) {
+  static boolean isVacant(State state, Contact contact, long sinceAtLeast) {
     long limit = state.timing().vacantFor();
     return contact.isVacant()
         && state.now().isBefore(contact.since().plus(limit, limit)) // against stale vacancies

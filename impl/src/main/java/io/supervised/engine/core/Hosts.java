@@ -16,8 +16,10 @@ import java.util.List;
  * @param patience how long a new cluster waits for addresses that are silent: a node there may only be cut off, and know what the
  *     others would forget; in milliseconds
  * @param changing whether addresses come and go
+ * @param claimMillis how long a claim in the database is valid; 0 without {@link DatabaseArbitration}
  */
-public record Hosts(List<Address> addresses, int quorum, long patience, boolean changing) {
+public record Hosts(
+    List<Address> addresses, int quorum, long patience, boolean changing, long claimMillis) {
 
   private static final int FEW = 5;
 
@@ -27,11 +29,15 @@ public record Hosts(List<Address> addresses, int quorum, long patience, boolean 
 
   /** A list that never changes. */
   public Hosts(List<Address> addresses, int quorum, long patience) {
-    this(addresses, quorum, patience, false);
+    this(addresses, quorum, patience, false, 0);
   }
 
   Hosts at(List<Address> found) {
-    return new Hosts(found, quorum, patience, changing);
+    return new Hosts(found, quorum, patience, changing, claimMillis);
+  }
+
+  boolean hasDatabase() {
+    return claimMillis > 0;
   }
 
   /** How many nodes there can be at a time. */

@@ -34,6 +34,10 @@ public record Input(Time time, Event event) {
   /** Where nodes may be has changed. */
   public record HostsFound(List<Address> addresses) implements Event {}
 
+  /** The database has answered a heartbeat with the latest generation and all rows. */
+  public record TableRead(Effect.Heartbeat request, Epoch generation, List<NodeRow> rows)
+      implements Event {}
+
   /** The data grid has changed, and with it the consistent hash. */
   public record GridChanged(Placement placement, GridView grid) implements Event {}
 

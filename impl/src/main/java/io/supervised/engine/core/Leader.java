@@ -131,6 +131,9 @@ final class Leader {
 
   /** Members that may hold something nobody has told of yet. */
   private static Set<NodeId> missing(State state, EpochRecord epoch) {
+    if (state.assignment().reported().size() == epoch.ids().size()) {
+      return new TreeSet<>();
+    }
     Set<NodeId> missing = new TreeSet<>(epoch.ids());
     missing.removeAll(state.assignment().reported());
     missing.removeIf(state.peers()::isDead);

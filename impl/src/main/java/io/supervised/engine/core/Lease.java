@@ -1,10 +1,8 @@
 package io.supervised.engine.core;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's own lease: as long as it is valid, no other node may run what this one holds.
@@ -15,7 +13,7 @@ import java.util.TreeSet;
  * @param lapsedAt since when it is not in force, by the monotonic clock
  * @param number of the last request to renew it
  * @param lastAsked when that was, by the monotonic clock
- * @param requests those that may still be granted, by number
+ * @param requests those that may still be granted, oldest first and numbered consecutively
  */
 record Lease(
     Time until,
@@ -24,36 +22,48 @@ record Lease(
     long lapsedAt,
     long number,
     long lastAsked,
-    SortedMap<Long, Request> requests) {
+    List<Request> requests) {
 
   private static final int REQUESTS_REMEMBERED = 6;
 
-  /** A request to renew: when it was sent, and which witnesses have granted it. */
-  record Request(Time sent, Set<NodeId> granted) {}
+  /** A request to renew: when it was sent, which witnesses have granted it, and whether one of them had a {@link Claim}. */
+  record Request(Time sent, List<NodeId> granted, boolean claimed) {}
 
   static Lease none(boolean lost, long now) {
-    return new Lease(
-        Time.NEVER, false, lost, now, 0, Long.MIN_VALUE / 2, Collections.emptySortedMap());
+    return new Lease(Time.NEVER, false, lost, now, 0, Long.MIN_VALUE / 2, List.of());
   }
 
   Lease asking(Time now) {
-    SortedMap<Long, Request> changed = new TreeMap<>(requests);
-    changed.put(number + 1, new Request(now, Set.of()));
+    List<Request> changed = new ArrayList<>(requests);
+    changed.add(new Request(now, List.of(), false));
     if (changed.size() > REQUESTS_REMEMBERED) {
-      changed.remove(changed.firstKey());
+      changed.remove(0);
     }
     return new Lease(until, inForce, lost, lapsedAt, number + 1, now.mono(), changed);
   }
 
-  Lease granted(long request, NodeId by) {
-    Request asked = requests.get(request);
+  @Nullable
+  Request request(long request) {
+    return request <= number && request > number - requests.size()
+        ? requests.get(indexOf(request))
+        : null;
+  }
+
+  private int indexOf(long request) {
+    return requests.size() - 1 - (int) (number - request);
+  }
+
+  Lease granted(long request, NodeId by, boolean claimed) {
+    Request asked = request(request);
     if (asked == null) {
       return this;
     }
-    Set<NodeId> more = new TreeSet<>(asked.granted());
-    more.add(by);
-    SortedMap<Long, Request> changed = new TreeMap<>(requests);
-    changed.put(request, new Request(asked.sent(), more));
+    List<NodeId> more = new ArrayList<>(asked.granted());
+    if (!more.contains(by)) {
+      more.add(by);
+    }
+    List<Request> changed = new ArrayList<>(requests);
+    changed.set(indexOf(request), new Request(asked.sent(), more, asked.claimed() || claimed));
     return new Lease(until, inForce, lost, lapsedAt, number, lastAsked, changed);
   }
 
@@ -63,8 +73,7 @@ record Lease(
 
   /** What was asked of the witnesses of an earlier epoch counts no more; what they granted does. */
   Lease inNewEpoch() {
-    return new Lease(
-        until, inForce, lost, lapsedAt, number, Long.MIN_VALUE / 2, Collections.emptySortedMap());
+    return new Lease(until, inForce, lost, lapsedAt, number, Long.MIN_VALUE / 2, List.of());
   }
 
   Lease lapsing(long now) {

@@ -11,7 +11,6 @@ import io.supervised.engine.core.Message.Renew;
 import io.supervised.engine.core.Message.Renewed;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Leases: a member asks all witnesses of its epoch, and may have segments open while a majority of them has granted the same
@@ -50,10 +49,16 @@ final class LeaseKeeper {
 
   /**
    * Since when a member without a lease could have one again. It may have waited for others for long before there was an epoch
-   * in which to ask for one.
+   * in which to ask for one. A database outage does not count: no new epoch or bootstrap would end it.
    */
   static long missingSince(State state) {
-    return Math.max(state.lease().lapsedAt(), state.witness().installedAt());
+    long since = Math.max(state.lease().lapsedAt(), state.witness().installedAt());
+    if (!state.setup().hosts().hasDatabase()) { // against bootstraps after an outage
+      return since;
+    }
+    return DatabaseArbitration.holdsClaim(state)
+        ? Math.max(since, state.claim().heldSince())
+        : state.mono();
   }
 
   static Step tick(State state) {
@@ -96,9 +101,11 @@ final class LeaseKeeper {
     if (!state.isIn(renew.epoch()) || !epoch.has(from)) {
       return Step.of(state);
     }
+    boolean lapsed = renew.lapsed()
+        && DatabaseArbitration.holdsClaim(state); // against evictions during an outage
     State told = state.with(state
         .peers()
-        .sayingLapsed(from, renew.lapsed(), state.mono())
+        .sayingLapsed(from, lapsed, state.mono())
         .sayingInformed(from, renew.informed()));
     boolean news = told.peers().informed().size() > state.peers().informed().size();
     return grant(RegistryCatchUp.lookUp(told), from, renew)
@@ -110,19 +117,26 @@ final class LeaseKeeper {
     if (!state.isWitness(state.id()) || !state.witness().grants(member)) {
       return Step.of(state);
     }
+    Renewed renewed = new Renewed(renew.epoch(), renew.number());
+    boolean claims = state.setup().hosts().hasDatabase()
+        && DatabaseArbitration.holdsClaim(state); // against leases on expired claims
     return Step.of(
         state.with(state.witness().granting(member, state.mono())),
-        new Send(member, new Renewed(renew.epoch(), renew.number())));
+        new Send(member, claims ? new Message.RenewedWithClaim(renewed) : renewed));
   }
 
-  static Step renewed(State state, NodeId witness, Renewed renewed) {
+  static Step renewed(State state, NodeId witness, Renewed renewed, boolean claimed) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || !state.isIn(renewed.epoch()) || !state.isWitness(witness)) {
       return Step.of(state);
     }
-    Lease granted = state.lease().granted(renewed.number(), witness);
-    Request request = granted.requests().get(renewed.number());
+    Lease granted = state.lease().granted(renewed.number(), witness, claimed);
+    Request request = granted.request(renewed.number());
     if (request == null || !suffices(state, epoch, request.granted())) {
+      return Step.of(state.with(granted));
+    }
+    if (!request.claimed()
+        && state.setup().hosts().hasDatabase()) { // against leases without a claim
       return Step.of(state.with(granted));
     }
     long valid = state.timing().valid();
@@ -133,10 +147,9 @@ final class LeaseKeeper {
   }
 
   /** A majority of the witnesses, at enough addresses. */
-  private static boolean suffices(State state, EpochRecord epoch, Set<NodeId> granted) {
+  private static boolean suffices(State state, EpochRecord epoch, List<NodeId> granted) {
     return 2 * granted.size() > state.witnesses().size() // against leases from half
-        && epoch.addresses(granted).size()
-            >= state.setup().hosts().floor(); // against leases from too few hosts
+        && HostLists.blockBootstrap(state, epoch, granted); // against leases from too few hosts
   }
 
   /**
@@ -148,6 +161,9 @@ final class LeaseKeeper {
         || accepting.needsNoLease()) { // against witnesses that are alone no more
       return Step.of(accepting);
     }
+    if (!DatabaseArbitration.holdsClaim(accepting)) {
+      return Step.of(accepting, validity(accepting));
+    }
     long valid = accepting.timing().valid();
     Time until = accepting.now().plus(valid, valid + accepting.timing().margin() / 2);
     State bound = accepting.with(accepting.lease().validUntil(until));
@@ -155,6 +171,6 @@ final class LeaseKeeper {
   }
 
   private static LeaseValid validity(State state) {
-    return new LeaseValid(state.needsNoLease() ? Time.FOREVER : state.lease().until());
+    return new LeaseValid(state.leaseEnd());
   }
 }

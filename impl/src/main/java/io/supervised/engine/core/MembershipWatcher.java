@@ -42,13 +42,23 @@ final class MembershipWatcher {
     if (before != null && before.since().mono() >= begun.mono()) { // against refusals from before
       return Step.of(state);
     }
-    State vacant = state.with(state.peers().finding(address, new Contact(null, begun)));
+    State vacant = state.with(state.peers().finding(address, vacancy(state, address, begun)));
     NodeId gone = before == null ? null : before.node();
     return gone == null ? Step.of(vacant) : proved(vacant, gone);
   }
 
   static Step foreign(State state, Address address, Time begun) {
-    return Step.of(state.with(state.peers().finding(address, new Contact(null, begun))));
+    return Step.of(state.with(state.peers().finding(address, vacancy(state, address, begun))));
+  }
+
+  private static Contact vacancy(State state, Address address, Time begun) {
+    Contact before = state.peers().contacts().get(address);
+    return new Contact(
+        null,
+        begun,
+        before != null && FoundingQuorum.isVacant(state, before, 0)
+            ? before.vacantSince()
+            : state.mono());
   }
 
   /** A life of a node is over, for certain. */
@@ -64,6 +74,7 @@ final class MembershipWatcher {
   static boolean isGone(State state, NodeId ghost, Address address) {
     Contact contact = state.peers().contacts().get(address);
     return state.peers().isDead(ghost)
+        || DatabaseArbitration.isUnregistered(state, ghost)
         || address.equals(state.self().address())
         || (contact != null
             && !ghost.equals(contact.node())
@@ -101,12 +112,12 @@ final class MembershipWatcher {
    * member still, must not make one epoch after the other begin: each gives all its members the benefit of the doubt anew.
    */
   private static long isAwaitedSince(State state, EpochRecord epoch) {
-    if (!state.leads() || !canTakeIn(state, epoch)) {
+    if (!state.leads() || state.peers().seekers().isEmpty() || !canTakeIn(state, epoch)) {
       return NEVER;
     }
     return joiners(state).stream()
         .filter(seeker ->
-            NextEpoch.canJoin(state, seeker.member(), epoch.members())) // against epochs for nobody
+            NextEpoch.canJoin(state, seeker.member(), state.members())) // against epochs for nobody
         .mapToLong(Seeker::first)
         .min()
         .orElse(NEVER);
@@ -120,9 +131,7 @@ final class MembershipWatcher {
       return died;
     }
     long since = NEVER;
-    if (Exclusion.hasLeft(state, id)
-        && state.epoch() != null
-        && state.epoch().ids().size() > 1) {
+    if (Exclusion.hasLeft(state, id) && !state.witnesses().equals(List.of(id))) {
       since = peers.leaving().getOrDefault(id, since);
     }
     return isSuspect(state, id) ? Math.min(since, suspectSince(state, id)) : since;

@@ -83,6 +83,9 @@ public sealed interface Message {
   /** A witness grants the lease that was asked for with this number. */
   record Renewed(Epoch epoch, long number) implements Message {}
 
+  /** As {@link Renewed}, from a voter that has a valid claim in the database. */
+  record RenewedWithClaim(Renewed renewed) implements Message {}
+
   /**
    * A member tells the leader of a new epoch which grants it holds, by segment.
    *

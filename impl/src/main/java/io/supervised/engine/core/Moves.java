@@ -20,7 +20,7 @@ record Moves(SortedMap<Integer, Long> until) {
 
   /** Whether a place has become free by now. */
   boolean hasFreed(long now) {
-    return until.values().stream().anyMatch(end -> end <= now);
+    return !until.isEmpty() && until.values().stream().anyMatch(end -> end <= now);
   }
 
   /** Those that still count. */

@@ -5,8 +5,11 @@ import io.supervised.engine.core.Effect.Send;
 import io.supervised.engine.core.Message.Neighbours;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * How nodes find each other where no list has their addresses. The DNS may know some of them, late, and others on each node. So whoever
@@ -18,14 +21,21 @@ final class Neighbourhood {
 
   /** Where nodes may be by now, as the network of this node sees it. */
   static Step found(State state, List<Address> addresses) {
-    return state.setup().hosts().changing()
-        ? Step.of(state.with(state.setup().hosts().at(addresses)))
-        : Step.of(state);
+    Hosts hosts = state.setup().hosts();
+    State found = hosts.changing() ? state.with(hosts.at(addresses)) : state;
+    if (!state.isElastic()) {
+      return Step.of(found);
+    }
+    Map<Address, Contact> contacts = new TreeMap<>(state.peers().contacts());
+    contacts.keySet().retainAll(Set.copyOf(addresses));
+    return Step.of(found.with(state.peers().found(contacts, state.peers().seekers())));
   }
 
   /** Tells somebody who looks for a cluster. */
   static Step tell(State state, NodeId seeker) {
-    if (!state.setup().hosts().changing()) {
+    // with a database, the answer mainly shows that a cluster is alive, and a few answers do that
+    if (!learnsAddresses(state)
+        || (state.setup().hosts().hasDatabase() && !state.isWitness(state.id()))) {
       return Step.of(state);
     }
     List<Address> met = state.peers().contacts().entrySet().stream()
@@ -45,11 +55,15 @@ final class Neighbourhood {
   }
 
   private static Step reach(State state, Collection<Address> addresses) {
-    if (!state.setup().hosts().changing()) {
+    if (!learnsAddresses(state)) {
       return Step.of(state);
     }
     List<Address> unknown = new ArrayList<>(addresses);
-    unknown.removeAll(state.setup().hosts().addresses());
+    unknown.removeAll(new HashSet<>(state.setup().hosts().addresses()));
     return unknown.isEmpty() ? Step.of(state) : Step.of(state, new Reach(unknown));
+  }
+
+  private static boolean learnsAddresses(State state) {
+    return state.setup().hosts().changing() || state.isElastic();
   }
 }

@@ -15,7 +15,13 @@ final class NextEpoch {
 
   static EpochRecord compose(State state, Ballot ballot) {
     EpochRecord base = state.epoch();
-    return base == null ? first(state, ballot) : after(state, ballot, base);
+    EpochRecord next = base == null ? first(state, ballot) : after(state, ballot, base);
+    return new EpochRecord(
+        next.epoch(),
+        next.enrolled(),
+        next.ghosts(),
+        HostLists.toRecord(state, next.members()),
+        state.claim().generation());
   }
 
   private static EpochRecord first(State state, Ballot ballot) {
@@ -86,13 +92,15 @@ final class NextEpoch {
   static boolean canJoin(State state, Member candidate, List<Member> members) {
     return objection(candidate, members).isEmpty()
         && FormatLevels.objection(candidate, state.epoch()).isEmpty()
-        && hasRoom(state, candidate, members);
+        && hasRoom(state, candidate, members)
+        && HostListAdmission.objection(state, candidate, members).isEmpty();
   }
 
   /** Whether there are fewer nodes than there can be; a node takes the place of its own former life. */
   static boolean hasRoom(State state, Member candidate, List<Member> members) {
     Hosts hosts = state.setup().hosts();
     return !hosts.changing()
+        || hosts.hasDatabase()
         || members.stream()
                 .map(Member::address)
                 .filter(address -> !address.equals(candidate.address()))
@@ -104,7 +112,10 @@ final class NextEpoch {
   /** Why these members, one of them at least, can't take in another one. */
   static Optional<String> objection(Member candidate, List<Member> members) {
     for (Member member : members) {
-      List<String> differences = candidate.settings().differencesFrom(member.settings());
+      ClusterSettings settings = HostLists.isElastic(candidate) && HostLists.isElastic(member)
+          ? candidate.settings().withQuorumOf(member.settings())
+          : candidate.settings();
+      List<String> differences = settings.differencesFrom(member.settings());
       if (!differences.isEmpty()) {
         return Optional.of(String.join(", ", differences) + " (node '" + member.name() + "')");
       }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param contacts what was found at each address
  */
 record Peers(
-    Map<NodeId, Long> heard,
+    NodeTimes heard,
     Map<NodeId, Long> lapsed,
     Map<NodeId, Long> dead,
     Map<NodeId, Long> leaving,
@@ -30,7 +30,7 @@ record Peers(
     Map<Address, Contact> contacts) {
 
   static final Peers NONE =
-      new Peers(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
+      new Peers(NodeTimes.NONE, Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
   /** A node that looks for a cluster. */
   record Seeker(Member member, boolean adrift, long first, long last) {}
@@ -40,7 +40,7 @@ record Peers(
   }
 
   boolean isDead(NodeId id) {
-    return dead.containsKey(id);
+    return !dead.isEmpty() && dead.containsKey(id);
   }
 
   boolean isLeaving(NodeId id) {
@@ -48,14 +48,13 @@ record Peers(
   }
 
   boolean hasDeparted(NodeId id) {
-    Long since = leaving.get(id);
+    Long since = leaving.isEmpty() ? null : leaving.get(id);
     return since != null && since != Long.MAX_VALUE;
   }
 
   /** When something was last heard of it; long ago if never. */
   long lastHeard(NodeId id) {
-    Long last = heard.get(id);
-    return last == null ? Long.MIN_VALUE / 2 : last;
+    return heard.getOrDefault(id, Long.MIN_VALUE / 2);
   }
 
   @Nullable
@@ -65,7 +64,7 @@ record Peers(
   }
 
   Peers hearing(NodeId id, long now) {
-    return new Peers(put(heard, id, now), lapsed, dead, leaving, informed, seekers, contacts);
+    return new Peers(heard.with(id, now), lapsed, dead, leaving, informed, seekers, contacts);
   }
 
   Peers sayingLapsed(NodeId id, boolean without, long now) {
@@ -114,7 +113,8 @@ record Peers(
 
   /** Forgets those who have not sought for a while. */
   Peers seekingSince(long earliest) {
-    if (seekers.values().stream().noneMatch(seeker -> seeker.last() < earliest)) {
+    if (seekers.isEmpty()
+        || seekers.values().stream().noneMatch(seeker -> seeker.last() < earliest)) {
       return this;
     }
     Map<NodeId, Seeker> changed = new LinkedHashMap<>(seekers);
@@ -129,8 +129,7 @@ record Peers(
 
   /** A new epoch: its members have the benefit of the doubt, and whoever it does not name is forgotten. */
   Peers enrolling(EpochRecord epoch, long now) {
-    Map<NodeId, Long> fresh = new TreeMap<>();
-    epoch.ids().forEach(id -> fresh.put(id, now));
+    NodeTimes fresh = NodeTimes.of(epoch.ids(), now);
     Map<NodeId, Long> remembered = new TreeMap<>(dead);
     remembered.keySet().removeIf(id -> !epoch.has(id) && !epoch.ghosts().containsKey(id));
     Map<NodeId, Long> stillLeaving = new TreeMap<>(leaving);

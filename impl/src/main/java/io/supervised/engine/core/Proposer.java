@@ -93,6 +93,7 @@ final class Proposer {
     }
     EpochRecord proposed = ballot
         .binding()
+        .filter(binding -> binding.generation().equals(state.claim().generation()))
         .filter(binding -> state.epoch() != null
             || FoundingQuorum.mayLive(ballot, binding)) // against stillborn epochs
         .orElseGet(() -> NextEpoch.compose(state, ballot));

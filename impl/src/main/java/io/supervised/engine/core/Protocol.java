@@ -72,7 +72,7 @@ public final class Protocol {
 
   /** Delivers at once what the node says to itself. */
   private static Step withinNode(Step step) {
-    if (step.effects().isEmpty()) {
+    if (!sendsToItself(step)) {
       return step;
     }
     List<Effect> outward = new ArrayList<>(step.effects().size());
@@ -93,12 +93,23 @@ public final class Protocol {
     return new Step(state, outward);
   }
 
+  private static boolean sendsToItself(Step step) {
+    for (Effect effect : step.effects()) {
+      if (effect instanceof Send send && send.to().equals(step.state().id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static Step handle(State state, Event event) {
     if (event instanceof Received received) {
       State heard = state.with(state.peers().hearing(received.from(), state.mono()));
       return receive(heard, received.from(), received.message());
     } else if (event instanceof Tick) {
-      return tick(state);
+      return tick(state).then(DatabaseArbitration::tick);
+    } else if (event instanceof Input.TableRead read) {
+      return DatabaseArbitration.read(state, read);
     } else if (event instanceof Met met) {
       return MembershipWatcher.met(state, met.address(), met.node());
     } else if (event instanceof Refused refused) {
@@ -153,7 +164,9 @@ public final class Protocol {
     if (message instanceof Renew renew) {
       return LeaseKeeper.asked(state, from, renew);
     } else if (message instanceof Renewed renewed) {
-      return LeaseKeeper.renewed(state, from, renewed);
+      return LeaseKeeper.renewed(state, from, renewed, false);
+    } else if (message instanceof Message.RenewedWithClaim claimed) {
+      return LeaseKeeper.renewed(state, from, claimed.renewed(), true);
     } else if (message instanceof Seek seek) {
       return ClusterBootstrap.sought(state, seek).then(now -> Neighbourhood.tell(now, from));
     } else if (message instanceof Neighbours neighbours) {

@@ -40,8 +40,12 @@ public final class State {
   private GridView grid = GridView.NONE;
   private boolean informed;
   private boolean remembers;
+  private long storedRound;
   private Assignment assignment = Assignment.NONE;
   private Routes routes = Routes.NONE;
+  private List<NodeId> witnesses = List.of();
+  private Claim claim = Claim.NONE;
+  private NodeTableView nodeTable = NodeTableView.NONE;
 
   /** A node that knows nobody yet. */
   public State(Setup setup, Member self, Time now) {
@@ -72,8 +76,12 @@ public final class State {
     grid = other.grid;
     informed = other.informed;
     remembers = other.remembers;
+    storedRound = other.storedRound;
     assignment = other.assignment;
     routes = other.routes;
+    witnesses = other.witnesses;
+    claim = other.claim;
+    nodeTable = other.nodeTable;
   }
 
   /** How many segments may be on the move at a time, by this node's own configuration. */
@@ -155,15 +163,26 @@ public final class State {
         : OptionalLong.empty();
   }
 
-  /** The oldest members: they grant leases and vote on the next epoch. */
+  /** The members that grant leases and vote on the next epoch. */
   List<NodeId> witnesses() {
-    return epoch == null ? List.of() : epoch.oldest(setup.hosts().witnesses());
+    return witnesses;
   }
 
-  boolean isWitness(NodeId id) {
-    return epoch != null
-        && epoch.has(id)
-        && (epoch.ids().size() <= setup.hosts().witnesses() || witnesses().contains(id));
+  public boolean isWitness(NodeId id) {
+    return witnesses.contains(id);
+  }
+
+  Claim claim() {
+    return claim;
+  }
+
+  NodeTableView nodeTable() {
+    return nodeTable;
+  }
+
+  /** Whether members can be at addresses that this node does not know. */
+  boolean isElastic() {
+    return setup.hosts().hasDatabase() || HostLists.isElastic(self);
   }
 
   /** The number of the present epoch. */
@@ -173,7 +192,7 @@ public final class State {
 
   /** The members, oldest first; empty before the first epoch. */
   public List<Member> members() {
-    return epoch == null ? List.of() : epoch.members();
+    return epoch == null ? List.of() : announced;
   }
 
   /** The members that were last told to be up; kept over a new life. */
@@ -221,7 +240,15 @@ public final class State {
     if (epoch == null) {
       return false;
     }
-    return needsNoLease() || now.plus(millis, millis).isBefore(lease.until());
+    return now.plus(millis, millis).isBefore(leaseEnd());
+  }
+
+  Time leaseEnd() {
+    if (!needsNoLease()) {
+      return lease.until();
+    }
+    return Time.later(
+        lease.until(), DatabaseArbitration.claimEnd(this)); // against lone members without a claim
   }
 
   /** Whether segments may stay open for so many milliseconds more, even if the lease is not renewed. */
@@ -233,7 +260,8 @@ public final class State {
     return setup.available()
         || (epoch != null
             && epoch.isOnlyMember(id())
-            && setup.hosts().floor() <= 1 // against lone witnesses of many hosts
+            && HostLists.blockBootstrap(
+                this, epoch, epoch.ids()) // against lone witnesses of many hosts
             && !witness.hasAccepted());
   }
 
@@ -329,6 +357,14 @@ public final class State {
     return copy(copy -> copy.setup = setup.with(changed));
   }
 
+  State with(Claim changed) {
+    return copy(copy -> copy.claim = changed);
+  }
+
+  State with(NodeTableView changed) {
+    return copy(copy -> copy.nodeTable = changed);
+  }
+
   State with(Peers changed) {
     return copy(copy -> copy.peers = changed);
   }
@@ -382,6 +418,8 @@ public final class State {
     State copy = new State(this);
     copy.standing = Standing.MEMBER;
     copy.epoch = next;
+    copy.witnesses = HostLists.voters(next, setup.hosts());
+    copy.claim = claim.generation().equals(next.generation()) ? claim : Claim.of(next.generation());
     copy.announced = next.members();
     copy.peers = peers.enrolling(next, mono());
     copy.acceptingMembers = acceptingMembers.enrolling(next, mono());
@@ -401,13 +439,26 @@ public final class State {
    * @param round the last one of which this node knows
    */
   public State remembering(long round) {
+    return remembering(round, 0);
+  }
+
+  /** The same, and a new cluster skips a margin of further rounds. A running cluster admits this node in any round after the stored one. */
+  public State remembering(long stored, long margin) {
+    long round = stored + margin;
     Epoch next = new Epoch(round + 1, NodeId.LOWEST);
     return copy(copy -> {
       copy.remembers = true;
+      copy.storedRound = stored;
       copy.proposer = proposer.knowing(round);
       copy.witness =
           witness.promising(next, false, Set.of()); // against rounds that a disk tells of
     });
+  }
+
+  /** Whether only the margin of {@link #remembering}, and no vote, stands against an epoch. */
+  boolean isWithinMargin(Epoch next) {
+    return witness.acceptor().promised().leader().equals(NodeId.LOWEST)
+        && next.round() > storedRound;
   }
 
   /** The next life: it knows the addresses it found, who seeks, the greatest round, and whether there is something to remember. */

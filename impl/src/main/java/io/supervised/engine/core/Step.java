@@ -11,6 +11,10 @@ public record Step(State state, List<Effect> effects) {
     effects = List.copyOf(effects);
   }
 
+  static Step of(State state) {
+    return new Step(state, List.of());
+  }
+
   static Step of(State state, Effect... effects) {
     return new Step(state, List.of(effects));
   }
@@ -20,6 +24,9 @@ public record Step(State state, List<Effect> effects) {
     Step next = rule.apply(state);
     if (effects.isEmpty()) {
       return next;
+    }
+    if (next.effects.isEmpty()) {
+      return new Step(next.state, effects);
     }
     List<Effect> all = new ArrayList<>(effects);
     all.addAll(next.effects);

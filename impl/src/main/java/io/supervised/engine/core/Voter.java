@@ -17,6 +17,10 @@ final class Voter {
 
   static Step prepared(State state, NodeId from, Prepare asked) {
     Witness witness = state.witness();
+    if (state.isElastic() && asked.base().equals(Epoch.NONE) && ClusterBootstrap.isAdrift(state)) {
+      return Epochs.resign(
+          state); // with its own list, it may be unable to tell that a bootstrap has a quorum
+    }
     if (!asked.base().equals(state.base())) {
       return elsewhere(state, from, asked.base());
     }

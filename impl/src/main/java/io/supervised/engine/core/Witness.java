@@ -4,7 +4,6 @@ import io.supervised.engine.core.Message.Promise;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -22,11 +21,11 @@ record Witness(
     boolean swayed,
     long acceptedAt,
     long installedAt,
-    Map<NodeId, Long> granted,
+    NodeTimes granted,
     Set<NodeId> refused) {
 
   static Witness of(Epoch base, long now) {
-    return new Witness(Acceptor.of(base), false, now, now, Map.of(), Set.of());
+    return new Witness(Acceptor.of(base), false, now, now, NodeTimes.NONE, Set.of());
   }
 
   boolean hasAccepted() {
@@ -43,15 +42,9 @@ record Witness(
   }
 
   Witness granting(NodeId member, long now) {
-    SortedMap<NodeId, Long> changed = new TreeMap<>(granted);
-    changed.put(member, now);
+
     return new Witness(
-        acceptor,
-        swayed,
-        acceptedAt,
-        installedAt,
-        Collections.unmodifiableSortedMap(changed),
-        refused);
+        acceptor, swayed, acceptedAt, installedAt, granted.with(member, now), refused);
   }
 
   Witness promising(Epoch ballot, boolean another, Set<NodeId> suspects) {

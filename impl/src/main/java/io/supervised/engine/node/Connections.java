@@ -3,16 +3,18 @@ package io.supervised.engine.node;
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
+import io.supervised.engine.peer.MembershipLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.peer.PeerNetwork;
 import io.supervised.engine.peer.PeerOptions;
+import io.supervised.engine.tiebreak.NodeRegistration;
 import io.supervised.engine.tls.Sockets;
 import io.supervised.engine.tls.TlsSockets;
 import java.io.IOException;
@@ -26,13 +28,15 @@ import java.util.function.Supplier;
  *
  * @param self how this node presents itself
  * @param departures what the network tells of how others go
+ * @param registration present with database discovery
  */
 record Connections(
     NodePorts place,
     PeerNetwork network,
     Cluster cluster,
     Member self,
-    DepartureTracker departures) {
+    DepartureTracker departures,
+    Optional<NodeRegistration> registration) {
 
   /** Opens all of it; when it throws, nothing is left open. */
   static Connections open(NodePlan plan, EventLoop loop, Supplier<Time> clock) {
@@ -71,12 +75,23 @@ record Connections(
         sockets,
         options.discovery().changes()
             ? Optional.of(options.discovery()::addresses)
-            : Optional.empty());
+            : Optional.empty(),
+        ProtocolSetup.hasElasticList(configuration));
+    if (ProtocolSetup.isUnlisted(configuration)) {
+      MembershipLog.LOG.unlisted(place);
+    }
     DepartureTracker departures = new DepartureTracker();
     PeerNetwork network = listen(peers, place, id, new InputFeed(loop, cluster, departures));
+    Optional<NodeRegistration> registration =
+        options.discovery() instanceof DatabaseDiscovery database
+            ? Optional.of(
+                new NodeRegistration(database, loop::post, peers.threadPrefix() + "registration"))
+            : Optional.empty();
     try {
+      registration.ifPresent(own -> own.open(id, options.startTimeout()));
       cluster.connect(place, places(options.discovery(), network), name, sockets);
     } catch (RuntimeException failed) {
+      registration.ifPresent(NodeRegistration::close);
       network.close();
       throw failed;
     }
@@ -86,9 +101,8 @@ record Connections(
         place.life(),
         cluster.data(),
         ProtocolSetup.settings(configuration, cluster.registry()),
-        FormatLevels.announce(
-            plan.placement().labels(), configuration.ownership().formatLevel()));
-    return new Connections(place, network, cluster, self, departures);
+        ProtocolSetup.labels(plan));
+    return new Connections(place, network, cluster, self, departures, registration);
   }
 
   /** Data grids that know different parts of each other would begin as several, and take long to become one. */
@@ -109,6 +123,7 @@ record Connections(
   /** Closes the data grid, then the network, and so the life socket last. */
   void close() {
     cluster.close();
+    registration.ifPresent(NodeRegistration::close);
     network.close();
   }
 }

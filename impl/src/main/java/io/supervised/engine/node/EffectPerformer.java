@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.Effect.CloseSegment;
@@ -14,9 +15,11 @@ import io.supervised.engine.core.Effect.Reach;
 import io.supervised.engine.core.Effect.Refused;
 import io.supervised.engine.core.Effect.RetryAfter;
 import io.supervised.engine.core.Effect.Send;
+import io.supervised.engine.core.HostLists;
 import io.supervised.engine.core.Input.RetryDue;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.State;
 import io.supervised.engine.event.Departure;
 import io.supervised.engine.event.EventDispatcher;
 import io.supervised.engine.event.SupervisorListener;
@@ -26,9 +29,11 @@ import io.supervised.engine.log.ProblemLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.peer.PeerNetwork;
 import io.supervised.engine.recovery.PartitionSnapshot;
+import io.supervised.engine.tiebreak.NodeRegistration;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -53,6 +58,7 @@ final class EffectPerformer implements Consumer<Effect> {
   record Instruments(
       PeerNetwork network,
       TieBreakerClient tieBreaker,
+      Optional<NodeRegistration> registration,
       LeaseGate gate,
       SegmentHost segments,
       Timer timer,
@@ -102,6 +108,8 @@ final class EffectPerformer implements Consumer<Effect> {
       EngineLog.LOG.leftOut(nodeName);
       with.absence().leftOut();
       with.network().become(life.self());
+    } else if (effect instanceof Effect.Heartbeat heartbeat) {
+      with.registration().ifPresent(own -> own.send(heartbeat));
     } else if (effect instanceof Reach reach) {
       with.network().reach(reach.addresses());
     } else if (effect instanceof Refused refused) {
@@ -135,6 +143,8 @@ final class EffectPerformer implements Consumer<Effect> {
         .come()
         .forEach(member -> with.events().ofNode(listener -> listener.nodeUp(member.asNode())));
     change.come().forEach(with.problems()::joined);
+    with.problems().listsChanged(HostLists.inForce(loop.state()), change.members());
+    with.network().expectSilence(idlePeers(loop.state()));
     if (loop.state().leads()) {
       with.events().ofNode(SupervisorListener::leads);
     }
@@ -142,6 +152,16 @@ final class EffectPerformer implements Consumer<Effect> {
       EngineLog.LOG.membersChanged(
           nodes(change.members()), nodes(change.gone()), nodes(change.come()));
     }
+  }
+
+  /** Heartbeats flow only to and from voters. */
+  private static Set<Address> idlePeers(State state) {
+    return state.isWitness(state.self().id())
+        ? Set.of()
+        : state.members().stream()
+            .filter(member -> !state.isWitness(member.id()))
+            .map(Member::address)
+            .collect(Collectors.toSet());
   }
 
   /** The first quorum of a node is nothing to tell of: it has just joined. */

@@ -104,7 +104,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
   }
 
   private Duration timeout() {
-    return configuration.cluster().startTimeout();
+    return configuration.cluster().startTimeout().plus(ProtocolSetup.bootstrapDelay(configuration));
   }
 
   private static StartupException interrupted() {

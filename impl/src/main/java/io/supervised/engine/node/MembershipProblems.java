@@ -2,9 +2,11 @@ package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.core.Address;
+import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.event.Departure;
 import io.supervised.engine.log.ProblemLog;
+import io.supervised.engine.peer.MembershipLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
 import io.supervised.event.QuorumEvent;
@@ -28,10 +30,11 @@ final class MembershipProblems {
 
   private static final Duration FORGET_AFTER = Duration.ofDays(1);
 
-  private final List<Address> listed;
+  private List<Address> listed;
   private final Supplier<Instant> clock;
   private final Map<Address, Vacancy> vacancies = new LinkedHashMap<>();
   private Optional<Problem> noQuorum = Optional.empty();
+  private Optional<Problem> listChange = Optional.empty();
 
   private record Vacancy(String description, Instant since) {}
 
@@ -43,12 +46,11 @@ final class MembershipProblems {
   MembershipProblems(List<Address> listed, Supplier<Instant> clock) {
     this.listed = listed;
     this.clock = clock;
-    listed.forEach(
-        host -> vacancies.put(host, new Vacancy(NodePorts.of(host).toString(), clock.get())));
+    listed.forEach(this::expect);
   }
 
   synchronized void gone(Member member, Departure how) {
-    if (how != Departure.LEFT || listed.contains(member.address())) {
+    if (listed.isEmpty() ? how != Departure.LEFT : listed.contains(member.address())) {
       vacancies.put(
           member.address(),
           new Vacancy("'" + member.name() + "' at " + NodePorts.of(member.address()), clock.get()));
@@ -59,6 +61,27 @@ final class MembershipProblems {
     if (vacancies.remove(member.address()) == null && listed.isEmpty()) {
       vacancies.keySet().stream().findFirst().ifPresent(vacancies::remove);
     }
+  }
+
+  /** Follows the cluster's current list, which can differ from this node's. */
+  synchronized void listsChanged(List<HostList> lists, List<Member> members) {
+    if (lists.isEmpty()) {
+      return;
+    }
+    listed = lists.get(0).addresses();
+    vacancies.keySet().retainAll(listed);
+    listed.forEach(this::expect);
+    members.forEach(member -> vacancies.remove(member.address()));
+    Instant since = listChange.map(Problem::since).orElseGet(clock);
+    listChange = lists.stream()
+        .skip(1)
+        .findFirst()
+        .map(pending -> new Problem(
+            "hosts-changing", MembershipLog.LOG.listChanging(lists.get(0), pending), 1, since));
+  }
+
+  private void expect(Address host) {
+    vacancies.putIfAbsent(host, new Vacancy(NodePorts.of(host).toString(), clock.get()));
   }
 
   synchronized void quorumLost(QuorumEvent event) {
@@ -78,6 +101,7 @@ final class MembershipProblems {
     }
     List<Problem> problems = new ArrayList<>();
     noQuorum.ifPresent(problems::add);
+    listChange.ifPresent(problems::add);
     if (!vacancies.isEmpty()) {
       String nodes =
           vacancies.values().stream().map(Vacancy::description).collect(Collectors.joining(", "));

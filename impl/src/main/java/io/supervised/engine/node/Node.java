@@ -228,6 +228,7 @@ public final class Node {
     return new EffectPerformer.Instruments(
         parts.open.network(),
         parts.tieBreaker,
+        parts.open.registration(),
         parts.gate,
         parts.segments,
         parts.timer,

@@ -12,6 +12,7 @@ import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.problem.ProblemList;
 import io.supervised.engine.rollout.UnclaimedStates;
+import io.supervised.engine.tiebreak.NodeRegistration;
 import io.supervised.engine.tls.CertificateMonitor;
 import io.supervised.engine.tls.ReloadingContext;
 import io.supervised.engine.tls.TlsSockets;
@@ -84,6 +85,7 @@ public final class NodeMonitor {
   /** Each component that can have problems is listed here. None of them blocks. */
   private List<Problem> localProblems() {
     List<Problem> all = new ArrayList<>(membership.problems());
+    parts.open.registration().flatMap(NodeRegistration::problem).ifPresent(all::add);
     parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
     parts.open.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
     all.addAll(parts.segments.problems());

@@ -2,17 +2,24 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.ClusterSettings;
+import io.supervised.engine.core.FormatLevels;
+import io.supervised.engine.core.HostLists;
 import io.supervised.engine.core.Hosts;
 import io.supervised.engine.core.MoveLimits;
 import io.supervised.engine.core.Setup;
 import io.supervised.engine.core.Timing;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.options.RebalanceOptions;
+import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.MessageCodec;
 import io.supervised.engine.tiebreak.TieBreaker;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** What the configuration means to the protocol. */
 final class ProtocolSetup {
@@ -54,10 +61,48 @@ final class ProtocolSetup {
         registry,
         MessageCodec.VERSION,
         ownership.lease().toMillis(),
-        hosts(configuration).describe(configuration.cluster().discovery().describe()),
+        isUnlisted(configuration)
+            ? ClusterSettings.UNLISTED
+            : hosts(configuration).describe(configuration.cluster().discovery().describe()),
         ownership.tieBreaker().map(TieBreaker::kind).orElse("none"),
         ownership.available() ? "available" : "safe",
         configuration.placement().describe());
+  }
+
+  /** Only credentials can tell an unlisted node from a stranger. */
+  static boolean hasElasticList(Configuration configuration) {
+    return configuration.cluster().discovery() instanceof HostsDiscovery
+        && configuration.cluster().credentials().isPresent()
+        && !configuration.ownership().available()
+        && configuration.ownership().formatLevel() > FormatGate.BASELINE;
+  }
+
+  static boolean isUnlisted(Configuration configuration) {
+    return configuration.cluster().discovery() instanceof HostsDiscovery hosts
+        && hosts.isUnlisted();
+  }
+
+  /** The configured labels, and those that announce what the node supports. */
+  static Set<String> labels(NodePlan plan) {
+    Set<String> labels = new TreeSet<>(plan.placement().labels());
+    if (hasElasticList(plan.configuration())) {
+      labels.add(HostLists.ELASTIC);
+    }
+    return FormatLevels.announce(labels, plan.configuration().ownership().formatLevel());
+  }
+
+  /** How long a bootstrap may have to wait for the claims and leases of a previous cluster. */
+  static Duration bootstrapDelay(Configuration configuration) {
+    Duration claims = outageTolerance(configuration.cluster().discovery());
+    return claims.isZero() && !hasElasticList(configuration)
+        ? Duration.ZERO
+        : claims.plus(configuration.ownership().lease().multipliedBy(2));
+  }
+
+  private static Duration outageTolerance(Discovery discovery) {
+    return discovery instanceof DatabaseDiscovery database
+        ? database.outageTolerance()
+        : Duration.ZERO;
   }
 
   private static Hosts hosts(Configuration configuration) {
@@ -67,6 +112,7 @@ final class ProtocolSetup {
         discovery.addresses(),
         ownership.quorum().orElse(discovery.defaultQuorum()),
         ownership.patience().toMillis(),
-        discovery.changes());
+        discovery.changes(),
+        outageTolerance(discovery).toMillis());
   }
 }

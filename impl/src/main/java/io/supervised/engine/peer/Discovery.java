@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Where the nodes of a cluster can be. */
-public sealed interface Discovery permits LocalDiscovery, HostsDiscovery, DnsDiscovery {
+public sealed interface Discovery
+    permits LocalDiscovery, HostsDiscovery, DnsDiscovery, DatabaseDiscovery {
 
-  /** All places at which nodes can be, this node's among them. */
+  /** All places at which nodes can be, including this node's unless it is unlisted. */
   List<NodePorts> places();
 
   /** What is done once this node has its place, while no other node of this machine looks for one. */

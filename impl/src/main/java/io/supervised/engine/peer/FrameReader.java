@@ -6,6 +6,7 @@ import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.EpochRecord.Enrolled;
 import io.supervised.engine.core.GrantId;
+import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Message.Rival;
 import io.supervised.engine.core.NodeId;
@@ -104,11 +105,20 @@ final class FrameReader {
 
   EpochRecord record() throws IOException {
     Epoch epoch = epoch();
+    int first = in.readInt();
+    boolean elastic = first == FrameWriter.ELASTIC_RECORD;
+    List<HostList> lists = elastic ? list(this::hostList) : List.of();
+    Epoch generation = elastic ? epoch() : Epoch.NONE;
     Map<NodeId, Enrolled> enrolled = new LinkedHashMap<>();
-    for (Enrolled each : list(this::enrolled)) {
+    for (int left = elastic ? count() : checked(first); left > 0; left--) {
+      Enrolled each = enrolled();
       enrolled.put(each.member().id(), each);
     }
-    return new EpochRecord(epoch, enrolled, byNode(this::address));
+    return new EpochRecord(epoch, enrolled, byNode(this::address), lists, generation);
+  }
+
+  private HostList hostList() throws IOException {
+    return HostList.parse(text()).orElseThrow(() -> new IOException("a malformed host list"));
   }
 
   private Enrolled enrolled() throws IOException {
@@ -158,7 +168,10 @@ final class FrameReader {
   }
 
   private int count() throws IOException {
-    int count = in.readInt();
+    return checked(in.readInt());
+  }
+
+  private int checked(int count) throws IOException {
     if (count < 0 || count > length) {
       throw new IOException("a count of " + count + " in a frame of " + length + " bytes");
     }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Writes what messages are made of; {@link FrameReader} is its mirror. */
 final class FrameWriter extends DataOutputStream {
 
+  /** Precedes the fields of format level 2, where level 1 has the number of members. */
+  static final int ELASTIC_RECORD = -2;
+
   FrameWriter(OutputStream out) {
     super(out);
   }
@@ -85,6 +88,11 @@ final class FrameWriter extends DataOutputStream {
 
   void record(EpochRecord record) throws IOException {
     epoch(record.epoch());
+    if (!record.hostLists().isEmpty() || !record.generation().equals(Epoch.NONE)) {
+      writeInt(ELASTIC_RECORD);
+      list(record.hostLists(), hosts -> writeUTF(hosts.text()));
+      epoch(record.generation());
+    }
     list(record.enrolled().values(), this::enrolled);
     byNode(record.ghosts(), this::address);
   }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * Nodes at listed places, one at each.
  *
- * @param self the place of this node, one of the list
+ * @param self the place of this node, which is not in the list if the node is unlisted
  */
 public record HostsDiscovery(NodePorts self, List<NodePorts> places) implements Discovery {
 
@@ -18,6 +18,10 @@ public record HostsDiscovery(NodePorts self, List<NodePorts> places) implements 
 
   public HostsDiscovery {
     places = List.copyOf(places);
+  }
+
+  public boolean isUnlisted() {
+    return !places.contains(self);
   }
 
   @Override

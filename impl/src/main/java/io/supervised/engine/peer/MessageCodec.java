@@ -67,7 +67,8 @@ public final class MessageCodec {
   private static final int DRAIN = 21;
   private static final int REBALANCE = 22;
   private static final int NEIGHBOURS = 23;
-  private static final int LAST = NEIGHBOURS;
+  private static final int RENEWED_WITH_CLAIM = 24;
+  private static final int LAST = RENEWED_WITH_CLAIM;
 
   private MessageCodec() {}
 
@@ -142,6 +143,10 @@ public final class MessageCodec {
       out.writeByte(RENEWED);
       out.epoch(renewed.epoch());
       out.writeLong(renewed.number());
+    } else if (message instanceof Message.RenewedWithClaim claimed) {
+      out.writeByte(RENEWED_WITH_CLAIM);
+      out.epoch(claimed.renewed().epoch());
+      out.writeLong(claimed.renewed().number());
     } else if (message instanceof Seek seek) {
       out.writeByte(SEEK);
       out.member(seek.member());
@@ -261,6 +266,7 @@ public final class MessageCodec {
       case COMMIT -> new Commit(in.record());
       case RENEW -> new Renew(in.epoch(), in.number(), in.flag(), in.number(), in.flag());
       case RENEWED -> new Renewed(in.epoch(), in.number());
+      case RENEWED_WITH_CLAIM -> new Message.RenewedWithClaim(new Renewed(in.epoch(), in.number()));
       case REPORT -> new Report(in.epoch(), in.bySegment(in::grant), in.flag());
       case GRANT -> new Grant(in.epoch(), in.bySegment(in::number));
       case HELD -> new Held(in.epoch(), in.bySegment(in::grant));

@@ -13,7 +13,7 @@ public record NodePorts(String host, int port) {
   public static final int DETECTOR_OFFSET = 100;
 
   /** How far above its own port a node has its life socket. */
-  public static final int LIFE_OFFSET = 200;
+  public static final int LIFE_OFFSET = Address.LIFE_OFFSET;
 
   /** The node whose life socket is there. */
   public static NodePorts of(Address life) {

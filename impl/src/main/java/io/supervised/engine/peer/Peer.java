@@ -252,12 +252,12 @@ final class Peer {
   }
 
   /** Dials if it is time to. */
-  void lookAround(boolean searching) {
+  void lookAround(boolean searching, boolean idle) {
     long now = System.nanoTime();
     boolean due;
     synchronized (this) {
       due = TimeUnit.NANOSECONDS.toMillis(now - lastAttempt) >= pauseMillis(searching)
-          && (line == null || doubt.isJustified(now));
+          && (line == null || ((searching || !idle) && doubt.isJustified(now)));
     }
     if (due) {
       dial();
@@ -286,8 +286,9 @@ final class Peer {
   /** Gives the address up if nobody has answered there for a while. */
   boolean closeIfLost() {
     synchronized (this) {
-      long silent = System.nanoTime() - (line == null ? lastConnected : System.nanoTime());
-      if (silent < LOST_NANOS) {
+      boolean answers = line != null
+          && (last != ConnectAttempt.Outcome.SILENT || !doubt.isJustified(System.nanoTime()));
+      if (answers || System.nanoTime() - lastConnected < LOST_NANOS) {
         return false;
       }
     }

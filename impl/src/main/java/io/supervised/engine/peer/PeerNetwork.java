@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * The connections of a node to all others: each keeps one to every other for what it has to say, and is told at once when
@@ -51,6 +53,7 @@ public final class PeerNetwork implements AutoCloseable {
   private volatile NodeId self;
   private volatile boolean searching = true;
   private volatile boolean silent;
+  private volatile Set<Address> idle = Set.of();
   private volatile boolean closed;
 
   /**
@@ -104,7 +107,7 @@ public final class PeerNetwork implements AutoCloseable {
     life.open();
     peers.values().forEach(Peer::dial);
     every(options.searchMillis(), this::lookAround);
-    if (options.lookup().isPresent()) {
+    if (options.learnsAddresses()) {
       dial(this::lookUp);
       every(LOOK_UP_MILLIS, () -> dial(this::lookUp));
     }
@@ -146,9 +149,11 @@ public final class PeerNetwork implements AutoCloseable {
   private void lookUp() {
     if (lookingUp.compareAndSet(false, true)) {
       try {
-        List<Address> present = options.lookup().orElseThrow().get();
+        List<Address> present = options.lookup().map(Supplier::get).orElse(options.addresses());
         reach(present);
-        if (peers.entrySet().removeIf(each -> isGone(each.getKey(), each.getValue(), present))) {
+        // without quorum, a silent address may be the only way back to the cluster
+        if (!searching
+            && peers.entrySet().removeIf(each -> isGone(each.getKey(), each.getValue(), present))) {
           tellWhere();
         }
       } finally {
@@ -158,8 +163,8 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /** The DNS may forget a node that lives; then there is a connection to it. */
-  private static boolean isGone(Address address, Peer peer, List<Address> present) {
-    return !present.contains(address) && peer.closeIfLost();
+  private boolean isGone(Address address, Peer peer, List<Address> present) {
+    return !present.contains(address) && !idle.contains(address) && peer.closeIfLost();
   }
 
   private List<Address> whereNodesAre() {
@@ -168,7 +173,8 @@ public final class PeerNetwork implements AutoCloseable {
     return known;
   }
 
-  private void tellWhere() {
+  /** Synchronized, so that an older list never follows a newer one. */
+  private synchronized void tellWhere() {
     events.found(whereNodesAre());
   }
 
@@ -176,7 +182,7 @@ public final class PeerNetwork implements AutoCloseable {
   private void lookAround() {
     for (Map.Entry<Address, Peer> each : peers.entrySet()) {
       try {
-        each.getValue().lookAround(searching);
+        each.getValue().lookAround(searching, idle.contains(each.getKey()));
       } catch (RuntimeException | Error failed) {
         PeerLog.LOG.dialFailed(each.getKey(), failed);
       }
@@ -191,6 +197,11 @@ public final class PeerNetwork implements AutoCloseable {
   /** Whether to try vacant addresses often, as a node does that looks for a cluster. */
   public void search(boolean often) {
     searching = often;
+  }
+
+  /** These members exchange no heartbeats with this node, so their silence is no reason to reconnect. */
+  public void expectSilence(Set<Address> members) {
+    idle = Set.copyOf(members);
   }
 
   /** This node has begun another life: all connections are made anew, and so everybody hears of it. */
@@ -234,7 +245,7 @@ public final class PeerNetwork implements AutoCloseable {
     @Override
     public void came(Hello visitor, Socket socket) {
       options.sockets().peer(socket).ifPresent(name -> proved(visitor, name));
-      if (options.lookup().isPresent()) {
+      if (options.learnsAddresses()) {
         reach(List.of(visitor.address()));
       }
       Peer peer = peers.get(visitor.address());

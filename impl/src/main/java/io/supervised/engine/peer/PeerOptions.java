@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param threadPrefix of the names of threads
  * @param sockets by which nodes speak to each other
  * @param lookup finds the addresses again, if they come and go; may wait
+ * @param admitsUnlisted whether nodes may be at other addresses than those of a fixed list
  */
 public record PeerOptions(
     String cluster,
@@ -31,7 +32,8 @@ public record PeerOptions(
     Supplier<Time> clock,
     String threadPrefix,
     Sockets sockets,
-    Optional<Supplier<List<Address>>> lookup) {
+    Optional<Supplier<List<Address>>> lookup,
+    boolean admitsUnlisted) {
 
   public PeerOptions {
     addresses = List.copyOf(addresses);
@@ -44,6 +46,10 @@ public record PeerOptions(
   boolean isOneMachine() {
     return lookup.isEmpty()
         && addresses.stream().allMatch(address -> address.host().equals(self.host()));
+  }
+
+  boolean learnsAddresses() {
+    return admitsUnlisted || lookup.isPresent();
   }
 
   /** How long to wait for a connection and for its first answer. */

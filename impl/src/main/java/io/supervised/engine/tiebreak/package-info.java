@@ -1,4 +1,4 @@
-/** A third opinion for two equal halves of a cluster that can't see each other: a voter outside both. */
+/** Arbitration through the application's database: the tie-breaker between equal partitions, and the table of nodes. */
 @NullMarked
 package io.supervised.engine.tiebreak;
 

@@ -87,7 +87,7 @@ final class Campaign {
   /** The first violation in schedules of a family, or the empty string. For use across class loaders. */
   static String firstViolation(String family, long first, long count) {
     Family of = Family.valueOf(family);
-    Result result = new Campaign(seed -> Plan.of(seed, of), first, count, 1).run(2);
+    Result result = new Campaign(seed -> Plan.of(seed, of), first, count, 1).run(1);
     return result.violations().isEmpty() ? "" : result.violations().get(0);
   }
 
@@ -137,12 +137,15 @@ final class Campaign {
 
   /**
    * From the command line: {@code first-seed count} runs a campaign and prints what it found; {@code seed} alone shrinks that
-   * schedule if it fails, and prints every event of it.
+   * schedule if it fails, and prints every event of it. {@code -Dfamily} selects one family, or with {@code ELASTIC} all that change the membership.
    */
   public static void main(String[] arguments) {
     String family = System.getProperty("family", "");
-    LongFunction<Plan> plans =
-        seed -> family.isEmpty() ? Plan.of(seed) : Plan.of(seed, Family.valueOf(family));
+    LongFunction<Plan> plans = seed -> switch (family) {
+      case "" -> Plan.of(seed);
+      case "ELASTIC" -> ElasticPlans.plan(seed);
+      default -> Plan.of(seed, Family.valueOf(family));
+    };
     long first = Long.parseLong(arguments[0]);
     if (arguments.length == 1) {
       Plan plan = plans.apply(first);

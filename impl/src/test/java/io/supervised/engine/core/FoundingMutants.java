@@ -23,23 +23,22 @@ final class FoundingMutants {
       without("clusters of anybody", "S2 S4 L1"),
       without("clusters beside old leases", "S2 S4").foundBy(FOUNDING),
       without("clusters that nobody has heard of", "S2 S4").foundBy(PODS),
-      without("stale vacancies", "S2 S4").foundBy(FOUNDING).from(11_700),
+      without("stale vacancies", "S2 S4").foundBy(FOUNDING),
       without("rounds of a former cluster", "S4"),
-      without("forgetting what the silent know", "S1 S3").foundBy(REFOUNDING).from(600),
+      without("forgetting what the silent know", "S1 S3").foundBy(REFOUNDING),
       always("forgetting what is on another disk", "S3 S4").foundBy(STORED),
       without("rounds that a disk tells of", "S3 S4").foundBy(STORED),
-      without("beginning with nothing", "S1 S3").foundBy(REFOUNDING).from(1_800),
+      without("beginning with nothing", "S1 S3").foundBy(REFOUNDING),
       instead("voters younger than the ballot", "0", "S4")
           .and(never("ballots on old news", "S4"))
-          .foundBy(FOUNDING)
-          .from(100_800),
+          .foundBy(FOUNDING),
 
       // ---- coming in, and coming together
       without("being refused for its own name", "AWAY"),
-      never("founders in a former cluster", "S2 S4").foundBy(FOUNDING).from(1_113_800),
-      without("going over to the dead", "L1").foundBy(AVAILABLE).from(41_400),
-      without("epochs for nobody", "L1").foundBy(JOINERS).from(259_000),
-      never("parts that never meet", "L1").foundBy(AVAILABLE).from(460_800),
+      never("founders in a former cluster", "S2 S4").foundBy(FOUNDING),
+      without("going over to the dead", "L1").foundBy(AVAILABLE),
+      without("epochs for nobody", "L1").foundBy(JOINERS),
+      never("parts that never meet", "L1").foundBy(AVAILABLE),
       instead("hidden lapses", "$1", "L1").foundBy(FOUNDING),
       instead("ballots in vain", "$1.of($2)", "L1").foundBy(FOUNDING));
 }

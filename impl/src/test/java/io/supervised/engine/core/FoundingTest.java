@@ -43,7 +43,7 @@ class FoundingTest {
     World world = new World(
         new Plan(0, Family.REFOUNDING, 3, 2, false, false, SLOW, Adversary.NONE, List.of()), null);
     world.boot(0);
-    State joiner = world.living().iterator().next().state().remembering(41);
+    State joiner = world.living().iterator().next().state().remembering(41, 10_000);
     Epoch next = new Epoch(42, new NodeId(new UUID(leader, 7)));
     EpochRecord admitting = EpochRecord.of(
         next, List.of(new EpochRecord.Enrolled(joiner.self(), next, false)), Map.of());

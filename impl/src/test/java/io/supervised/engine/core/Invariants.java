@@ -64,6 +64,17 @@ final class Invariants {
     return one.state().base() + " and " + other.state().base();
   }
 
+  /** L3: a database outage evicts nobody, and a short one stops nothing. */
+  void disturbed(SimulatedProcess at, boolean evicted) {
+    if (world.plan.family() == Plan.Family.OUTAGE
+        && (evicted
+            || world.plan.faults().stream()
+                .allMatch(outage ->
+                    outage.duration() < SimulatedDatabase.TOLERANCE - World.TIMING.lease()))) {
+      throw new Violation("L3", at + (evicted ? " is evicted" : " loses its lease"));
+    }
+  }
+
   /** S9. */
   void membersChanged(SimulatedProcess at, MembersChanged change) {
     change.gone().forEach(gone -> {
@@ -87,14 +98,14 @@ final class Invariants {
   String whatIsMissing() {
     Epoch epoch = null;
     List<SimulatedProcess> nodes = world.living();
-    if (nodes.size() < world.plan.nodes()) {
+    if (nodes.size() < world.nodes()) {
       return "a node";
     }
     for (SimulatedProcess process : nodes) {
       if (epoch == null) {
         epoch = process.state().base();
       }
-      if (!process.state().isIn(epoch) || process.state().members().size() != world.plan.nodes()) {
+      if (!process.state().isIn(epoch) || process.state().members().size() != world.nodes()) {
         return "agreement: " + process + " is in " + process.state().base() + " of "
             + process.state().members().size();
       }

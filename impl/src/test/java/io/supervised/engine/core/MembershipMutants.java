@@ -30,19 +30,19 @@ final class MembershipMutants {
       without("lone witnesses of many hosts", "S2 S4"),
       without("leases beside the next epoch", "S2 S4").foundBy(STRAGGLERS),
       without("leases for suspects", "S2 S4"),
-      always("witnesses that are alone no more", "S2 S4").foundBy(JOINERS).from(900),
+      always("witnesses that are alone no more", "S2 S4").foundBy(JOINERS),
 
       // ---- the agreement on the next epoch
       instead("two records on one base", "$1.filter(accepted -> false)", "S2 S4"),
-      instead("outdated proposals", "$1.min($2)", "S2 S4").from(600),
-      always("broken promises", "S2 S4").from(600),
+      instead("outdated proposals", "$1.min($2)", "S2 S4"),
+      always("broken promises", "S2 S4"),
       always("records that are not decided", "S2 S4"),
       instead("rounds used twice", "0", "S2 S4 L1"),
       instead("decisions of a minority", "$1 > 1", "S2 S4"),
       without("decisions against the silent", "S2 S4"),
       without("decisions of both halves", "S2 S4").foundBy(TIES),
       instead("forgotten votes", "$1.promising(asked.ballot())", "S2 S4").foundBy(TIES),
-      without("survivors without a lease", "S2 S4").from(13_200),
+      without("survivors without a lease", "S2 S4"),
       without("survivors bound to another", "S2 S4").foundBy(SWAYED_SURVIVOR),
       never("witnesses missing without proof", "S2 S4 L1").foundBy(SWAYED_SURVIVOR),
 
@@ -50,11 +50,9 @@ final class MembershipMutants {
       without("suspects with a lease", "S2 S4"),
       instead("suspects with a lease from others", "$1 >= 2", "S2 S4"),
       always("silence taken for death", "S2 S4"),
-      without("members that were left out in between", "S2 S4")
-          .foundBy(FOUNDING)
-          .from(16_100),
-      without("two lives at once", "S2 S4").from(34_850),
-      never("growth without a quorum", "S2 S4").foundBy(FOUNDING).from(66_150),
+      without("members that were left out in between", "S2 S4").foundBy(FOUNDING),
+      without("two lives at once", "S2 S4"),
+      never("growth without a quorum", "S2 S4").foundBy(FOUNDING),
       never("refusals from before", "S2 S4").foundBy(FOUNDING),
-      without("ghosts that are back", "L1").foundBy(REGISTRY).from(1_355_143));
+      without("ghosts that are back", "L1").foundBy(REGISTRY));
 }

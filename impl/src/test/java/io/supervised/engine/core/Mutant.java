@@ -10,9 +10,9 @@ import java.util.TreeMap;
  * @param rules what stands in the place of each {@link Rule}, by what the rule is against
  * @param breaks what may break, as the simulator calls it
  * @param family the schedules that are to find it
- * @param first the seed to begin with: 0, or not far before one that finds it, where that is a long way off
+ *
  */
-record Mutant(Map<String, String> rules, String breaks, Family family, long first) {
+record Mutant(Map<String, String> rules, String breaks, Family family) {
 
   /** Without the rule: as if its statement, its link of a chain of calls, or its part of a condition were not there. */
   static Mutant without(String rule, String breaks) {
@@ -31,22 +31,18 @@ record Mutant(Map<String, String> rules, String breaks, Family family, long firs
 
   /** With other code, made of the {@linkplain Rule#parts parts} of the rule where that is enough. */
   static Mutant instead(String rule, String code, String breaks) {
-    return new Mutant(Map.of(rule, code), breaks, Family.ANY, 0);
+    return new Mutant(Map.of(rule, code), breaks, Family.ANY);
   }
 
   Mutant foundBy(Family other) {
-    return new Mutant(rules, breaks, other, first);
-  }
-
-  Mutant from(long seed) {
-    return new Mutant(rules, breaks, family, seed);
+    return new Mutant(rules, breaks, other);
   }
 
   /** With another rule broken too, which would hide it. */
   Mutant and(Mutant other) {
     Map<String, String> both = new TreeMap<>(rules);
     both.putAll(other.rules);
-    return new Mutant(both, breaks, family, first);
+    return new Mutant(both, breaks, family);
   }
 
   @Override

@@ -1,9 +1,12 @@
 package io.supervised.engine.core;
 
+import io.supervised.Token;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,8 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles the files of the protocol in which a {@link Rule} is broken, and runs the simulator against these and the others as they
@@ -26,15 +32,16 @@ final class MutantLab {
   private static final String PACKAGE = "io.supervised.engine.core.";
   static final Path SOURCES = Path.of("src", "main", "java", "io", "supervised", "engine", "core");
 
-  private final Path folder;
+  private final List<Rule> rules;
 
-  MutantLab(Path folder) {
-    this.folder = folder;
+  MutantLab() throws IOException {
+    this.rules = Rule.in(SOURCES);
   }
 
   /** Runs so many schedules at most until one fails; what it found, or the empty string. */
-  String hunt(Mutant mutant, long most) throws IOException, ReflectiveOperationException {
-    Path classes = compile(mutant);
+  String hunt(Mutant mutant, long first, long most, Path folder)
+      throws IOException, ReflectiveOperationException {
+    Path classes = compile(mutant, folder);
     URL[] places = {url(classes), placeOf(Protocol.class), placeOf(MutantLab.class)};
     try (Loader loader = new Loader(places)) {
       if (ReplicaMutants.ALL.contains(mutant)) {
@@ -42,27 +49,22 @@ final class MutantLab {
             .loadClass(PACKAGE + "ReplicaWorld")
             .getDeclaredMethod("firstViolation", long.class, long.class);
         replicas.setAccessible(true);
-        return (String) replicas.invoke(null, mutant.first(), most);
+        return (String) replicas.invoke(null, first, most);
       }
       Method hunt = loader
           .loadClass(PACKAGE + "Campaign")
           .getDeclaredMethod("firstViolation", String.class, long.class, long.class);
       hunt.setAccessible(true);
-      return (String) hunt.invoke(null, mutant.family().name(), mutant.first(), most);
+      return (String) hunt.invoke(null, mutant.family().name(), first, most);
     } catch (InvocationTargetException failed) {
       throw new IllegalStateException(mutant.toString(), failed.getCause());
     }
   }
 
-  private Path compile(Mutant mutant) throws IOException {
+  private Path compile(Mutant mutant, Path folder) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
-    List<String> arguments = new ArrayList<>(List.of(
-        "-nowarn",
-        "-proc:none",
-        "-d",
-        classes.toString(),
-        "-cp",
-        System.getProperty("java.class.path")));
+    List<String> arguments = new ArrayList<>(
+        List.of("-nowarn", "-proc:none", "-d", classes.toString(), "-cp", classPath()));
     for (var file : sources(mutant).entrySet()) {
       Path copy = folder.resolve(file.getKey().getFileName());
       arguments.add(Files.writeString(copy, file.getValue()).toString());
@@ -76,10 +78,10 @@ final class MutantLab {
   }
 
   /** The files in which a rule is broken, as they are then. */
-  private static Map<Path, String> sources(Mutant mutant) throws IOException {
+  private Map<Path, String> sources(Mutant mutant) throws IOException {
     Map<Path, String> sources = new HashMap<>();
     Set<String> missing = new TreeSet<>(mutant.rules().keySet());
-    for (Rule rule : Rule.in(SOURCES)) {
+    for (Rule rule : rules) {
       String code = mutant.rules().get(rule.against());
       if (code != null) {
         missing.remove(rule.against());
@@ -92,6 +94,13 @@ final class MutantLab {
       throw new IllegalStateException("no rule is marked against " + missing);
     }
     return sources;
+  }
+
+  /** Only what the protocol needs, since the compiler opens every jar for every mutant. */
+  private static String classPath() {
+    return Stream.of(Protocol.class, Token.class, Nullable.class)
+        .map(type -> Path.of(URI.create(placeOf(type).toString())).toString())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   private static URL placeOf(Class<?> type) {

@@ -9,7 +9,11 @@ final class Mutants {
   private Mutants() {}
 
   static final List<Mutant> ALL = Stream.of(
-          MembershipMutants.ALL, FoundingMutants.ALL, SegmentMutants.ALL, ReplicaMutants.ALL)
+          MembershipMutants.ALL,
+          FoundingMutants.ALL,
+          SegmentMutants.ALL,
+          ElasticMutants.ALL,
+          ReplicaMutants.ALL)
       .flatMap(List::stream)
       .toList();
 }

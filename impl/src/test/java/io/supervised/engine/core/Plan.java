@@ -61,7 +61,12 @@ record Plan(
     BOOT,
     DRAIN,
     RESUME,
-    REBALANCE
+    REBALANCE,
+    KILL_ALL,
+    /** The process dies, and its address neither answers nor refuses. */
+    VANISH,
+    /** The hosts in the fault's bits cannot reach the database. */
+    LOSE_DATABASE
   }
 
   /** What random schedules seldom come to: patterns of faults, with times and places by chance. */
@@ -88,7 +93,25 @@ record Plan(
     /** Pods: half as many as there are hosts, that come back at other addresses, which they learn one by one. */
     PODS,
     SWAYED_SURVIVOR,
-    STRAGGLERS;
+    STRAGGLERS,
+    /** Unlisted nodes come and go beside listed hosts. */
+    UNLISTED,
+    /** All listed hosts restart, and only unlisted nodes have the data. */
+    SURVIVORS,
+    /** An operator adds, removes and replaces listed hosts. */
+    RELISTING,
+    /** Nodes come, go and vanish, and lose the database that arbitrates between them. */
+    DATABASE,
+    /** Nothing fails but the database. */
+    OUTAGE;
+
+    boolean hasElasticList() {
+      return this == UNLISTED || this == SURVIVORS || this == RELISTING;
+    }
+
+    boolean hasDatabase() {
+      return this == DATABASE || this == OUTAGE;
+    }
 
     Script script() {
       return switch (this) {

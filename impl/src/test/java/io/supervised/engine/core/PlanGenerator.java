@@ -57,6 +57,8 @@ final class PlanGenerator {
       case FOUNDING -> founding(seed, random);
       case REFOUNDING -> refounding(seed, random);
       case STORED -> stored(seed, random);
+      case UNLISTED, SURVIVORS, RELISTING, DATABASE, OUTAGE ->
+        ElasticPlans.plan(seed, family, random);
       case TIES -> ties(seed, random);
       case PODS -> pods(seed, random);
       case MOVES -> moves(seed, random);
@@ -122,7 +124,7 @@ final class PlanGenerator {
   }
 
   /** Faults from {@code first} on, each at least {@code gap} after the one before and up to {@code spread} later still. */
-  private static List<Fault> draw(
+  static List<Fault> draw(
       SplittableRandom random,
       int hosts,
       Kind[] kinds,
@@ -356,7 +358,7 @@ final class PlanGenerator {
         faults(random, hosts, List.copyOf(kinds)));
   }
 
-  private static Adversary adversary(SplittableRandom random) {
+  static Adversary adversary(SplittableRandom random) {
     if (random.nextInt(3) > 0) {
       return Adversary.NONE;
     }

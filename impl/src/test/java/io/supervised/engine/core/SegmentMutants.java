@@ -23,7 +23,7 @@ final class SegmentMutants {
       without("orders of another epoch", "S2 S4 L1"),
       instead("tokens of another epoch", "new GrantId(state.base(), $1.grant().number())", "S4"),
       instead("tokens used twice", "$1", "S4"),
-      without("releases of another grant", "S2 S4 L1").from(2_300),
+      without("releases of another grant", "S2 S4 L1"),
 
       // ---- the registry
       without("writes that a member lacks", "S1 S3").foundBy(REGISTRY),
@@ -36,7 +36,7 @@ final class SegmentMutants {
       instead("lost epochs", "$1.of($2)", "L1"),
       always("being adrift for ever", "L1"),
       without("stillborn epochs", "L1"),
-      never("moves of another epoch", "L1").foundBy(MOVES).from(50_600),
+      never("moves of another epoch", "L1").foundBy(MOVES),
       never("lost drains", "L1").foundBy(DRAINS),
       instead("drains that nobody wants any more", "Long.MIN_VALUE / 2", "L1").foundBy(DRAINS),
       always("segments for the drained", "L1").foundBy(DRAINS),

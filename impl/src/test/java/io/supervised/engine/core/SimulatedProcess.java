@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** A process on a host: a node, its clocks, its segments, and the adapter's part of watching others. */
 final class SimulatedProcess {
 
-  private static final ClusterSettings SETTINGS =
-      new ClusterSettings(World.SEGMENTS, "replicated", 1, 300, "", "none", "safe", "all");
-
   private final World world;
   private final int host;
   private final double rate;
@@ -64,17 +61,44 @@ final class SimulatedProcess {
     this.attempts = new int[world.plan.hosts()];
     this.rate = 1 + (world.random.nextDouble() * 2 - 1) * World.TIMING.driftPermille() / 2000.0;
     NodeId id = new NodeId(new UUID(world.random.nextLong(), world.random.nextLong() & ~0xFFFL));
+    boolean elastic = world.plan.family().hasElasticList();
     Member self = new Member(
-        id, "node-" + host, World.address(host), new UUID(world.random.nextLong(), host), SETTINGS);
+        id,
+        "node-" + host,
+        World.address(host),
+        new UUID(world.random.nextLong(), host),
+        new ClusterSettings(
+            World.SEGMENTS,
+            "replicated",
+            1,
+            300,
+            elastic ? world.operator.describe(host) : "",
+            "none",
+            "safe",
+            "all"),
+        elastic ? Set.of(HostLists.ELASTIC) : Set.of());
     Setup setup = new Setup(
         World.TIMING,
-        new Hosts(knownAtFirst(), world.plan.quorum(), world.patience(), world.havePods()),
+        hosts(),
         world.plan.tieBreaker(),
         world.isAvailable(),
         world.haveDisks(),
         world.limits());
     this.state = new State(setup, self, time());
     world.register(id, this);
+  }
+
+  private Hosts hosts() {
+    known.set(host);
+    if (world.plan.family().hasDatabase()) {
+      return new Hosts(addresses(), 1, world.patience(), true, SimulatedDatabase.TOLERANCE);
+    }
+    if (world.plan.family().hasElasticList()) {
+      Hosts listed = world.operator.hosts(host);
+      listed.addresses().forEach(address -> known.set(World.host(address)));
+      return listed;
+    }
+    return new Hosts(knownAtFirst(), world.plan.quorum(), world.patience(), world.havePods(), 0);
   }
 
   /** Of pods, the DNS knows some at first, and all after a while. */
@@ -96,9 +120,11 @@ final class SimulatedProcess {
 
   /** Nodes may be there. */
   void learn(List<Address> addresses) {
-    List<Address> before = addresses();
-    addresses.forEach(address -> known.set(world.addresses().indexOf(address)));
-    if (!before.equals(addresses())) {
+    int before = known.cardinality();
+    for (Address address : addresses) {
+      known.set(World.host(address));
+    }
+    if (known.cardinality() > before) {
       take(new Input.HostsFound(addresses()));
     }
   }
@@ -298,7 +324,11 @@ final class SimulatedProcess {
   }
 
   void take(Event event) {
-    whenAwake(() -> step(event));
+    if (alive && !isPaused() && asleep.isEmpty()) {
+      step(event);
+    } else {
+      whenAwake(() -> step(event));
+    }
   }
 
   /** The grid never tells of an older state after a newer one. */
@@ -317,6 +347,7 @@ final class SimulatedProcess {
     }
     perform(Protocol.step(state, new Input(time(), event)));
     if (alive && state.standing() == Standing.GONE) {
+      world.database.remove(this);
       world.kill(host, "it has left");
     }
   }
@@ -351,8 +382,11 @@ final class SimulatedProcess {
         world.wire.send(this, send.to(), send.message());
       }
     } else if (effect instanceof LeaseValid valid) {
+      boolean continues = isLeased();
       leaseUntil = valid.until();
-      world.invariants.leased(this);
+      if (!continues) {
+        world.invariants.leased(this);
+      }
     } else if (effect instanceof OpenSegment opening) {
       open(opening.segment(), opening.token());
     } else if (effect instanceof CloseSegment closing && !stuck.contains(name(closing.segment()))) {
@@ -361,7 +395,14 @@ final class SimulatedProcess {
       awaitIdle(order);
     } else if (effect instanceof RetryAfter retry) {
       world.after(retry.millis() / 10, () -> take(new RetryDue(retry.segment(), retry.token())));
+    } else if (effect instanceof Effect.Heartbeat heartbeat) {
+      world.database.exchange(this, heartbeat);
+    } else if (effect instanceof Effect.QuorumChanged quorum && !quorum.present()) {
+      world.invariants.disturbed(this, false);
+    } else if (effect instanceof Effect.Refused && world.plan.family() == Plan.Family.RELISTING) {
+      world.operator.refused(host);
     } else if (effect instanceof NewLife life) {
+      world.invariants.disturbed(this, true);
       world.register(life.self(), this);
       world.closeConnectionsTo(this);
     } else if (effect instanceof Reach reach) {

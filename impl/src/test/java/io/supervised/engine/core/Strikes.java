@@ -25,6 +25,9 @@ final class Strikes {
   }
 
   void strike(Fault fault) {
+    if (world.operator.isMistaken()) {
+      return;
+    }
     int host = fault.host();
     int duration = fault.duration();
     boolean quick = (fault.bits() & 1) == 0;
@@ -63,6 +66,13 @@ final class Strikes {
         world.onProcess(host, process -> process.crashAfterEffects((int) (fault.bits() & 3)));
         world.after(50 + duration, () -> world.boot(host));
       }
+      case KILL_ALL ->
+        world.living().forEach(process -> {
+          world.kill(process.host(), "killed");
+          world.after(world.random.nextInt(1 + duration), () -> world.boot(process.host()));
+        });
+      case VANISH -> world.vanish(host);
+      case LOSE_DATABASE -> world.database.lose(fault.bits(), duration);
       case BOOT -> world.boot(host);
       case DRAIN -> {
         world.onProcess(host, process -> process.take(new Input.Drain(true)));

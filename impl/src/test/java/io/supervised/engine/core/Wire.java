@@ -79,7 +79,7 @@ final class Wire {
   private void askTieBreaker(SimulatedProcess from, Message message) {
     NodeId sender = from.id();
     world.after(1 + world.random.nextInt(10), () -> {
-      Message answer = tieBreaker.answer(message);
+      Message answer = world.database.isReachable(from) ? tieBreaker.answer(message) : null;
       if (answer != null) {
         world.after(
             1 + world.random.nextInt(10), () -> from.takeFor(sender, NodeId.TIE_BREAKER, answer));
@@ -91,7 +91,7 @@ final class Wire {
   void dial(SimulatedProcess from, int host, int attempt) {
     Time begun = from.time();
     world.after(1 + world.random.nextInt(2), () -> {
-      if (cut[from.host()][host]) {
+      if (cut[from.host()][host] || world.hasVanished(host)) {
         return;
       }
       SimulatedProcess there = world.processes[host];

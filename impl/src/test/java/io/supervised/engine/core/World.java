@@ -4,6 +4,7 @@ import io.supervised.Token;
 import io.supervised.engine.core.Input.GridChanged;
 import io.supervised.engine.core.Input.Leave;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,14 +26,16 @@ final class World {
   static final int SEGMENTS = 4;
   static final Timing TIMING = new Timing(300, 24, 20);
   private static final List<Address> ADDRESSES =
-      IntStream.range(0, 16).mapToObj(host -> new Address("h" + host, 1)).toList();
+      IntStream.range(0, 16).mapToObj(host -> new Address("h" + host, 18_000)).toList();
+  private static final List<String> SEGMENT_NAMES =
+      IntStream.range(0, SEGMENTS).mapToObj(number -> "segment " + number).toList();
   private static final int TICK = 20;
   private static final int DIAL = 30;
   private static final int MOST_EVENTS = 200_000;
   private static final Set<Plan.Family> UNLIMITED =
       EnumSet.of(Plan.Family.REGISTRY, Plan.Family.FOUNDING, Plan.Family.REFOUNDING);
-  private static final Set<Plan.Family> WITH_DATA =
-      EnumSet.of(Plan.Family.REGISTRY, Plan.Family.REFOUNDING, Plan.Family.STORED);
+  private static final Set<Plan.Family> WITH_DATA = EnumSet.of(
+      Plan.Family.REGISTRY, Plan.Family.REFOUNDING, Plan.Family.STORED, Plan.Family.SURVIVORS);
   private static final MoveLimits NO_LIMITS = new MoveLimits(SEGMENTS, 0, 0, 100);
 
   final Plan plan;
@@ -40,11 +43,14 @@ final class World {
   final Invariants invariants;
   final Wire wire;
   final Strikes strikes;
+  final SimulatedDatabase database;
+  final ListOperator operator;
   final @Nullable SimulatedProcess[] processes;
   private final Agenda agenda = new Agenda();
   private final Map<NodeId, SimulatedProcess> byId = new HashMap<>();
   private final @Nullable DataGrid registry;
   private final @Nullable Consumer<String> trace;
+  private final BitSet vanished = new BitSet();
   private int events;
   private int shift;
   private boolean healed;
@@ -59,7 +65,12 @@ final class World {
     this.strikes = new Strikes(this);
     this.processes = new SimulatedProcess[plan.hosts()];
     this.limits = UNLIMITED.contains(plan.family()) ? NO_LIMITS : limits(plan.seed());
-    this.registry = WITH_DATA.contains(plan.family()) ? new DataGrid(this, slowestView()) : null;
+    this.database = new SimulatedDatabase(this);
+    this.operator = new ListOperator(this);
+    boolean elastic = plan.family().hasElasticList() || plan.family().hasDatabase();
+    this.registry = WITH_DATA.contains(plan.family()) || (elastic && plan.seed() % 8 == 0)
+        ? new DataGrid(this, slowestView())
+        : null;
   }
 
   /** What goes wrong with data, and at the founding, shows where everything moves at once. Of the others some schedules have no limits to speak of, others move one segment at a time, with pauses and delays. */
@@ -77,12 +88,17 @@ final class World {
   }
 
   private int slowestView() {
-    return plan.family() == Plan.Family.REFOUNDING && plan.seed() % 3 == 0 ? 600 : 60;
+    return (plan.family() == Plan.Family.REFOUNDING || plan.family() == Plan.Family.SURVIVORS)
+            && plan.seed() % 3 == 0
+        ? 600
+        : 60;
   }
 
   /** Whether nothing may be forgotten that a living process knows, silent or not. */
   boolean remembersAll() {
-    return haveDisks() || (plan.family() == Plan.Family.REFOUNDING && plan.seed() % 2 == 0);
+    return haveDisks()
+        || plan.family() == Plan.Family.SURVIVORS
+        || (plan.family() == Plan.Family.REFOUNDING && plan.seed() % 2 == 0);
   }
 
   /** Whether what a process knows is there for the next one on its host, whose clock may be behind. */
@@ -181,7 +197,7 @@ final class World {
   }
 
   static String segment(int number) {
-    return "segment " + number;
+    return SEGMENT_NAMES.get(number);
   }
 
   /** The segment that a host has of its own. */
@@ -189,12 +205,16 @@ final class World {
     return "own segment of host " + host;
   }
 
+  static int host(Address address) {
+    return Integer.parseInt(address.host(), 1, address.host().length(), 10);
+  }
+
   static Address address(int host) {
     return ADDRESSES.get(host);
   }
 
   void boot(int host) {
-    if (processes[host] != null || isReplaced(host)) {
+    if (processes[host] != null || isReplaced(host) || vanished.get(host)) {
       return;
     }
     SimulatedProcess process = new SimulatedProcess(this, host);
@@ -252,6 +272,23 @@ final class World {
     if (healed) {
       after(50, () -> boot(host));
     }
+  }
+
+  /** The host is gone for good, unless it is the last one. */
+  void vanish(int host) {
+    if (nodes() > 1) {
+      vanished.set(host);
+      kill(host, "its host has vanished");
+    }
+  }
+
+  boolean hasVanished(int host) {
+    return vanished.get(host);
+  }
+
+  /** The number of nodes once the faults have ended. */
+  int nodes() {
+    return plan.nodes() - vanished.cardinality();
   }
 
   /** Everybody who can see the sockets of a process close looks again who is there. */

@@ -161,7 +161,8 @@ class LifeSocketTest {
         () -> new Time(0, 0),
         "life-socket-test-",
         sockets,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   private static Hello noMemory() {

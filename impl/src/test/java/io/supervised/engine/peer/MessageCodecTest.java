@@ -11,6 +11,7 @@ import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.EpochRecord.Enrolled;
 import io.supervised.engine.core.GrantId;
+import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.Message.Accept;
@@ -91,6 +92,13 @@ class MessageCodecTest {
         new Commit(RECORD),
         new Renew(EPOCH, 9, true, 10, true),
         new Renewed(EPOCH, 9),
+        new Message.RenewedWithClaim(new Renewed(EPOCH, 9)),
+        new Commit(new EpochRecord(
+            BALLOT,
+            RECORD.enrolled(),
+            RECORD.ghosts(),
+            HostList.parse("2 of a:17800,::1:17800").stream().toList(),
+            EPOCH)),
         new Report(EPOCH, new TreeMap<>(Map.of(5, GRANT)), true),
         new Move(EPOCH, new TreeMap<>(Map.of(1, GRANT, 255, GRANT))),
         new Release(EPOCH, new TreeMap<>(Map.of(0, GRANT))),
@@ -144,7 +152,7 @@ class MessageCodecTest {
   @Test
   void a_kind_that_a_later_build_has_added_is_no_message_and_no_reason_to_hang_up()
       throws IOException {
-    byte[] frame = MessageCodec.encode(new Neighbours(List.of()));
+    byte[] frame = MessageCodec.encode(new Message.RenewedWithClaim(new Renewed(EPOCH, 9)));
     frame[1]++;
     assertThat(MessageCodec.decode(frame)).isEmpty();
   }

@@ -31,7 +31,8 @@ class PeerTest {
         () -> new Time(0, 0),
         "peer-test-",
         Sockets.PLAIN,
-        Optional.empty());
+        Optional.empty(),
+        false);
     Hello hello =
         new Hello(TestNetwork.CLUSTER, MessageCodec.VERSION, self, places.get(0).life());
     Peer peer = new Peer(places.get(1).life(), options, new Deaf(), () -> hello, Runnable::run);

@@ -155,7 +155,8 @@ class ReconnectTest {
         () -> new Time(0, 0),
         "reconnect-test-",
         Sockets.PLAIN,
-        Optional.empty());
+        Optional.empty(),
+        false);
     try (PeerNetwork node =
         new PeerNetwork(options, new NodeId(UUID.randomUUID()), new Failing(met))) {
       node.open();

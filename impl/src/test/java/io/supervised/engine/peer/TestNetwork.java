@@ -53,7 +53,8 @@ final class TestNetwork implements PeerEvents, AutoCloseable {
             () -> new Time(0, 0),
             "peer-test-" + self.port() + "-",
             Sockets.PLAIN,
-            Optional.empty()),
+            Optional.empty(),
+            false),
         id,
         this);
     network.open();

@@ -1,0 +1,142 @@
+package io.supervised.engine.core;
+
+import io.supervised.engine.core.NodeTableView.Observed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Prevents a second cluster without a host list. Every lease needs a voter with a valid {@link Claim}.
+ *
+ * <p>A member writes its row and then reads the generation. A founder advances the generation and then reads the rows.
+ * So either the member learns that it was superseded, or the founder sees its claim and waits until that has ended.
+ */
+final class DatabaseArbitration {
+
+  private DatabaseArbitration() {}
+
+  /** Whether this node may support leases. Always true without a database. */
+  static boolean holdsClaim(State state) {
+    return state.now().isBefore(claimEnd(state));
+  }
+
+  static Time claimEnd(State state) {
+    return state.setup().hosts().hasDatabase() ? state.claim().until() : Time.FOREVER;
+  }
+
+  /** Whether a new node may bootstrap, or a member without a lease should resign to let one. */
+  static boolean allowsBootstrap(State state, Set<NodeId> candidates) {
+    return state.epoch() == null
+        ? state.mono() >= state.claim().exclusiveAt()
+        : holdsClaim(state) && state.nodeTable().isClaimedOnlyBy(candidates);
+  }
+
+  /** Whether the row of a former member has been deleted, as read during the present epoch. */
+  static boolean isUnregistered(State state, NodeId node) {
+    NodeTableView table = state.nodeTable();
+    return table.requestedAt() >= state.witness().installedAt()
+        && !table.rows().containsKey(node)
+        && state.mono() - state.peers().lastHeard(node) > state.setup().hosts().claimMillis();
+  }
+
+  static Step tick(State state) {
+    Hosts hosts = state.setup().hosts();
+    if (!hosts.hasDatabase() || state.standing() == State.Standing.GONE) {
+      return Step.of(state);
+    }
+    boolean urgent = !state.hasQuorum() || state.isWitness(state.id());
+    long interval = urgent ? state.timing().lease() / 3 : hosts.claimMillis() / 6;
+    return state.mono() - state.nodeTable().sentAt() >= interval
+        ? heartbeat(state)
+        : Step.of(state);
+  }
+
+  private static Step heartbeat(State state) {
+    NodeTableView table = state.nodeTable().sending(state.mono());
+    Epoch generation = state.claim().generation();
+    NodeRow own = new NodeRow(
+        state.id(),
+        state.self().address(),
+        table.beat(),
+        !generation.equals(Epoch.NONE),
+        state.setup().hosts().claimMillis());
+    List<NodeRow> expired = new ArrayList<>();
+    for (Observed each : table.rows().values()) {
+      if (hasExpired(state, each) || isDead(state, each)) {
+        expired.add(each.row());
+      }
+    }
+    return Step.of(state.with(table), new Effect.Heartbeat(own, generation, expired, state.now()));
+  }
+
+  private static boolean hasExpired(State state, Observed observed) {
+    long ttl = state.timing().stretched(observed.row().ttlMillis());
+    return observed.unchanged() > ttl; // against deleting live claims
+  }
+
+  /** The row must be stale too: in separate container networks, the same address can belong to different nodes. */
+  private static boolean isDead(State state, Observed observed) {
+    if (observed.unchanged() < state.timing().lease()) {
+      return false;
+    }
+    NodeRow row = observed.row();
+    Contact contact = state.peers().contacts().get(row.address());
+    return row.address().equals(state.self().address())
+        || (contact != null
+            && contact.isVacant()
+            && contact.since().mono() > observed.since()); // against vacancies older than a row
+  }
+
+  static Step read(State state, Input.TableRead read) {
+    Effect.Heartbeat request = read.request();
+    if (state.standing() == State.Standing.RESIGNING
+        || !request.row().node().equals(state.id())
+        || !request.generation().equals(state.claim().generation())
+        || request.sent().mono() < state.nodeTable().requestedAt()) {
+      return Step.of(state);
+    }
+    State seen = RegistryCatchUp.lookUp(state.with(state.nodeTable().reading(read, state.mono())));
+    if (!request.row().claims()) {
+      return claimIfFree(seen, read.generation());
+    }
+    if (!read.generation().equals(request.generation())) { // against superseded generations
+      return seen.epoch() == null
+          ? heartbeat(seen.with(Claim.NONE).with(seen.proposer().withdrawing(seen.mono())))
+          : Epochs.resign(seen);
+    }
+    long ttl = request.row().ttlMillis();
+    Time end = request.sent().plus(ttl, ttl); // against slow databases
+    State confirmed = seen.with(seen.claim().confirmed(seen.now(), end));
+    if (state.epoch() == null) {
+      return Step.of(awaitPredecessors(confirmed));
+    }
+    return state.needsNoLease() ? LeaseKeeper.ask(confirmed) : Step.of(confirmed);
+  }
+
+  private static Step claimIfFree(State state, Epoch latest) {
+    boolean free = !hearsMember(state)
+        && state.nodeTable().isClaimedOnlyBy(Set.of()); // against superseding a running cluster
+    return free
+        ? heartbeat(state.with(Claim.of(new Epoch(latest.round() + 1, state.id()))))
+        : Step.of(state);
+  }
+
+  /** Members that have only lost the database still have the state. */
+  private static boolean hearsMember(State state) {
+    Peers peers = state.peers();
+    long earliest = state.mono() - state.timing().lease() / 2;
+    return peers.heard().nodes().stream()
+        .anyMatch(node -> peers.lastHeard(node) >= earliest
+            && !peers.isDead(node)
+            && !peers.seekers().containsKey(node));
+  }
+
+  private static State awaitPredecessors(State state) {
+    if (!state.nodeTable().isClaimedOnlyBy(Set.of())) { // against claims renewed at the last moment
+      return state;
+    }
+    boolean first = state.claim().generation().round() == 1; // against leases that outlive a claim
+    return state.with(
+        state.claim().exclusiveFrom(state.mono() + (first ? 0 : state.timing().granted())));
+  }
+}
