@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every call has these guarantees:
  *
  * <ul>
- *   <li>It runs at most once, and does not start after its deadline.
+ *   <li>It runs at most once unless it has an {@link #withIdempotencyKey idempotency key}, and does not start after its deadline.
  *   <li>Calls from one thread to one child run in the order in which they were made, even while the
  *       child moves.
  *   <li>A child runs one call at a time, except for {@link Concurrent} methods. Other calls wait in
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * itself is never serialized. It must call exactly one method and must not process the result.
  *
  * <p>Immutable and thread-safe. Two references are equal if they have the same supervisor, child,
- * type and deadline.
+ * type, deadline and idempotency key.
  *
  * @param <T> the bean class or one of its interfaces
  */
@@ -136,6 +136,29 @@ public interface Child<T> {
    * @throws IllegalArgumentException if the deadline is zero or negative
    */
   Child<T> within(Duration deadline);
+
+  /**
+   * Returns a reference whose calls take effect at most once for this key, however often they are repeated.
+   *
+   * <p>The child commits the key and the outcome together with its state, and replicates both before it replies, whatever its
+   * {@link Durability}. A duplicate waits for the first call and gets its result or exception. A call that is rolled back or crashes
+   * the child stores nothing, so its duplicate runs. The same key with another method or other arguments causes an
+   * {@link IdempotencyConflictException}.
+   *
+   * <p>The node repeats the call across a failover until its deadline. After an {@link OutcomeUnknownException}, the caller can
+   * safely repeat it. Effects outside the kept state may happen more than once.
+   *
+   * <p>Keyed calls run one at a time, even those of a {@link Concurrent} method, and the next call waits for a returned stage. Keys
+   * belong to one child, are retained for {@link DeliveryPolicy#keyRetention()}, and are deleted when the child is terminated.
+   *
+   * @param key not blank, and at most 1,024 characters
+   * @return a new reference, which cannot be serialized
+   * @throws IllegalArgumentException if the key is null, blank or too long
+   * @see IdempotencyKey
+   */
+  default Child<T> withIdempotencyKey(String key) {
+    throw new UnsupportedOperationException("withIdempotencyKey");
+  }
 
   /**
    * Selects a method of a child and its arguments, for a call that returns a result.

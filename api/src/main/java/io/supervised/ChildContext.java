@@ -1,6 +1,7 @@
 package io.supervised;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,6 +75,7 @@ public interface ChildContext {
    * retried shortly afterwards.
    *
    * <p>The task is not durable: it is cancelled when the child restarts, moves or is passivated.
+   * A {@link #remind(String, Duration, Object) reminder} is durable.
    *
    * @param delay at most 365 days; zero or negative to run as soon as the child is active and idle
    * @param task the task, which may modify the instance and call other children
@@ -93,4 +95,91 @@ public interface ChildContext {
    * @throws IllegalArgumentException if an argument is null or the period is out of range
    */
   Scheduled scheduleEvery(Duration period, Runnable task);
+
+  /** {@return the time by which reminders fire} It is the node's wall clock, unless a test has advanced it. */
+  default Instant now() {
+    return Instant.now();
+  }
+
+  /**
+   * Sets a reminder that is due after a delay; see {@link #remind(String, Instant, Object)}.
+   *
+   * @param name identifies the reminder within this child
+   * @param delay at most 1,000 years; zero or negative to fire as soon as possible
+   * @param message for a {@link Receive} method of this child
+   */
+  default void remind(String name, Duration delay, Object message) {
+    remind(name, now().plus(delay), message);
+  }
+
+  /**
+   * Sets a durable reminder, which delivers a message to this child's {@link Receive} method.
+   *
+   * <p>The reminder is committed or rolled back with the state, and replicated before the call is answered, whatever the
+   * {@link Durability}. It wakes a passivated child and survives failover and, with a store, a full restart. Termination deletes it.
+   * An overdue reminder fires once. Its effect on the kept state happens exactly once, and other effects at least once. A failed
+   * delivery is rolled back, retried and finally parked, according to the {@link DeliveryPolicy}.
+   *
+   * <p>A reminder of the same name is replaced. In {@code @PostConstruct} and {@link AfterRestore}, which run on every activation, an
+   * existing reminder is replaced only if its period differs.
+   *
+   * @param name identifies the reminder within this child; not blank, and at most 1,024 characters
+   * @param due at most 1,000 years ahead; a past time fires as soon as possible
+   * @param message copied now; its class may evolve like a class of the state
+   * @throws IllegalArgumentException if an argument is null or out of range, or no {@link Receive} method accepts the message
+   * @throws SerializationException if the message cannot be serialized
+   * @throws OutboxFullException if pending reminders and messages would exceed {@code supervised.state.max-size}
+   * @throws SupervisedException if the cluster is below format level 2, or this activation has taken its last snapshot
+   */
+  default void remind(String name, Instant due, Object message) {
+    throw new UnsupportedOperationException("remind");
+  }
+
+  /**
+   * Sets a reminder that fires after one period and then at a fixed rate, until it is cancelled. After several missed periods it fires once.
+   * Otherwise the rules of {@link #remind(String, Instant, Object)} apply.
+   *
+   * @param name identifies the reminder within this child
+   * @param period 1 ms to 1,000 years
+   * @param message for a {@link Receive} method of this child
+   */
+  default void remindEvery(String name, Duration period, Object message) {
+    throw new UnsupportedOperationException("remindEvery");
+  }
+
+  /**
+   * Cancels a reminder. The cancellation is committed or rolled back with the state.
+   *
+   * @param name the name of the reminder
+   * @return false if there is none of that name
+   */
+  default boolean cancelReminder(String name) {
+    return false;
+  }
+
+  /** {@return the pending reminders, the earliest first} The list includes the changes of the running call, and a reminder that is being handled. */
+  default List<Reminder> reminders() {
+    return List.of();
+  }
+
+  /**
+   * Sends a message to a child's {@link Receive} method if the running call commits.
+   *
+   * <p>The message enters this child's outbox, which is committed or rolled back with the state, and replicated before the call is
+   * answered, whatever the {@link Durability}. Its effect on the receiver's kept state happens exactly once, and other effects at least
+   * once. Messages from one sender to one receiver are applied in order. A failed delivery is rolled back, retried and finally parked,
+   * according to the sender's {@link DeliveryPolicy}; later messages to that receiver wait.
+   *
+   * <p>If this child is terminated, its node makes a last attempt for each message, and reports those that it drops.
+   *
+   * @param receiver a reference from a {@link Supervisor}, without an idempotency key
+   * @param message copied now; its class may evolve like a class of the state
+   * @throws IllegalArgumentException if an argument is null, or no {@link Receive} method accepts the message
+   * @throws SerializationException if the message cannot be serialized
+   * @throws OutboxFullException if the outbox is full
+   * @throws SupervisedException if the cluster is below format level 2, or this activation has taken its last snapshot
+   */
+  default void sendReliably(Child<?> receiver, Object message) {
+    throw new UnsupportedOperationException("sendReliably");
+  }
 }

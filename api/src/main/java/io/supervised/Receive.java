@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a message handler of a supervised bean. {@link Child#send} invokes the handler with the
- * most specific parameter type that accepts the message, and ignores its result.
+ * most specific parameter type that accepts the message, and ignores its result. So do
+ * reminders and {@link ChildContext#sendReliably}, for which the handler runs as if it were {@link Atomic}.
  *
  * <p>The method must have exactly one parameter and be neither private nor static; otherwise the
  * deployment fails. An annotation on an interface method also applies to the implementing method,

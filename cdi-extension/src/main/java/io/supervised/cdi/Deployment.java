@@ -202,7 +202,8 @@ final class Deployment {
       StateTypes.doubts(bean.type(), allowed)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
       bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
-      if (TransactionalBeans.isTracked(requireNonNull(types.get(bean.type())).type())) {
+      if (bean.state().isPresent()
+          && TransactionalBeans.isTracked(requireNonNull(types.get(bean.type())).type())) {
         new CallModes(bean.type())
             .methods(CallMode::writesConcurrently)
             .forEach(method -> ExtensionLog.LOG.concurrentWithTransactions(type, method));

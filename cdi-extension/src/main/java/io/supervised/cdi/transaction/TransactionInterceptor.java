@@ -24,7 +24,10 @@ public class TransactionInterceptor {
   @AroundInvoke
   public @Nullable Object track(InvocationContext invocation) throws Exception {
     CallTransactions call = CallTransactions.current();
-    if (call == null || call.isActive() || registry.isOutsideTransaction()) {
+    if (call == null
+        || call.isActive()
+        || registry.isOutsideTransaction()
+        || (call.isOfStatelessBean() && registry.isDoomed())) {
       return invocation.proceed();
     }
     call.begin(registry.track(), false);
@@ -35,10 +38,12 @@ public class TransactionInterceptor {
       if (call.isAtomic()) {
         registry.setRollbackOnly();
       } else {
+        call.methodEnded(invocation.getMethod(), null, thrown);
         prepareAfter(thrown, call);
       }
       throw thrown;
     }
+    call.methodEnded(invocation.getMethod(), result, null);
     registry.prepare(call);
     return result;
   }

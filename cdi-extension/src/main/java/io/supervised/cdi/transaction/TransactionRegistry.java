@@ -53,7 +53,7 @@ final class TransactionRegistry {
     return registry().isPresent() && !isInTransaction();
   }
 
-  private boolean isDoomed() {
+  boolean isDoomed() {
     return registry()
         .filter(present -> present.getTransactionStatus() != Status.STATUS_ACTIVE)
         .isPresent();

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Finds the supervised beans that have both state and transactions, and has their transactions tracked. */
+/** Finds the supervised beans that have transactions, and has those tracked. A bean without state may still commit reminders, messages and receipts. */
 public final class TransactionalBeans {
   private TransactionalBeans() {}
 
-  /** Adds the interceptor wherever a supervised bean with state is {@code @Transactional}. */
+  /** Adds the interceptor wherever a supervised bean is {@code @Transactional}. */
   public static <T> void bind(ProcessAnnotatedType<T> event) {
     AnnotatedType<T> type = event.getAnnotatedType();
     if (!isTracked(type)) {
@@ -39,10 +39,9 @@ public final class TransactionalBeans {
   }
 
   public static boolean isTracked(AnnotatedType<?> type) {
-    return StateRules.hasState(type.getJavaClass())
-        && (isTransactional(type)
-            || type.getMethods().stream().anyMatch(TransactionalBeans::isTransactional)
-            || !userTransactions(type).isEmpty());
+    return isTransactional(type)
+        || type.getMethods().stream().anyMatch(TransactionalBeans::isTransactional)
+        || !userTransactions(type).isEmpty();
   }
 
   public static boolean isTransactional(Annotated element) {
@@ -77,6 +76,7 @@ public final class TransactionalBeans {
     TransactionRegistry registry = new TransactionRegistry(container);
     List<Field> fields = userTransactions(type);
     fields.forEach(field -> field.setAccessible(true));
+    boolean stateless = !StateRules.hasState(type.getJavaClass());
     return child -> {
       Instance instance = factory.create(child);
       for (Field field : fields) {
@@ -84,7 +84,7 @@ public final class TransactionalBeans {
           field.set(instance.target(), new TrackedUserTransaction(injected, registry));
         }
       }
-      return suspends.getAsBoolean() ? instance : new Isolated(instance, registry);
+      return stateless || suspends.getAsBoolean() ? instance : new Isolated(instance, registry);
     };
   }
 

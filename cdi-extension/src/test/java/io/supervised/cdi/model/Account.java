@@ -2,24 +2,41 @@ package io.supervised.cdi.model;
 
 import io.supervised.Atomic;
 import io.supervised.ChildContext;
+import io.supervised.DeliveryPolicy;
 import io.supervised.Durability;
 import io.supervised.FormerNames;
+import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
+import io.supervised.Reminder;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
+import io.supervised.Supervisor;
+import io.supervised.engine.child.DeliveryOperations;
+import io.supervised.engine.child.LiveChild;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The behaviour that all beans of the model test share: a list of numbers, and ways to fail while adding one. */
-public abstract class Account {
+@DeliveryPolicy(maxAttempts = Integer.MAX_VALUE, backoff = "200ms", maxBackoff = "500ms")
+public abstract class Account implements Payee {
+  /** While set, every delivery fails after it has changed the state. */
+  static final AtomicBoolean REJECT_DELIVERIES = new AtomicBoolean();
+
+  public record Add(int item) {}
+
+  @Inject
+  Supervisor supervisor;
+
   @Inject
   ChildContext self;
 
@@ -34,8 +51,45 @@ public abstract class Account {
     return later(() -> add(item));
   }
 
-  public List<Integer> crash(int item) {
+  public int size(@IdempotencyKey String key) {
+    return items().size();
+  }
+
+  public void remind(String name, Duration delay, int item) {
+    self.remind(name, delay, new Add(item));
+  }
+
+  public boolean cancel(String name) {
+    return self.cancelReminder(name);
+  }
+
+  public void send(String receiver, List<Integer> sent) {
+    sent.forEach(item -> self.sendReliably(supervisor.child(Payee.class, receiver), new Add(item)));
+  }
+
+  @Override
+  public void on(Add message) {
+    add(message.item());
+    if (REJECT_DELIVERIES.get()) {
+      throw new IllegalStateException("rejected");
+    }
+  }
+
+  @ReadOnly
+  public boolean hasSentAll() {
+    return new DeliveryOperations((LiveChild) self)
+        .list().stream().allMatch(each -> each.receiver().isEmpty());
+  }
+
+  private void changeEverything(int item) {
     add(item);
+    self.reminders().forEach(reminder -> cancel(reminder.name()));
+    remind("rolled back", Duration.ZERO, -1);
+    send(self.name(), List.of(-2));
+  }
+
+  public List<Integer> crash(int item) {
+    changeEverything(item);
     throw new IllegalStateException("rejected");
   }
 
@@ -56,13 +110,14 @@ public abstract class Account {
 
   @Transactional(rollbackOn = IOException.class)
   public List<Integer> rollBack(int item) throws IOException {
-    add(item);
+    changeEverything(item);
     throw new IOException("rejected");
   }
 
   @ReadOnly
   public String describe() {
-    return self.arguments() + " " + items();
+    return self.arguments() + " " + items() + " "
+        + self.reminders().stream().map(Reminder::name).sorted().toList();
   }
 
   private static <T> CompletionStage<T> later(Supplier<T> work) {

@@ -45,6 +45,10 @@ final class ModelCluster implements AutoCloseable {
     Map<String, String> settings = Map.of(
         "supervised.node.name",
         "n" + started++,
+        "supervised.restart.backoff-min",
+        "1ms",
+        "supervised.restart.backoff-max",
+        "20ms",
         "supervised.segments",
         "16",
         "supervised.registry",

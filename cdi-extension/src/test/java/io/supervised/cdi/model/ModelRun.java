@@ -1,19 +1,25 @@
 package io.supervised.cdi.model;
 
+import static io.supervised.cdi.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.supervised.Child;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildSpec;
+import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.PassivatedChild;
 import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -25,7 +31,16 @@ final class ModelRun {
   private final Map<String, Expected> model = new TreeMap<>();
 
   private record Expected(
-      int bean, List<Integer> arguments, List<Integer> items, AtomicInteger stamp) {}
+      int bean,
+      List<Integer> arguments,
+      List<Integer> items,
+      AtomicInteger stamp,
+      Set<String> reminders,
+      Map<String, Object> results) {
+    String description() {
+      return arguments + " " + items + " " + reminders;
+    }
+  }
 
   ModelRun(ModelCluster cluster) {
     this.cluster = cluster;
@@ -42,14 +57,34 @@ final class ModelRun {
       case BURST -> burst(node, step);
       case COMMIT -> added(step, account(node, step).commit(value));
       case READ ->
-        assertThat(account(node, step).describe())
-            .isEqualTo(model.get(name).arguments() + " " + model.get(name).items());
+        assertThat(account(node, step).describe()).isEqualTo(model.get(name).description());
       case THROW -> rejected(() -> account(node, step).crash(value));
       case ATOMIC_THROW -> rejected(() -> account(node, step).failAtomically(value));
       case ATOMIC_ASYNC_THROW ->
         rejected(
             () -> account(node, step).failLater(value).toCompletableFuture().join());
       case ROLL_BACK -> rejected(() -> account(node, step).rollBack(value));
+      case KEYED_CALL -> keyed(node, step);
+      case KEYED_THROW ->
+        rejected(
+            () -> child(node, step).withIdempotencyKey("never stored").proxy().crash(value));
+      case MANY_KEYS -> manyKeys(account(node, step), model.get(name));
+      case REMIND_LATER -> {
+        account(node, step).remind("r" + value % 2, Duration.ofDays(1), -3);
+        model.get(name).reminders().add("r" + value % 2);
+      }
+      case REMIND_NOW -> {
+        remindNow(node, step);
+        awaitDeliveries();
+      }
+      case CANCEL_REMINDER ->
+        assertThat(account(node, step).cancel("r" + value % 2))
+            .isEqualTo(model.get(name).reminders().remove("r" + value % 2));
+      case SEND -> {
+        Account sender = account(node, step);
+        send(sender, List.copyOf(model.keySet()).get(value % model.size()), value);
+        awaitDeliveries();
+      }
       case OTHER_BEAN ->
         refusedIfPresent(
             name,
@@ -73,19 +108,85 @@ final class ModelRun {
       case JOIN -> cluster.join();
       case LEAVE -> {
         cluster.ensureSurvivor();
-        cluster.leave(value);
+        withPendingDeliveries(() -> cluster.leave(value), value);
       }
       case KILL -> kill(node, value);
-      case FULL_RESTART -> cluster.restart(false);
+      case FULL_RESTART -> withPendingDeliveries(() -> cluster.restart(false), value);
       case ROLLING_RELEASE -> release(cluster::roll, value);
       case NEW_RELEASE -> release(() -> cluster.restart(true), value);
     }
   }
 
+  private void keyed(Supervisor node, Step step) {
+    int item = step.value() % 2;
+    Account account = child(node, step).withIdempotencyKey("add " + item).proxy();
+    Expected child = model.get(step.child());
+    if (!child.results().containsKey("add " + item)) {
+      child.items().add(item);
+      child.results().put("add " + item, List.copyOf(child.items()));
+    }
+    assertThat(account.addLater(item).toCompletableFuture().join())
+        .isEqualTo(child.results().get("add " + item));
+    assertThatThrownBy(() -> account.add(item)).isInstanceOf(IdempotencyConflictException.class);
+  }
+
+  /** Enough to fill a page. */
+  private static void manyKeys(Account account, Expected child) {
+    for (int key = 0; key < 60; key++) {
+      assertThat(account.size("size " + key))
+          .isEqualTo(child
+              .results()
+              .computeIfAbsent("size " + key, first -> child.items().size()));
+    }
+  }
+
+  private void remindNow(Supervisor node, Step step) {
+    account(node, step).remind("r0", Duration.ZERO, step.value());
+    model.get(step.child()).reminders().remove("r0");
+    model.get(step.child()).items().add(step.value());
+  }
+
+  private void send(Account sender, String receiver, int value) {
+    List<Integer> items = List.of(value, value + 1, value + 2);
+    sender.send(receiver, items);
+    model.get(receiver).items().addAll(items);
+  }
+
+  /** Every second child has a due reminder, and messages for the next child, while the cluster changes. */
+  private void withPendingDeliveries(Runnable change, int value) {
+    List<String> names = List.copyOf(model.keySet());
+    Account.REJECT_DELIVERIES.set(true);
+    try {
+      for (int at = 0; at + 1 < names.size(); at += 2) {
+        Step step = new Step(Step.Operation.REMIND_NOW, names.get(at), value);
+        remindNow(cluster.node(0), step);
+        send(account(cluster.node(0), step), names.get(at + 1), value);
+      }
+      change.run();
+    } finally {
+      Account.REJECT_DELIVERIES.set(false);
+    }
+    awaitDeliveries();
+  }
+
+  private void awaitDeliveries() {
+    model.forEach((name, child) -> {
+      Account account = cluster.node(0).child(cluster.type(child.bean()), name).proxy();
+      await()
+          .atMost(SOON)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(10))
+          .untilAsserted(() -> {
+            assertThat(account.hasSentAll()).isTrue();
+            assertThat(account.describe()).isEqualTo(child.description());
+          });
+    });
+  }
+
   /** The stamps must survive whatever the release without them does in between. */
   private void release(Runnable deployment, int value) {
     stampCarts(value + 1);
-    deployment.run();
+    withPendingDeliveries(deployment, value);
     stampCarts(value + 2);
   }
 
@@ -100,7 +201,12 @@ final class ModelRun {
 
   private static Expected created(int choice, List<Integer> arguments) {
     return new Expected(
-        choice % ModelCluster.BEANS, arguments, new ArrayList<>(), new AtomicInteger());
+        choice % ModelCluster.BEANS,
+        arguments,
+        new ArrayList<>(),
+        new AtomicInteger(),
+        new TreeSet<>(),
+        new TreeMap<>());
   }
 
   private Account account(Supervisor node, Step step) {
@@ -168,6 +274,6 @@ final class ModelRun {
         apply(new Step(Step.Operation.CALL, name, value));
       }
     });
-    cluster.kill(value);
+    withPendingDeliveries(() -> cluster.kill(value), value);
   }
 }

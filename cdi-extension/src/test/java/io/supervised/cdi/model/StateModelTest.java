@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,19 +28,29 @@ class StateModelTest {
   private record Failure(List<Step> steps, Throwable cause) {}
 
   @Test
+  void one_node_behaves_like_a_map() throws IOException {
+    check(FIRST_SEED, Step.onOneNode(FIRST_SEED));
+  }
+
+  @Test
+  @Tag("nodes")
   void the_cluster_behaves_like_a_map() throws IOException {
     Instant end = Instant.now().plus(DURATION);
     long seed = FIRST_SEED;
     do {
-      Optional<Failure> failure = run(Step.sequence(seed));
-      if (failure.isPresent()) {
-        Failure shrunk = shrink(failure.get());
-        throw new AssertionError(
-            "-Dmodel.seed=" + seed + " fails; shrunk to " + shrunk.steps(), shrunk.cause());
-      }
+      check(seed, Step.sequence(seed));
       seed++;
     } while (Instant.now().isBefore(end));
     System.out.println("State model: seeds " + FIRST_SEED + " to " + (seed - 1) + " passed");
+  }
+
+  private void check(long seed, List<Step> steps) throws IOException {
+    Optional<Failure> failure = run(steps);
+    if (failure.isPresent()) {
+      Failure shrunk = shrink(failure.get());
+      throw new AssertionError(
+          "-Dmodel.seed=" + seed + " fails; shrunk to " + shrunk.steps(), shrunk.cause());
+    }
   }
 
   private Optional<Failure> run(List<Step> steps) throws IOException {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param value the item to add; it also selects the node and the bean
  */
 record Step(Operation operation, String child, int value) {
-  private static final int CHILDREN = 16;
+  private static final int CHILDREN = 8;
   private static final int STEPS_PER_PHASE = 50;
 
   enum Operation {
@@ -27,6 +27,13 @@ record Step(Operation operation, String child, int value) {
     ATOMIC_ASYNC_THROW,
     COMMIT,
     ROLL_BACK,
+    KEYED_CALL,
+    KEYED_THROW,
+    MANY_KEYS,
+    REMIND_LATER,
+    REMIND_NOW,
+    CANCEL_REMINDER,
+    SEND,
     OTHER_BEAN,
     START,
     START_OTHER_SPEC,
@@ -46,12 +53,21 @@ record Step(Operation operation, String child, int value) {
   /** Operations on the cluster take seconds, so a sequence has each of them about once, in random order, between many others. */
   static List<Step> sequence(long seed) {
     Random random = new Random(seed);
-    List<Operation> onChildren = List.copyOf(EnumSet.range(Operation.CALL, Operation.MOVE));
     List<Operation> onCluster =
         new ArrayList<>(EnumSet.range(Operation.PASSIVATE, Operation.NEW_RELEASE));
     onCluster.add(Operation.PASSIVATE);
     onCluster.add(Operation.ROLLING_RELEASE); // three deployments: release 2, 1 and 2 again
     Collections.shuffle(onCluster, random);
+    return sequence(random, onCluster);
+  }
+
+  /** A shorter sequence that needs only one node. */
+  static List<Step> onOneNode(long seed) {
+    return sequence(new Random(seed), List.of(Operation.PASSIVATE, Operation.NEW_RELEASE));
+  }
+
+  private static List<Step> sequence(Random random, List<Operation> onCluster) {
+    List<Operation> onChildren = List.copyOf(EnumSet.range(Operation.CALL, Operation.MOVE));
     List<Step> steps = new ArrayList<>();
     for (Operation phaseEnd : onCluster) {
       for (int i = 0; i < STEPS_PER_PHASE; i++) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.backup;
 
 import io.supervised.engine.core.Holdings;
+import io.supervised.engine.ledger.ReceiptPage;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
@@ -13,6 +14,7 @@ import io.supervised.engine.state.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -48,7 +50,13 @@ final class ChildExporter {
       if (!(entry.desired() instanceof DesiredState.Placed)) {
         Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name);
         if (state.isEmpty() || !isAhead(state.get(), entry)) {
-          return saved(name, segment, entry, state.filter(kept -> belongsTo(kept, entry)));
+          return saved(
+              name,
+              segment,
+              entry,
+              state
+                  .filter(kept -> belongsTo(kept, entry))
+                  .map(kept -> withReceipts(name, segment, kept)));
         } else if (attempt == ATTEMPTS) {
           warnings.accept(BackupLog.LOG.stateDeleted(name));
           return saved(name, segment, entry, Optional.empty());
@@ -57,6 +65,14 @@ final class ChildExporter {
       LockSupport.parkNanos(RETRY_NANOS);
     }
     throw BackupLog.LOG.unsettled(name);
+  }
+
+  private ChildEntry withReceipts(String name, int segment, ChildEntry state) {
+    UUID life = state.desired().life();
+    Snapshot whole =
+        ReceiptPage.inline(state.stateOf(life), page -> lookup.page(segment, name, page));
+    return new ChildEntry(
+        new DesiredState.Kept(life, whole), state.decided(), state.written(), null);
   }
 
   private Optional<ChildEntry> read(String key, String name) {

@@ -157,7 +157,7 @@ final class RestoreRun {
 
   private void activate(SavedChild child) {
     steps.incrementAndGet();
-    if (child.wasActive()
+    if ((child.wasActive() || !child.work().isNone())
         && !lacksNode(child)
         && node.lookup().segmentOf(child.name()) == destination(child)) {
       activations.add(registrar(child), order(child.withoutState(), 0), outcome -> {});

@@ -9,7 +9,7 @@ final class Arguments {
   private static final String WHAT = "argument";
 
   private final Codec codec;
-  private @Nullable Object @Nullable [] values;
+  private final @Nullable Object @Nullable [] values;
   private byte @Nullable [] bytes;
 
   private Arguments(Codec codec, @Nullable Object @Nullable [] values, byte @Nullable [] bytes) {
@@ -29,11 +29,11 @@ final class Arguments {
         codec, plan.byReference() ? values.clone() : codec.isolatedAll(values, WHAT), null);
   }
 
-  /** The values, for the one time that the call runs. */
+  /** The values. Encoded ones are decoded for each attempt, because the method may change them. */
   synchronized @Nullable Object[] values() {
     if (values == null) {
       byte[] encoded = bytes == null ? new byte[0] : bytes;
-      values = codec.decode(encoded, 0, encoded.length, WHAT);
+      return codec.decode(encoded, 0, encoded.length, WHAT);
     }
     return values;
   }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The methods and types of this node's beans, each bean looked through once. Thread-safe. */
 final class BeanMethods {
 
+  /** The method key of a reliable message. The key of its handler would change with the name of the message class. */
+  static final long MESSAGE = 0;
+
   private final Map<Class<?>, Bean> beans = new ConcurrentHashMap<>();
 
   /**
@@ -51,10 +54,20 @@ final class BeanMethods {
    */
   @Nullable
   Target find(Class<?> bean, long type, long method) {
+    Bean known = of(bean);
+    return known.types().contains(type) ? known.methods().get(method) : null;
+  }
+
+  /** Whether {@link #find} succeeds, or the call is a reliable message for a type of the bean. */
+  boolean accepts(Class<?> bean, long type, long method) {
+    return method == MESSAGE ? of(bean).types().contains(type) : find(bean, type, method) != null;
+  }
+
+  private Bean of(Class<?> bean) {
     Bean known = beans.get(bean); // which takes no lock
     if (known == null) {
       known = beans.computeIfAbsent(bean, Bean::of);
     }
-    return known.types().contains(type) ? known.methods().get(method) : null;
+    return known;
   }
 }

@@ -87,6 +87,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         new CallSweeper(later, this::sweep),
         options.outstanding(),
         clock);
+    children
+        .host()
+        .ifPresent(host -> host.deliveries()
+            .sendThrough(new MessageTransport(local, outgoing, options.deadline(), callbacks)));
     this.deadlocks =
         new DeadlockDetector(cluster, chains, sessions, incoming, outgoing, endings, clock);
     this.router = new CallRouter(
@@ -209,7 +213,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     } else if (frame instanceof Refused refused) {
       refused(from, refused);
     } else if (frame instanceof Abandoned abandoned) {
-      outgoing.answered(abandoned.id(), endings::abandoned);
+      outgoing.abandoned(abandoned.id());
     } else if (frame instanceof Leaving) {
       outgoing.left(from);
       sessions.send(session, new LeavingNoted());
@@ -273,7 +277,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return call != null
         && cluster.startsOnDemand(
             call.child(),
-            bean -> methods.find(bean, call.plan().type(), call.plan().key()) != null);
+            bean -> methods.accepts(bean, call.plan().type(), call.plan().key()));
   }
 
   private void beacon(PeerSession session, Beacon beacon) {

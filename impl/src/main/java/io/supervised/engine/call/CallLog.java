@@ -13,7 +13,6 @@ import io.supervised.StoreUnavailableException;
 import io.supervised.WrongTypeException;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
-import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -152,15 +151,6 @@ interface CallLog extends BasicLogger {
       value = "The node of child '%s' left the cluster before the call completed; the call has"
           + " started and may still be running. Retry only if it is idempotent")
   OutcomeUnknownException abandoned(String child);
-
-  @Message(
-      id = 193,
-      value = "%s has no unique most specific @Receive method for a %s; the message was not sent."
-          + " Its @Receive methods accept: %s")
-  IllegalArgumentException noReceiver(String type, String message, List<Class<?>> taken);
-
-  @Message(id = 194, value = "A message must not be null")
-  IllegalArgumentException noMessage();
 
   @Message(
       id = 198,

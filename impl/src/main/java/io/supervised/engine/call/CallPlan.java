@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param later whether it returns a stage, so that nobody waits for it
  * @param receives whether it takes messages
  * @param byReference whether values are passed as they are within the node
+ * @param keyParameter the index of its idempotency key, or {@link KeyParameters#NONE}
  */
 record CallPlan(
     long type,
@@ -30,7 +31,14 @@ record CallPlan(
     boolean oneWay,
     boolean later,
     boolean receives,
-    boolean byReference) {
+    boolean byReference,
+    int keyParameter) {
+
+  /** The plan of a reliable message, whose receiver chooses the method. */
+  static CallPlan ofMessage(long type) {
+    return new CallPlan(
+        type, BeanMethods.MESSAGE, null, false, true, true, false, KeyParameters.NONE);
+  }
 
   /**
    * The plan of a method.
@@ -53,7 +61,8 @@ record CallPlan(
         CompletionStage.class.isAssignableFrom(result)
             && result.isAssignableFrom(CompletableFuture.class),
         declared.onMethod(Receive.class).isPresent(),
-        declared.onMethodOrType(ByReference.class).isPresent());
+        declared.onMethodOrType(ByReference.class).isPresent(),
+        KeyParameters.indexIn(declared));
   }
 
   private static Duration parsed(Deadline given, Class<?> type, Method method) {

@@ -8,6 +8,9 @@ import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.jfr.CallTimer;
+import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.Route;
+import io.supervised.engine.stub.MethodTable;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +38,8 @@ public final class CallRouter {
   private final DeadlockDetector deadlocks;
   private final Executor callbacks;
   private final CallPlans plans;
-  private final LongAdder unanswered = new LongAdder();
+  private final LongAdder unanswered;
+  private final @Nullable CallIdentity key;
 
   CallRouter(
       ChildLocations cluster,
@@ -54,6 +58,39 @@ public final class CallRouter {
     this.outgoing = outgoing;
     this.deadlocks = deadlocks;
     this.callbacks = callbacks;
+    this.unanswered = new LongAdder();
+    this.key = null;
+  }
+
+  private CallRouter(CallRouter base, CallIdentity key) {
+    this.cluster = base.cluster;
+    this.local = base.local;
+    this.plans = base.plans;
+    this.deadline = base.deadline;
+    this.endings = base.endings;
+    this.outgoing = base.outgoing;
+    this.deadlocks = base.deadlocks;
+    this.callbacks = base.callbacks;
+    this.unanswered = base.unanswered;
+    this.key = key;
+  }
+
+  /** The same calls with an idempotency key. */
+  CallRouter withKey(CallIdentity identity) {
+    return new CallRouter(this, identity);
+  }
+
+  private @Nullable CallIdentity keyOf(CallPlan plan, @Nullable Object[] arguments) {
+    Object given = key != null || plan.keyParameter() == KeyParameters.NONE
+        ? null
+        : arguments[plan.keyParameter()];
+    return given == null ? key : CallIdentity.Keyed.of(given.toString());
+  }
+
+  /** The route of a reliable message, with the context of this thread. */
+  Route.ToChild routeTo(String child, Class<?> type) {
+    return new Route.ToChild(
+        child, MethodTable.key(type), local.propagation().capture(child, false));
   }
 
   /** The same calls, with another executor for whatever waits for their ends. */
@@ -164,7 +201,7 @@ public final class CallRouter {
     }
     local.chains().awaitOutputGate();
     Callee here = local.children().find(child);
-    if (here != null && !plan.later()) {
+    if (here != null && !plan.later() && keyOf(plan, arguments) == null) {
       Outcome outcome = tryDirect(here, child, plan, arguments, chain);
       if (outcome != null) {
         return outcome;
@@ -244,7 +281,7 @@ public final class CallRouter {
     return result;
   }
 
-  private static void complete(CompletableFuture<@Nullable Object> result, Outcome outcome) {
+  static void complete(CompletableFuture<@Nullable Object> result, Outcome outcome) {
     try {
       result.complete(outcome.get());
     } catch (Throwable failed) {
@@ -278,11 +315,15 @@ public final class CallRouter {
       @Nullable Duration within,
       List<String> chain,
       @Nullable CallerThread thread) {
+    CallIdentity identity = keyOf(plan, arguments);
     if (cluster.hasLostQuorum()) {
       throw CallLog.LOG.quorumLost(child);
+    } else if (identity != null) {
+      local.checkFormatLevel(child);
     }
     local.chains().awaitOutputGate();
-    boolean stays = local.children().find(child) != null;
+    List<String> context = local.propagation().capture(child, false);
+    boolean stays = identity == null && local.children().find(child) != null;
     PendingCall call = new PendingCall(
         child,
         plan,
@@ -292,7 +333,7 @@ public final class CallRouter {
         local.clock().getAsLong(),
         CallOptions.nanos(allowed(plan, within)),
         chain,
-        local.propagation().capture(child, false),
+        identity == null ? context : identity.addTo(context),
         thread);
     outgoing.add(call);
     return call;
@@ -322,7 +363,7 @@ public final class CallRouter {
       throw new IllegalStateException(impossible);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw outgoing.takeBack(call)
+      throw outgoing.takeBack(call) && !call.isRepeated()
           ? CallLog.LOG.interrupted(call.child())
           : CallLog.LOG.interruptedWaiting(call.child());
     }

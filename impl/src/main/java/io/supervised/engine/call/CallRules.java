@@ -4,6 +4,7 @@ import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
 import io.supervised.engine.bean.TimerRules;
+import io.supervised.engine.ledger.DeliveryRules;
 import io.supervised.engine.stub.Declarations;
 import io.supervised.engine.text.Durations;
 import java.lang.reflect.AnnotatedElement;
@@ -48,11 +49,16 @@ public final class CallRules {
       }
     }
     objections.addAll(TimerRules.objections(bean));
+    var unused = DeliveryRules.of(bean, objections::add);
     return List.copyOf(objections);
   }
 
   private static void call(Method method, String name, List<String> objections) {
     deadline(method, name, objections);
+    if (!KeyParameters.areValid(method)) {
+      objections.add(
+          name + " has @IdempotencyKey: put it on one parameter of type String, UUID, long or int");
+    }
     int modifiers = method.getModifiers();
     if (method.isAnnotationPresent(Receive.class)
         && (Modifier.isPrivate(modifiers)

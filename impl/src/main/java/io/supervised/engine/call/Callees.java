@@ -1,6 +1,8 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.ChildHost;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The children that run on this node. */
@@ -10,6 +12,11 @@ public interface Callees {
   /** The running child of that name, or null. */
   @Nullable
   Callee find(String name);
+
+  /** The host of these children, which keyed calls and reliable messages need. */
+  default Optional<ChildHost> host() {
+    return Optional.empty();
+  }
 
   /** Whether a child that this node is responsible for cannot be activated now, because its start cannot be stored. */
   default boolean awaitsStore(String name) {

@@ -1,7 +1,12 @@
 package io.supervised.engine.call;
 
 import io.supervised.Child;
+import io.supervised.SerializationException;
 import io.supervised.engine.call.SerializedChild.Form;
+import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.LedgerLog;
+import io.supervised.engine.ledger.Receivers;
+import io.supervised.engine.ledger.Route;
 import io.supervised.engine.stub.RecordedCall;
 import io.supervised.engine.stub.Recorder;
 import io.supervised.engine.stub.StubClass;
@@ -16,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A child by name and type; it asks for the way to it at each call, so it may be older than the node. */
 @SuppressWarnings("serial") // something else is written in its place
-public final class ChildReference<T> implements Child<T>, Serializable {
+public final class ChildReference<T> implements Child<T>, Route.Receiver, Serializable {
 
   private final StubClass<T> type;
   private final String name;
   private final String shown;
   private final Calls calls;
   private final @Nullable Duration within;
+  private final @Nullable CallIdentity key;
   private volatile @Nullable Receivers receivers;
 
   /** Where calls begin. */
@@ -44,11 +50,17 @@ public final class ChildReference<T> implements Child<T>, Serializable {
    * @param shown what users of that supervisor call it
    */
   public ChildReference(StubClass<T> type, String name, String shown, Calls calls) {
-    this(type, name, shown, calls, null);
+    this(type, name, shown, calls, null, null);
   }
 
   private ChildReference(
-      StubClass<T> type, String name, String shown, Calls calls, @Nullable Duration within) {
+      StubClass<T> type,
+      String name,
+      String shown,
+      Calls calls,
+      @Nullable Duration within,
+      @Nullable CallIdentity key) {
+    this.key = key;
     this.type = type;
     this.name = name;
     this.shown = shown;
@@ -75,9 +87,13 @@ public final class ChildReference<T> implements Child<T>, Serializable {
     return type.type();
   }
 
-  /** The deadline of its calls; null for the usual one. */
+  /** The deadline for a serialized form; null for the usual one. Throws if that form would lose a key. */
   @Nullable
   Duration deadline() {
+    if (key != null) {
+      throw new SerializationException(
+          LedgerLog.LOG.keyedReference(name), Child.class.getName(), "");
+    }
     return within;
   }
 
@@ -91,7 +107,7 @@ public final class ChildReference<T> implements Child<T>, Serializable {
   public <R extends @Nullable Object, X extends Exception> R call(Call<? super T, R, X> call)
       throws X {
     RecordedCall recorded = Recorder.record(type, call::on);
-    CallRouter router = calls.to(name);
+    CallRouter router = router();
     try {
       return (R)
           (router.returnsStage(type(), recorded.method())
@@ -106,7 +122,7 @@ public final class ChildReference<T> implements Child<T>, Serializable {
   public <X extends Exception> void run(Command<? super T, X> call) throws X {
     RecordedCall recorded = Recorder.record(type, call::on);
     try {
-      Object unused = calls.to(name).call(name, type(), recorded.method(), recorded.args(), within);
+      Object unused = router().call(name, type(), recorded.method(), recorded.args(), within);
     } catch (Throwable thrown) {
       throw ChildReference.<X>asDeclared(thrown);
     }
@@ -116,7 +132,7 @@ public final class ChildReference<T> implements Child<T>, Serializable {
   @SuppressWarnings("unchecked") // the method of the lambda returns it
   public <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call) {
     RecordedCall recorded = recorded(call::on);
-    CallRouter router = calls.to(name);
+    CallRouter router = router();
     CompletableFuture<@Nullable Object> result =
         router.callAsync(name, type(), recorded.method(), recorded.args(), within);
     if (router.returnsStage(type(), recorded.method())) {
@@ -128,23 +144,23 @@ public final class ChildReference<T> implements Child<T>, Serializable {
   @Override
   public void cast(Command<? super T, ?> call) {
     RecordedCall recorded = recorded(call::on);
-    calls.to(name).cast(name, type(), recorded.method(), recorded.args(), within);
+    router().cast(name, type(), recorded.method(), recorded.args(), within);
   }
 
   @Override
   @SuppressWarnings("ConstantValue") // callers may not check nulls
   public void send(@Nullable Object message) {
     if (message == null) {
-      throw CallLog.LOG.noMessage();
+      throw LedgerLog.LOG.noMessage();
     }
-    CallRouter router = calls.to(name);
+    CallRouter router = router();
     router.cast(name, type(), receivers(router).find(message), new Object[] {message}, within);
   }
 
   private Receivers receivers(CallRouter router) {
     Receivers known = receivers;
     if (known == null) {
-      known = Receivers.of(type, method -> router.receives(type(), method));
+      known = Receivers.of(type(), type.methods(), method -> router.receives(type(), method));
       receivers = known; // whoever else does so finds the same
     }
     return known;
@@ -176,7 +192,27 @@ public final class ChildReference<T> implements Child<T>, Serializable {
     if (deadline.isNegative() || deadline.isZero()) {
       throw CallLog.LOG.deadlineNotPositive(deadline);
     }
-    return new ChildReference<>(type, name, shown, calls, deadline);
+    return new ChildReference<>(type, name, shown, calls, deadline, key);
+  }
+
+  @Override
+  public Child<T> withIdempotencyKey(String idempotencyKey) {
+    return new ChildReference<>(
+        type, name, shown, calls, within, CallIdentity.Keyed.of(idempotencyKey));
+  }
+
+  private CallRouter router() {
+    return key == null ? calls.to(name) : calls.to(name).withKey(key);
+  }
+
+  @Override
+  public Route.ToChild routeFor(Object message) {
+    if (key != null) {
+      throw LedgerLog.LOG.invalidReceiver(toString());
+    }
+    CallRouter router = router();
+    var unused = receivers(router).find(message);
+    return router.routeTo(name, type());
   }
 
   /** What is written in the place of a stub by which a child is called. */
@@ -185,7 +221,7 @@ public final class ChildReference<T> implements Child<T>, Serializable {
   }
 
   private Object writeReplace() {
-    return new SerializedChild(name, type(), within, Form.CHILD);
+    return new SerializedChild(name, type(), deadline(), Form.CHILD);
   }
 
   @Override
@@ -194,7 +230,8 @@ public final class ChildReference<T> implements Child<T>, Serializable {
         && name.equals(reference.name)
         && calls == reference.calls
         && type.type() == reference.type.type()
-        && Objects.equals(within, reference.within);
+        && Objects.equals(within, reference.within)
+        && Objects.equals(key, reference.key);
   }
 
   @Override
@@ -212,12 +249,12 @@ public final class ChildReference<T> implements Child<T>, Serializable {
   private final class Proxied implements StubHandler, Serializable {
 
     private @Nullable Duration deadline() {
-      return within;
+      return ChildReference.this.deadline();
     }
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
-      return calls.to(name).invoke(name, type(), method, arguments, within);
+      return router().invoke(name, type(), method, arguments, within);
     }
 
     @Override
@@ -232,11 +269,11 @@ public final class ChildReference<T> implements Child<T>, Serializable {
 
     @Override
     public Object serialForm(Class<?> stubbed) {
-      return new SerializedChild(name, stubbed, within, Form.PROXY);
+      return new SerializedChild(name, stubbed, deadline(), Form.PROXY);
     }
 
     private Object writeReplace() {
-      return new SerializedChild(name, type(), within, Form.HANDLER);
+      return new SerializedChild(name, type(), deadline(), Form.HANDLER);
     }
   }
 }

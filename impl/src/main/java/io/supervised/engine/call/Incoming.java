@@ -1,10 +1,14 @@
 package io.supervised.engine.call;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.StoredValues;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,30 +80,40 @@ final class Incoming {
     Callee child = local.children().find(call.child());
     if (child == null) {
       refuse(
-          call.child(),
-          bean -> local.methods().find(bean, call.type(), call.method()) != null,
-          reply);
+          call.child(), bean -> local.methods().accepts(bean, call.type(), call.method()), reply);
       return;
     }
     Class<?> type = child.bean().type();
     Target target = local.methods().find(type, call.type(), call.method());
-    if (target == null) {
+    if (target == null && !local.methods().accepts(type, call.type(), call.method())) {
       reply.refused(RefusalReason.WRONG_TYPE, type.getName());
       return;
     }
+    CallIdentity identity = CallIdentity.from(call.context());
+    boolean concurrent = identity == null && target != null && target.concurrent();
     IncomingCall.Order order = new IncomingCall.Order(
         call.child(),
-        target,
-        call.arguments(),
+        target == null ? null : target.method(),
+        concurrent,
+        identity,
+        () -> target == null
+            ? message(type, call)
+            : new IncomingCall.Invocation(target.method(), call.arguments().get()),
         call.deadline(),
         call.chain(),
-        () -> local.propagation().enter(type, target.method(), call.context()),
-        target.concurrent() ? reply : call.child(),
+        method -> local.propagation().enter(type, method, CallIdentity.removeFrom(call.context())),
+        concurrent ? reply : call.child(),
         here -> cluster.callerOf(call.caller()),
         () -> begins(call, reply),
         call.callerThread());
-    reply.concurrent = target.concurrent();
+    reply.concurrent = concurrent;
     child.take(new IncomingCall(order, reply, local.chains(), local.clock()));
+  }
+
+  private IncomingCall.Invocation message(Class<?> bean, Arrival call) {
+    StoredValues values = local.deliveries().values(bean);
+    Object message = values.readMessage((byte[]) requireNonNull(call.arguments().get()[0]));
+    return new IncomingCall.Invocation(values.receivers().find(message), new Object[] {message});
   }
 
   private void refuse(String absent, Predicate<Class<?>> called, Answer reply) {
@@ -228,13 +242,15 @@ final class Incoming {
     @Override
     public void returned(@Nullable Object value) {
       if (giving()) {
-        back.returned(value);
+        back.returned(call.method() == BeanMethods.MESSAGE ? null : value);
       }
     }
 
     @Override
     public void threw(Throwable thrown) {
-      if (giving()) {
+      if (CallIdentity.isIn(call.context()) && local.deliveries().isUnconfirmed(thrown)) {
+        abandoned(); // the caller repeats it
+      } else if (giving()) {
         back.threw(thrown);
       }
     }

@@ -4,11 +4,11 @@ import io.supervised.Caller;
 import io.supervised.ClusterNode;
 import io.supervised.SerializationException;
 import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.Refusal;
+import io.supervised.engine.ledger.CallIdentity;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -27,6 +27,8 @@ final class IncomingCall implements Delivery {
   /**
    * What is asked.
    *
+   * @param method null for a reliable message, whose content selects the method
+   * @param invocation decodes the arguments
    * @param deadline by the clock of this node
    * @param context puts the thread that runs it into what goes along with it
    * @param run what stands for this run in a {@link CallChains}
@@ -35,15 +37,28 @@ final class IncomingCall implements Delivery {
    */
   record Order(
       String child,
-      Target target,
-      Supplier<@Nullable Object[]> arguments,
+      @Nullable Method method,
+      boolean concurrent,
+      @Nullable CallIdentity identity,
+      Supplier<Invocation> invocation,
       long deadline,
       List<String> chain,
-      Supplier<ContextPropagation.Scope> context,
+      Function<Method, ContextPropagation.Scope> context,
       Object run,
       Function<ClusterNode, Caller> caller,
       BooleanSupplier begins,
       @Nullable CallerThread callerThread) {}
+
+  /** A method with its arguments. */
+  static final class Invocation {
+    private final Method method;
+    private final @Nullable Object[] arguments;
+
+    Invocation(Method method, @Nullable Object[] arguments) {
+      this.method = method;
+      this.arguments = arguments;
+    }
+  }
 
   private final Order order;
   private final ReplyTo reply;
@@ -59,12 +74,17 @@ final class IncomingCall implements Delivery {
 
   @Override
   public Optional<Method> method() {
-    return Optional.of(order.target().method());
+    return Optional.ofNullable(order.method());
+  }
+
+  @Override
+  public @Nullable CallIdentity identity() {
+    return order.identity();
   }
 
   @Override
   public boolean isConcurrent() {
-    return order.target().concurrent();
+    return order.concurrent();
   }
 
   @Override
@@ -93,26 +113,30 @@ final class IncomingCall implements Delivery {
       refuse(Refusal.EXPIRED);
       return;
     }
-    @Nullable Object[] arguments;
+    Invocation call;
     try {
-      arguments = order.arguments().get();
-    } catch (SerializationException unreadable) {
-      reply.refused(RefusalReason.UNREADABLE, String.valueOf(unreadable.getMessage()));
+      call = order.invocation().get();
+    } catch (SerializationException | IllegalArgumentException unreadable) {
+      if (order.method() == null) {
+        reply.threw(unreadable); // unlike a refusal, this counts towards parking
+      } else {
+        reply.refused(RefusalReason.UNREADABLE, String.valueOf(unreadable.getMessage()));
+      }
       return;
     }
     if (order.begins().getAsBoolean()) {
-      run(instance, arguments);
+      run(instance, call);
     } else {
       refuse(Refusal.NOT_HERE);
     }
   }
 
-  private void run(Instance instance, @Nullable Object[] arguments) {
+  private void run(Instance instance, Invocation call) {
     Object value;
     CallChains.Link before =
         chains.enter(order.chain(), order.child(), order.run(), order.caller());
     try {
-      value = invoke(instance, arguments);
+      value = invoke(instance, call);
     } catch (InvocationTargetException thrown) {
       reply.threw(thrown.getTargetException());
       return;
@@ -125,11 +149,11 @@ final class IncomingCall implements Delivery {
     returned(value);
   }
 
-  private @Nullable Object invoke(Instance instance, @Nullable Object[] arguments)
+  private @Nullable Object invoke(Instance instance, Invocation call)
       throws IllegalAccessException, InvocationTargetException {
-    ContextPropagation.Scope context = order.context().get();
+    ContextPropagation.Scope context = order.context().apply(call.method);
     try {
-      return instance.invoke(order.target().method(), arguments);
+      return instance.invoke(call.method, call.arguments);
     } finally {
       context.close();
     }

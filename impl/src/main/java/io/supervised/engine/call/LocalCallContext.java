@@ -1,7 +1,10 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.ledger.LedgerLog;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,4 +23,17 @@ record LocalCallContext(
     CallChains chains,
     Codec codec,
     LongSupplier clock,
-    ContextPropagation propagation) {}
+    ContextPropagation propagation) {
+
+  NodeDeliveries deliveries() {
+    return children.host().orElseThrow().deliveries();
+  }
+
+  /** A node of format level 1 would ignore the identity of a call, and run its duplicates. */
+  void checkFormatLevel(String child) {
+    FormatGate formats = children.host().orElseThrow().rollout();
+    if (!formats.allows(2)) {
+      throw LedgerLog.LOG.needsLevel(child, formats.level());
+    }
+  }
+}

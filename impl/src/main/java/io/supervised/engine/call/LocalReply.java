@@ -27,7 +27,7 @@ record LocalReply(
 
   @Override
   public void abandoned() {
-    calls.answered(id, outcomes::abandoned);
+    calls.abandoned(id);
   }
 
   @Override

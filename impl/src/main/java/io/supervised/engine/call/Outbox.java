@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>They are sent without waiting for each other, all to one host, as a stream. When the host refuses one because the child is
  * not there, it refuses the rest of the stream as well; once all of it is accounted for, what was refused is sent again as
- * another stream, to whoever is the host by then. So no call overtakes another, and none is sent again that may have run.
+ * another stream, to whoever is the host by then. So no call overtakes another, and none is sent again that may have run, unless the child can recognize the duplicate.
  *
  * <p>Thread-safe, and reentrant: a host on this node may answer while a call is being sent to it.
  */
@@ -207,6 +208,12 @@ final class Outbox {
     return true;
   }
 
+  /** Sends a call again that may have run; false if it has no identity. */
+  synchronized boolean repeat(CallId id) {
+    PendingCall call = find(id);
+    return call != null && call.prepareRepeat() && refused(id);
+  }
+
   /** A node makes no more calls: what it has not answered is sent to the next host. */
   synchronized void left(NodeId node) {
     if (node.equals(host)) {
@@ -226,7 +233,14 @@ final class Outbox {
       if (!node.equals(host)) {
         return;
       }
-      calls = new ArrayList<>(sent.values());
+      calls = new ArrayList<>();
+      sent.forEach((number, call) -> {
+        if (call.prepareRepeat()) {
+          waitAgain(number, call);
+        } else {
+          calls.add(call);
+        }
+      });
       sent.clear();
       broken = false;
       endStream();
@@ -266,10 +280,13 @@ final class Outbox {
 
   /** Ends the calls that were not sent. */
   void giveUpWaiting(Function<PendingCall, Outcome> how) {
-    List<PendingCall> calls;
+    giveUpWaiting(call -> true, how);
+  }
+
+  void giveUpWaiting(Predicate<PendingCall> which, Function<PendingCall, Outcome> how) {
+    List<PendingCall> calls = new ArrayList<>();
     synchronized (this) {
-      calls = new ArrayList<>(waiting.values());
-      waiting.clear();
+      waiting.values().removeIf(call -> which.test(call) && calls.add(call));
       retireIfEmpty();
     }
     calls.forEach(call -> call.ended(how.apply(call)));

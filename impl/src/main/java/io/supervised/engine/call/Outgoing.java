@@ -98,7 +98,7 @@ final class Outgoing implements CallTransport {
     for (Outbox outbox : outboxes.values()) {
       outbox.expire(clock.getAsLong());
       if (lost) {
-        outbox.giveUpWaiting(endings::quorumLost);
+        outbox.giveUpWaiting(call -> !call.isRepeatable(), endings::quorumLost);
       }
     }
   }
@@ -155,6 +155,14 @@ final class Outgoing implements CallTransport {
     Outbox outbox = streams.get(id.stream());
     if (outbox != null) {
       outbox.answered(id, outcome);
+    }
+  }
+
+  /** The host has begun a call, and cannot report its outcome. */
+  void abandoned(CallId id) {
+    Outbox outbox = streams.get(id.stream());
+    if (outbox != null && !outbox.repeat(id)) {
+      outbox.answered(id, endings::abandoned);
     }
   }
 

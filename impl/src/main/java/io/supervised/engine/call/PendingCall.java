@@ -1,8 +1,12 @@
 package io.supervised.engine.call;
 
+import io.supervised.IdempotencyConflictException;
+import io.supervised.NotExecutedException;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.LedgerLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +25,7 @@ final class PendingCall {
   private final @Nullable CallerThread callerThread;
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
   private volatile @Nullable Sending sending;
+  private volatile boolean repeated;
   private volatile Optional<StartFailure> startFailure = Optional.empty();
   private @Nullable NodeId refusedBy; // under the lock of its outbox
 
@@ -125,8 +130,34 @@ final class PendingCall {
     return outcome;
   }
 
+  /** Whether the child recognizes a duplicate. */
+  boolean isRepeatable() {
+    return CallIdentity.isIn(context);
+  }
+
+  /** Notes that an attempt may have run, if the call is repeatable. */
+  boolean prepareRepeat() {
+    repeated = isRepeatable();
+    return repeated;
+  }
+
+  boolean isRepeated() {
+    return repeated;
+  }
+
+  /** The refusal of a later attempt must not tell the caller that the call did not run. */
+  private @Nullable Object afterRepeat(Outcome how) throws Throwable {
+    try {
+      return how.get();
+    } catch (NotExecutedException refused) {
+      throw refused instanceof IdempotencyConflictException
+          ? refused
+          : LedgerLog.LOG.retryFailed(child, refused);
+    }
+  }
+
   void ended(Outcome how) {
-    outcome.complete(how);
+    outcome.complete(repeated ? () -> afterRepeat(how) : how);
     if (callerThread != null) {
       callerThread.answered();
     }

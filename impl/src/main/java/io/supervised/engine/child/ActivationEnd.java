@@ -5,6 +5,7 @@ import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.executor.InterruptibleTask;
 import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.UnreadableStateException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,6 @@ final class ActivationEnd {
   private final ChildHost host;
   private final ChildTimers timers;
   private final ChildCalls calls;
-  private final @Nullable StateKeeper keeper;
 
   private volatile Phase phase = Phase.STARTING;
   private volatile boolean asked;
@@ -40,23 +40,18 @@ final class ActivationEnd {
   private Exit exit = Exit.CRASHED; // unless it turns out to be another
   private boolean byItself;
   private @Nullable Throwable cause;
+  private PendingWork work = PendingWork.NONE;
   private long activeSince;
   private @Nullable Thread worker;
   private @Nullable InterruptibleTask loop;
   private @Nullable StopLimit limit; // once it ends
 
   /** The end of a child that has not started yet. */
-  ActivationEnd(
-      LiveChild child,
-      ChildHost host,
-      ChildTimers timers,
-      ChildCalls calls,
-      @Nullable StateKeeper keeper) {
+  ActivationEnd(LiveChild child, ChildHost host, ChildTimers timers, ChildCalls calls) {
     this.child = child;
     this.host = host;
     this.timers = timers;
     this.calls = calls;
-    this.keeper = keeper;
   }
 
   private ChildPlan plan() {
@@ -92,7 +87,8 @@ final class ActivationEnd {
   }
 
   /** There is no instance: {@link #now} is to be called. */
-  synchronized void startFailed(Throwable why) {
+  synchronized void startFailed(Throwable why, PendingWork waiting) {
+    work = waiting;
     worker = null;
     phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
     cause = why;
@@ -203,6 +199,7 @@ final class ActivationEnd {
     byItself = true;
     exit = how;
     cause = why;
+    StateKeeper keeper = child.keeper();
     if (keeper != null && how.isCrash()) {
       keeper.freeze();
     }
@@ -255,7 +252,7 @@ final class ActivationEnd {
       calls.awaitEnd(() -> !timedOut && !hasCrashed() && host.permission().isValid());
       stopAwaitingCalls();
       if (ending != null && !host.defersEndOf(ending)) {
-        child.care().end(ending, keeper);
+        child.care().end(ending, child.keeper());
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -273,6 +270,7 @@ final class ActivationEnd {
   private synchronized void interrupt() {
     timedOut = true;
     interruptLoop();
+    StateKeeper keeper = child.keeper();
     if (keeper != null) {
       keeper.replication().timeOut();
     }
@@ -322,9 +320,7 @@ final class ActivationEnd {
     if (limit != null) {
       limit.cancel();
     }
-    if (keeper != null) {
-      keeper.close(); // an abandoned instance leaves its checkpoint too
-    }
+    child.closeRecord(); // an abandoned instance leaves its checkpoint too
     long activeMillis = wasActive
         ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeSince)
         : Ending.NEVER_ACTIVE;
@@ -334,6 +330,7 @@ final class ActivationEnd {
             child,
             stopped
                 ? new Ending(Exit.ASKED, activeMillis, null)
-                : new Ending(exit, activeMillis, cause));
+                : new Ending(exit, activeMillis, cause, work));
+    child.usedLedger().ifPresent(ledger -> ledger.scheduler().end());
   }
 }

@@ -6,6 +6,8 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.executor.InterruptibleTask;
 import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.state.LedgerSection;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.UnreadableStateException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -18,6 +20,8 @@ record ActivationStart(
     LogContext log,
     ChildTimers timers,
     @Nullable StateKeeper keeper) {
+
+  private static final long WAKE_RETRY_MILLIS = 5_000;
 
   /** Runs the code of the bean, which may take its time. */
   void begin() {
@@ -33,6 +37,9 @@ record ActivationStart(
   private @Nullable Instance create() {
     try {
       child.receiveArguments();
+      if (keeper == null && LedgerSection.of(child.plan().state().open()) != null) {
+        var unused = child.requireKeeper();
+      }
       return child.care().make(keeper);
     } catch (Throwable failed) {
       String name = child.plan().name();
@@ -48,8 +55,20 @@ record ActivationStart(
               child.bean().name(),
               failed,
               told -> ChildLog.LOG.startFailed(name, child.node(), child.token(), told));
-      child.end().startFailed(failed);
+      child.end().startFailed(failed, waitingWork());
       return null;
+    }
+  }
+
+  /** A child that starts on demand is passivated after a failed start, and must be woken again for its reminders and messages. */
+  private PendingWork waitingWork() {
+    long retry = child.now().toEpochMilli() + WAKE_RETRY_MILLIS;
+    try {
+      return child.bean().policy().onDemand().isEmpty()
+          ? PendingWork.NONE
+          : PendingWork.of(child.plan().state().open()).notBefore(retry);
+    } catch (RuntimeException | Error unknown) {
+      return new PendingWork(retry, 0, 0);
     }
   }
 
@@ -58,6 +77,7 @@ record ActivationStart(
     SupervisedBean bean = child.bean();
     host.problems().started(child.plan().name());
     child.receive(created);
+    prepareDeliveries();
     boolean active = child.end().permitsActive(() -> {
       host.reports().started(child);
       timers.begin(bean.timers(), bean.crons());
@@ -66,11 +86,19 @@ record ActivationStart(
     });
     if (active) {
       host.goOn(child);
+      child.usedLedger().ifPresent(ledger -> ledger.scheduler().saveSoon());
       child
           .state()
           .ifPresent(StateOperations::reloadIfOutdated); // one may have come during the start
     }
     return active;
+  }
+
+  /** Deliveries resume after the first write: the previous writer may have died when only some members had the record. */
+  private void prepareDeliveries() {
+    if (!NodeDeliveries.ledgerOf(child).messages().isEmpty()) {
+      var unused = child.ledger();
+    }
   }
 
   private void keepByTheClock() {

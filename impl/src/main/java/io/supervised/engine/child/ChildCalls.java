@@ -3,6 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.bean.ObservedInstance;
 import io.supervised.engine.child.RunningCalls.Running;
+import io.supervised.engine.ledger.CallIdentity;
 import io.supervised.engine.log.ChildLog;
 import io.supervised.engine.metrics.LatencyHistogram;
 import io.supervised.engine.metrics.RecentCalls;
@@ -65,14 +66,17 @@ final class ChildCalls {
       handle(call, true);
     } else if (caller.isGone()) {
       call.refuse(Refusal.EXPIRED); // it would run without its request
-    } else if (suitsCaller()) {
+    } else if (suitsCaller(call)) {
       handle(call, false);
     } else {
       caller.decline();
     }
   }
 
-  private boolean suitsCaller() {
+  private boolean suitsCaller(Delivery call) {
+    if (call.identity() != null && child.bean().state().isEmpty()) {
+      return false; // it would join the caller's transaction, which can roll back after the receipt
+    }
     try {
       return mayRunOnThisThread();
     } catch (RuntimeException unknown) {
@@ -129,6 +133,9 @@ final class ChildCalls {
   }
 
   private boolean needsStore(Delivery call) {
+    if (call.identity() != null) {
+      return true;
+    }
     return child.bean().state().filter(StateRules::replicatesEachCall).isPresent()
         && call.method()
             .filter(method -> !host.modes(child.bean().type()).of(method).readOnly())
@@ -146,7 +153,9 @@ final class ChildCalls {
     }
     LogContext before = log.enter();
     try {
-      call.perform(instance);
+      CallIdentity identity = call.identity();
+      call.perform(
+          identity == null ? instance : watched(new DeduplicatingInstance(child, identity)));
     } finally {
       LogContext.leave(before);
       running.end(begun);

@@ -39,7 +39,8 @@ public final class ChildHost {
   private final Clock clock;
   private final Codec states;
   private volatile Rollout rollout = Rollout.NONE;
-  private final ChildProblems problems = new ChildProblems();
+  private final NodeDeliveries deliveries;
+  private final ChildProblems problems;
   private final ScheduledJobs jobs = new ScheduledJobs(this);
   private final Instant since;
   private final CallChains chains = new CallChains();
@@ -75,6 +76,8 @@ public final class ChildHost {
     this.clock = clock;
     this.since = clock.instant();
     this.states = states;
+    this.deliveries = new NodeDeliveries(children.values(), clock, states);
+    this.problems = new ChildProblems(deliveries);
   }
 
   /** Starts a child for the life {@code node} of this node. */
@@ -122,6 +125,10 @@ public final class ChildHost {
 
   public NodeMetrics metrics() {
     return calls.metrics();
+  }
+
+  public NodeDeliveries deliveries() {
+    return deliveries;
   }
 
   public ScheduledJobs jobs() {
@@ -337,7 +344,7 @@ public final class ChildHost {
     rollout = releases;
   }
 
-  Rollout rollout() {
+  public Rollout rollout() {
     return rollout;
   }
 

@@ -31,6 +31,12 @@ public final class ChildProblems {
   private final Map<String, Failure> runs = new LinkedHashMap<>();
   private volatile RunFailureListener runFailures = (child, method, cause) -> {};
 
+  private final NodeDeliveries deliveries;
+
+  ChildProblems(NodeDeliveries deliveries) {
+    this.deliveries = deliveries;
+  }
+
   /** Is notified of each failed scheduled run, on the child's thread; must not block. */
   public interface RunFailureListener {
     void failed(String child, String method, String cause);
@@ -129,6 +135,7 @@ public final class ChildProblems {
         problems);
     summarize(
         "scheduled-run-failed", copy(runs).filter(current), ChildLog.LOG::runsFailed, problems);
+    problems.addAll(deliveries.problems());
     return problems;
   }
 

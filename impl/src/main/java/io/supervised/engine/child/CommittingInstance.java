@@ -8,10 +8,13 @@ import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.CallCommit;
 import io.supervised.engine.commit.CallMode;
 import io.supervised.engine.commit.CallModes;
+import io.supervised.engine.commit.CallReceipt;
 import io.supervised.engine.commit.CommitContext;
+import io.supervised.engine.commit.ReceiptRecorder;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.log.ChildLog;
-import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.concurrent.Executor;
@@ -23,6 +26,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   private final ChildHost host;
   private final CallModes modes;
   private volatile @Nullable Instance instance;
+  private volatile boolean initializing = true;
 
   CommittingInstance(LiveChild child, ChildHost host, CallModes modes) {
     this.child = child;
@@ -32,6 +36,12 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   void wrap(Instance created) {
     instance = created;
+    initializing = false;
+  }
+
+  /** Whether an instance is being created or restored. */
+  boolean isInitializing() {
+    return initializing;
   }
 
   @Override
@@ -64,11 +74,18 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
 
-    CallMode mode = modes.of(method);
+    return commit(method, arguments, null);
+  }
+
+  /** Runs a call, and commits its receipt, if it has one, together with its changes. */
+  @Nullable
+  Object commit(Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
+      throws IllegalAccessException, InvocationTargetException {
+    CallMode mode = receipt == null ? modes.of(method) : modes.of(method).withReceipt(receipt);
     if (mode.pipelined()) {
       host.chains().gateOutput(this::awaitOutput);
     }
-    return new CallCommit(this, child.keeper(), mode)
+    return new CallCommit(this, mode, receipt == null ? null : new ReceiptRecorder(receipt, method))
         .run(() -> instance().invoke(method, arguments));
   }
 
@@ -76,7 +93,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   public void run(Runnable task) {
     awaitOutput();
     try {
-      new CallCommit(this, child.keeper(), CallMode.ofTask(child.bean().type())).run(() -> {
+      new CallCommit(this, CallMode.ofTask(child.bean().type()), null).run(() -> {
         instance().run(task);
         return null;
       });
@@ -88,6 +105,31 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Override
   public String childName() {
     return child.plan().name();
+  }
+
+  @Override
+  public @Nullable StateKeeper keeper() {
+    return child.keeper();
+  }
+
+  @Override
+  public StateKeeper requireKeeper() {
+    return child.requireKeeper();
+  }
+
+  @Override
+  public void written(Snapshot checkpoint, WriteOutcome outcome) {
+    child.usedLedger().ifPresent(ledger -> ledger.scheduler().written(checkpoint, outcome));
+  }
+
+  @Override
+  public boolean hasConcurrentWriters() {
+    return hasBackgroundWork() || !modes.methods(CallMode::writesConcurrently).isEmpty();
+  }
+
+  @Override
+  public boolean isStateless() {
+    return child.bean().state().isEmpty();
   }
 
   @Override
@@ -136,7 +178,9 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   @Override
   public RuntimeException outcomeUnknown(String why) {
-    return ChildLog.LOG.notKept(childName(), child.node(), why);
+    RuntimeException unknown = ChildLog.LOG.notKept(childName(), child.node(), why);
+    host.deliveries().markUnconfirmed(unknown);
+    return unknown;
   }
 
   @Override
@@ -145,11 +189,16 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   }
 
   @Override
-  public Subject replaceInstance() throws Exception {
+  public void replaceInstance(Initializer initializer) throws Exception {
     child.timers().cancelTasks();
     destroy();
-    wrap(child.bean().factory().create(child));
-    return instance();
+    initializing = true;
+    try {
+      instance = child.bean().factory().create(child);
+      initializer.restore(instance());
+    } finally {
+      initializing = false;
+    }
   }
 
   @Override

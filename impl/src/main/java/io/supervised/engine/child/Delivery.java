@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.ledger.CallIdentity;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,11 @@ public interface Delivery {
   /** The method that a caller has asked for; empty for work of the node itself. */
   default Optional<Method> method() {
     return Optional.empty();
+  }
+
+  /** Present if the child must apply it only once, however often it arrives. */
+  default @Nullable CallIdentity identity() {
+    return null;
   }
 
   /** The local caller that wants to perform it on its own thread, if any. */

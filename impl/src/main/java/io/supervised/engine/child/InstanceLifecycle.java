@@ -47,6 +47,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
       if (keeper != null) {
         saveLast(keeper);
       }
+      child.closeRecord();
       ending.destroy();
       return ending;
     });
@@ -59,7 +60,6 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
       ChildLog.LOG.stateNotKept(
           child.plan().name(), child.node(), child.token(), Thrown.printable(failed));
     }
-    keeper.close();
   }
 
   private interface Work<T, X extends Exception> {

@@ -1,9 +1,11 @@
 package io.supervised.engine.child;
 
 import io.supervised.Caller;
+import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ClusterNode;
 import io.supervised.Durability;
+import io.supervised.Reminder;
 import io.supervised.Scheduled;
 import io.supervised.Token;
 import io.supervised.engine.bean.InstanceFactory.Instance;
@@ -15,6 +17,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +37,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   private final LogContext log;
   private final ChildCalls calls;
   private final ChildTimers timers;
-  private final @Nullable StateKeeper keeper;
+
   private final CommittingInstance committing;
   private final ActivationEnd end;
 
@@ -42,6 +45,9 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   private final long begun = System.nanoTime();
   private volatile List<Object> arguments = List.of();
   private volatile @Nullable Instance instance;
+  private volatile @Nullable StateKeeper keeper;
+  private volatile @Nullable ChildLedger ledger;
+  private volatile boolean lastSnapshotTaken;
 
   LiveChild(ChildPlan plan, ClusterNode node, Token token, ChildHost host) {
     this.host = host;
@@ -56,7 +62,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
         .state()
         .map(rules -> new StateKeeper(committing, rules, host.states(), plan.state()))
         .orElse(null);
-    this.end = new ActivationEnd(this, host, timers, calls, keeper);
+    this.end = new ActivationEnd(this, host, timers, calls);
   }
 
   @Override
@@ -109,6 +115,41 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return timers.scheduleEvery(period, task);
   }
 
+  @Override
+  public Instant now() {
+    return host.deliveries().clock().instant();
+  }
+
+  @Override
+  public void remind(String name, Duration delay, Object message) {
+    ledger().remindAfter(name, delay, false, message);
+  }
+
+  @Override
+  public void remind(String name, Instant due, Object message) {
+    ledger().remindAt(name, due, message);
+  }
+
+  @Override
+  public void remindEvery(String name, Duration period, Object message) {
+    ledger().remindAfter(name, period, true, message);
+  }
+
+  @Override
+  public boolean cancelReminder(String name) {
+    return ledger().cancelReminder(name);
+  }
+
+  @Override
+  public List<Reminder> reminders() {
+    return ledger().current().reminders();
+  }
+
+  @Override
+  public void sendReliably(Child<?> receiver, Object message) {
+    ledger().send(receiver, message);
+  }
+
   /** What it was made from. */
   public ChildPlan plan() {
     return plan;
@@ -134,6 +175,10 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return resources;
   }
 
+  ChildHost host() {
+    return host;
+  }
+
   ChildCalls calls() {
     return calls;
   }
@@ -142,13 +187,63 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return timers;
   }
 
-  /** Null if the bean has no state. */
+  CommittingInstance committing() {
+    return committing;
+  }
+
+  /** Created on first use, so that other children pay nothing. May block and throw. */
+  ChildLedger ledger() {
+    StateKeeper state = requireKeeper();
+    synchronized (committing) {
+      if (ledger == null) {
+        ledger = new ChildLedger(this, host, state);
+      }
+      return ledger;
+    }
+  }
+
+  Optional<ChildLedger> usedLedger() {
+    return Optional.ofNullable(ledger);
+  }
+
+  /** The keeper, with the saved record; a child without state gets one now. May block and throw. */
+  StateKeeper requireKeeper() {
+    StateKeeper state = keeper;
+    if (state == null) {
+      state = new StateKeeper(
+          committing, host.deliveries().statelessRules(), host.states(), plan.state());
+      state.load();
+      synchronized (committing) {
+        state = Objects.requireNonNullElse(keeper, state);
+        keeper = state;
+        if (lastSnapshotTaken) {
+          state.discard();
+        }
+      }
+    }
+    state.load();
+    return state;
+  }
+
+  /** Accepts no further change of the record. */
+  void closeRecord() {
+    StateKeeper state;
+    synchronized (committing) {
+      lastSnapshotTaken = true;
+      state = keeper;
+    }
+    if (state != null) {
+      state.close();
+    }
+  }
+
+  /** Null if the bean has no state and has not used its ledger. */
   @Nullable
   StateKeeper keeper() {
     return keeper;
   }
 
-  /** Empty if the bean has no state. */
+  /** Empty if there is no {@link #keeper}. */
   public Optional<StateOperations> state() {
     return Optional.ofNullable(keeper).map(present -> new StateOperations(this, present));
   }
@@ -242,7 +337,11 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   /** When it was last used, by {@link System#nanoTime}; empty if it is at work, holds a resource or does not run. */
   public OptionalLong unusedSince() {
-    return isRunning() && resources.isEmpty() ? calls.unusedSince() : OptionalLong.empty();
+    return isRunning()
+            && resources.isEmpty()
+            && usedLedger().filter(ChildLedger::keepsChildActive).isEmpty()
+        ? calls.unusedSince()
+        : OptionalLong.empty();
   }
 
   // ---- moves for the sake of balance

@@ -1,8 +1,5 @@
 package io.supervised.engine.commit;
 
-import static java.util.Objects.requireNonNull;
-
-import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.CompletableFuture;
@@ -13,14 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Runs one call and commits or rolls back its changes before the caller gets the result. Used by one thread at a time. */
 public final class CallCommit {
   private final CommitContext child;
-  private final @Nullable StateKeeper keeper;
   private final CallMode mode;
-
-  /** Null if the call does not change a kept state. */
-  private final @Nullable CallTransactions transactions;
-
-  /** The state before an atomic call. */
-  private @Nullable Snapshot savepoint;
+  private final CallChanges changes;
 
   /** The code of a call. */
   @FunctionalInterface
@@ -29,14 +20,11 @@ public final class CallCommit {
     Object invoke() throws IllegalAccessException, InvocationTargetException;
   }
 
-  /** A call of a child; {@code keeper} is null if it has no state. */
-  public CallCommit(CommitContext child, @Nullable StateKeeper keeper, CallMode mode) {
+  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder. */
+  public CallCommit(CommitContext child, CallMode mode, @Nullable ReceiptRecorder receipt) {
     this.child = child;
-    this.keeper = keeper;
     this.mode = mode;
-    this.transactions = keeper == null || mode.readOnly()
-        ? null
-        : new CallTransactions(child, keeper, mode.atomic());
+    this.changes = new CallChanges(child, mode, receipt);
   }
 
   /**
@@ -49,8 +37,9 @@ public final class CallCommit {
       throws IllegalAccessException, InvocationTargetException {
     // A local caller can be another child on the same thread.
     CallTransactions outer = CallTransactions.bind(null);
+    boolean pending = false;
     try {
-      begin();
+      changes.begin();
       Object result;
       try {
         result = tracked(invocation);
@@ -62,56 +51,48 @@ public final class CallCommit {
         throw thrown;
       }
       if (result instanceof CompletionStage<?> stage) {
-        return finishAfter(stage);
+        CompletionStage<?> committed = finishAfter(stage);
+        pending = true;
+        return committed;
       }
-      applyOutcome(null);
+      changes.apply(result, null);
       return reply(result);
     } finally {
       CallTransactions.bind(outer);
-    }
-  }
-
-  private void begin() {
-    if (keeper != null && mode.atomic() && !mode.readOnly()) {
-      savepoint = keeper.savepoint();
-      if (savepoint == null) {
-        throw CommitLog.LOG.noSavepoint(child.childName(), whyUnsaved(keeper));
+      if (!pending) {
+        changes.releaseSnapshots();
       }
     }
   }
 
   private @Nullable Object tracked(Invocation invocation)
       throws IllegalAccessException, InvocationTargetException {
-    CallTransactions.bind(transactions);
+    CallTransactions.bind(changes.transactions());
     try {
       return invocation.invoke();
     } finally {
+
       CallTransactions.bind(null);
     }
   }
 
   private void fail(Throwable thrown) {
-    if ((mode.atomic() && thrown instanceof Exception) || !child.isCrash(thrown)) {
-      finish(thrown);
+    if (!changes.isCrash(thrown)) {
+      finish(null, thrown);
       return;
     }
-    if (keeper != null && transactions != null) {
-      Snapshot target = transactions.rollbackTarget(thrown, true);
-      if (target != null) {
-        keeper.freezeAt(target);
-      } else if (keeper.rules().hasCheckpoints() || mode.atomic() || transactions.isUnsettled()) {
-        keeper.freeze(); // an activation that is already stopping would save the half-changed state
-      }
-    }
+    changes.freezeAfter(thrown);
     child.crash(thrown);
+    StateKeeper keeper = child.keeper();
     if (keeper != null && mode.pipelined() && keeper.rules().replicatesEachCall()) {
       keeper.replication().awaitEarlierWrites(); // the exception may reveal their state
     }
   }
 
   private <T> CompletionStage<T> finishAfter(CompletionStage<T> stage) {
+    CallTransactions transactions = changes.transactions();
     if (transactions == null) {
-      finish(null);
+      finish(null, null);
       if (!mode.atomic()) {
         return stage;
       }
@@ -131,14 +112,26 @@ public final class CallCommit {
   }
 
   private Executor completionExecutor() {
-    boolean reversible = mode.atomic() || (transactions != null && transactions.isUnsettled());
+    StateKeeper keeper = child.keeper();
+    if (keeper == null && !mode.atomic()) { // the stage may yet use the ledger
+      changes.shareTurn();
+      return task -> {
+        if (child.keeper() == null) {
+          task.run();
+        } else {
+          child.complete(task, mode.concurrent());
+        }
+      };
+    }
+    boolean reversible = changes.needsTurn();
     if (reversible && !mode.concurrent()) {
       return child.extendTurn();
     }
+    changes.shareTurn();
     if (!reversible
         && keeper != null
         && keeper.rules().replicatesEachCall()
-        && keeper.tryCheckpoint()) {
+        && keeper.snapshotLock().runUnlessReserved(keeper::tryCheckpoint)) {
       // The next call can see what the method has changed so far. A failed snapshot is repeated
       // when the stage, which may be changing the state right now, has completed.
       keeper.replication().writeAndAwait();
@@ -147,12 +140,15 @@ public final class CallCommit {
   }
 
   private <T> void finish(CompletableFuture<T> result, T value, @Nullable Throwable thrown) {
+
     try {
-      finish(thrown);
+      finish(value, thrown);
     } catch (RuntimeException | Error unsaved) {
+      changes.releaseSnapshots();
       result.completeExceptionally(unsaved);
       return;
     }
+    changes.releaseSnapshots();
     if (thrown == null) {
       result.complete(value);
     } else {
@@ -160,82 +156,25 @@ public final class CallCommit {
     }
   }
 
-  private void finish(@Nullable Throwable thrown) {
-    applyOutcome(thrown);
-    if (keeper != null && keeper.rules().replicatesEachCall()) {
-      keeper.replication().writeAndAwait();
+  private void finish(@Nullable Object result, @Nullable Throwable thrown) {
+    changes.apply(result, thrown);
+    if (changes.isDurable()) {
+      child.requireKeeper().replication().writeAndAwait();
     }
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
   private @Nullable Object reply(@Nullable Object result) {
-    if (keeper == null || !keeper.rules().replicatesEachCall()) {
+    if (!changes.isDurable()) {
       return result;
     }
+    StateKeeper keeper = child.requireKeeper();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
     if (write.isDone() || mode.concurrent() || !child.mayHoldReply()) {
       keeper.replication().await(write);
       return result;
     }
-    return HeldReply.of(result, write, mode.pipelined(), keeper, child);
-  }
-
-  private void applyOutcome(@Nullable Throwable thrown) {
-    if (keeper == null) {
-      return;
-    }
-    keeper.markUsed();
-    if (transactions != null) {
-      Snapshot target = transactions.rollbackTarget(thrown, thrown != null && mode.atomic());
-      if (mode.atomic() && thrown != null) {
-        keeper.rollBack(atomicSavepoint());
-      } else if (target != null) {
-        keeper.rollBack(target);
-      } else {
-        checkpoint(keeper);
-      }
-    }
-  }
-
-  private Snapshot atomicSavepoint() {
-    Snapshot committed = requireNonNull(transactions).lastCommitted();
-    return committed == null ? requireNonNull(savepoint) : committed;
-  }
-
-  private void checkpoint(StateKeeper state) {
-    state.markStale();
-    boolean saved;
-    if (mode.atomic() || state.rules().replicatesEachCall()) {
-      saved = checkpointOrUndo(state);
-    } else if (state.rules().hasCheckpoints() || child.isStopping()) {
-      // An unsaved state stays in the instance for as long as that runs.
-      saved = state.tryCheckpoint() || !(child.isStopping() || state.isFrozen());
-    } else {
-      saved = !state.isFrozen();
-    }
-    if (!saved) {
-      throw child.outcomeUnknown(whyUnsaved(state));
-    }
-  }
-
-  private boolean checkpointOrUndo(StateKeeper state) {
-    try {
-      return state.takeCheckpoint();
-    } catch (Exception | Error failed) {
-      if (mode.atomic()) {
-        state.rollBack(atomicSavepoint());
-        throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
-      }
-      state.freeze();
-      child.failState(failed);
-      throw child.outcomeUnknown(failed.toString());
-    }
-  }
-
-  private static String whyUnsaved(StateKeeper state) {
-    return state
-        .failure()
-        .map(failure -> failure.cause().toString())
-        .orElse(WriteOutcome.ACTIVATION_ENDED.description());
+    return HeldReply.of(
+        result, write, mode.pipelined() && keeper.rules().replicatesEachCall(), keeper, child);
   }
 }

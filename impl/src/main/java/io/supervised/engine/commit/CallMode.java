@@ -24,6 +24,11 @@ public record CallMode(boolean atomic, boolean readOnly, boolean concurrent, boo
     return new CallMode(isAtomic(bean), false, false, bean.isAnnotationPresent(Pipelined.class));
   }
 
+  /** The mode of a call that commits a receipt, which needs the turn and changes the record. */
+  public CallMode withReceipt(CallReceipt receipt) {
+    return new CallMode(atomic || receipt.isDelivery(), false, false, pipelined);
+  }
+
   private static boolean isAtomic(@Nullable Class<?> type) {
     return type != null
         && (type.isAnnotationPresent(Atomic.class) || isAtomic(type.getSuperclass()));

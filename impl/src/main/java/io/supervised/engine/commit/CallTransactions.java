@@ -3,6 +3,7 @@ package io.supervised.engine.commit;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.TransactionalWriter;
 import io.supervised.engine.state.WriteOutcome;
+import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ public final class CallTransactions {
   private static final ThreadLocal<@Nullable CallTransactions> CURRENT = new ThreadLocal<>();
 
   private final CommitContext child;
-  private final StateKeeper keeper;
+  private final CallChanges call;
   private final boolean atomic;
   private @Nullable Transaction open;
   private @Nullable Snapshot savepoint;
@@ -23,13 +24,13 @@ public final class CallTransactions {
   /** What the open transaction has written to the state row. */
   private @Nullable Snapshot prepared;
 
-  CallTransactions(CommitContext child, StateKeeper keeper, boolean atomic) {
+  CallTransactions(CommitContext child, CallChanges call, boolean atomic) {
     this.child = child;
-    this.keeper = keeper;
+    this.call = call;
     this.atomic = atomic;
   }
 
-  /** Those of the call that runs on this thread; null if there is none, or it does not change a kept state. */
+  /** Those of the call that runs on this thread; null if there is none, or it is read-only. */
   public static @Nullable CallTransactions current() {
     CallTransactions current = CURRENT.get();
     return current == null || current.reentered ? null : current;
@@ -40,6 +41,35 @@ public final class CallTransactions {
     CallTransactions previous = CURRENT.get();
     CURRENT.set(call);
     return previous;
+  }
+
+  private StateKeeper keeper() {
+    return child.requireKeeper();
+  }
+
+  /** Whether this thread runs a call of the child that will commit changes of its ledger. */
+  public static boolean isInCallOf(CommitContext child) {
+    CallTransactions current = current();
+    return current != null && current.child == child;
+  }
+
+  /** Whether this thread runs a concurrent call of the child that can be rolled back, which would also undo the changes of others. */
+  public static boolean isInReversibleConcurrentCallOf(CommitContext child) {
+    CallTransactions current = current();
+    return current != null
+        && current.child == child
+        && current.call.isConcurrent()
+        && (current.atomic || current.isActive());
+  }
+
+  /** Such a bean may run in the transaction of a local caller. */
+  public boolean isOfStatelessBean() {
+    return child.isStateless();
+  }
+
+  /** A transactional method has ended, and {@link #prepare} follows. If it is the called one, its transaction commits the outcome with the receipt. */
+  public void methodEnded(Method method, @Nullable Object result, @Nullable Throwable thrown) {
+    call.methodEnded(method, result, thrown);
   }
 
   /** Whether any exception of the method must roll its transaction back. */
@@ -59,14 +89,16 @@ public final class CallTransactions {
    */
   public void begin(Transaction transaction, boolean midCall) {
     settle();
-    withoutTracking(() -> savepoint = midCall ? presentState() : keeper.savepoint());
+    if (!call.isExemptFromRollback()) {
+      withoutTracking(() -> savepoint = midCall ? presentState() : keeper().savepoint());
+    }
     open = transaction;
   }
 
   /** Not a checkpoint: a crash must not keep half of a call. */
   private @Nullable Snapshot presentState() {
     try {
-      return keeper.snapshot();
+      return keeper().snapshot();
     } catch (Exception | Error unsaved) {
       return null;
     } // reported if the transaction rolls back
@@ -74,11 +106,15 @@ public final class CallTransactions {
 
   /** The transaction is about to commit. Throws, and so prevents that, if the call would be undone afterwards. */
   public void prepare() {
-    if (keeper.isFrozen()) {
+    if (call.isExemptFromRollback()) {
+      return;
+    }
+    if (keeper().isFrozen()) {
       throw child.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
     }
     child.awaitOutput();
-    if (atomic || keeper.rules().replicatesEachCall()) {
+    call.prepareReceipt();
+    if (atomic || call.isDurable()) {
       withoutTracking(this::prepareState);
     }
   }
@@ -86,12 +122,12 @@ public final class CallTransactions {
   private void prepareState() {
     Snapshot state;
     try {
-      state = keeper.snapshot();
+      state = keeper().snapshot();
     } catch (Exception failed) {
       throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
     }
-    if (keeper.replication().writer() instanceof TransactionalWriter row) {
-      keeper
+    if (keeper().replication().writer() instanceof TransactionalWriter row) {
+      keeper()
           .replication()
           .writeAndAwait(); // or a concurrent read would write the old state with a later
       // version
@@ -110,12 +146,12 @@ public final class CallTransactions {
     prepared = null;
     try {
       return reported == Transaction.Outcome.COMMITTED
-              || keeper.replication().writer().open().hasSameContent(written)
+              || keeper().replication().writer().open().hasSameContent(written)
           ? Transaction.Outcome.COMMITTED
           : reported;
     } catch (RuntimeException unreadable) {
       CommitLog.LOG.inDoubt(child.childName(), unreadable);
-      keeper.discard();
+      keeper().discard();
       child.reload();
       return reported;
     }
@@ -126,7 +162,7 @@ public final class CallTransactions {
     withoutTracking(() -> {
       Snapshot target = rollbackTarget(null, true);
       if (target != null) {
-        if (!keeper.restoreInPlace(target)) {
+        if (!keeper().restoreInPlace(target)) {
           throw CommitLog.LOG.notRestoredInPlace(child.childName());
         }
         open = null;
@@ -141,6 +177,9 @@ public final class CallTransactions {
    */
   @Nullable
   Snapshot rollbackTarget(@Nullable Throwable thrown, boolean mayFail) {
+    if (call.isExemptFromRollback()) {
+      return null;
+    }
     Transaction.Outcome outcome = outcome(thrown);
     if (outcome == Transaction.Outcome.COMMITTED) {
       open = null;
@@ -158,11 +197,11 @@ public final class CallTransactions {
   }
 
   private void saveCommitted() {
-    keeper.markUsed();
-    keeper.markStale();
-    lastCommitted = keeper.savepoint();
-    if (keeper.rules().replicatesEachCall()) {
-      var unused = keeper.replication().write();
+    keeper().markUsed();
+    keeper().markStale();
+    lastCommitted = keeper().savepoint();
+    if (call.isDurable()) {
+      var unused = keeper().replication().write();
     }
   }
 

@@ -44,7 +44,7 @@ public final class CheckpointReplication {
    * Replicates the checkpoint, unless this activation has done so. A restored state is written once too: its writer may have died when only
    * some members had it.
    */
-  synchronized CompletableFuture<WriteOutcome> write() {
+  public synchronized CompletableFuture<WriteOutcome> write() {
     if (closed) {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     }
@@ -58,8 +58,13 @@ public final class CheckpointReplication {
     if (!checkpoint.hasSameContent(restored)) {
       restored = null;
     }
-    CompletableFuture<WriteOutcome> next =
-        writer.write(checkpoint, restored == null).toCompletableFuture();
+    CompletableFuture<WriteOutcome> next = writer
+        .write(checkpoint, restored == null)
+        .toCompletableFuture()
+        .thenApply(outcome -> {
+          child.written(checkpoint, outcome);
+          return outcome;
+        });
     written = checkpoint;
     lastWrite = next;
     if (timedOut) {
@@ -69,7 +74,7 @@ public final class CheckpointReplication {
   }
 
   /** Blocks until all members have the checkpoint, or throws {@link io.supervised.OutcomeUnknownException}. */
-  void writeAndAwait() {
+  public void writeAndAwait() {
     await(write());
   }
 
@@ -84,7 +89,8 @@ public final class CheckpointReplication {
     }
   }
 
-  void await(CompletableFuture<WriteOutcome> write) {
+  /** Blocks until a write has ended, and throws unless it is safe. */
+  public void await(CompletableFuture<WriteOutcome> write) {
     WriteOutcome outcome;
     try {
       outcome = write.get();

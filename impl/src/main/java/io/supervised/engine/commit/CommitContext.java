@@ -1,12 +1,30 @@
 package io.supervised.engine.commit;
 
 import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.WriteOutcome;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** What the commit of a call needs from the activation that runs it. Thread-safe. */
 public interface CommitContext {
   String childName();
+
+  boolean isStateless();
+
+  /** Null while a child without state has not used its ledger. */
+  @Nullable
+  StateKeeper keeper();
+
+  /** Creates the keeper of such a child. May block and throw. */
+  StateKeeper requireKeeper();
+
+  /** A write of a checkpoint has ended. Must not block. */
+  void written(Snapshot checkpoint, WriteOutcome outcome);
+
+  /** Whether other code may change the state while a call has the turn. */
+  boolean hasConcurrentWriters();
 
   /** The format level of the cluster. */
   default int formatLevel() {
@@ -36,8 +54,13 @@ public interface CommitContext {
   /** Ends the activation, without counting a crash, so that the next one reads the saved state. */
   void reload();
 
-  /** Destroys the instance and creates another one, without state, in the same activation. */
-  Subject replaceInstance() throws Exception;
+  /** Destroys the instance and creates another one in the same activation. */
+  void replaceInstance(Initializer initializer) throws Exception;
+
+  /** Gives a new instance its state. */
+  interface Initializer {
+    void restore(Subject instance) throws Exception;
+  }
 
   /** Keeps the mailbox from starting the next call. The executor accepts one task, after which the mailbox continues. */
   Executor extendTurn();

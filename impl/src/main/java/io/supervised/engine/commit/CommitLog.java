@@ -28,7 +28,7 @@ interface CommitLog extends BasicLogger {
   @Message(
       id = 1601,
       value =
-          "The call to child '%s' did not run: it is @Atomic, and the present state cannot be saved for a rollback (%s). Correct the state")
+          "The call to child '%s' did not run: it is @Atomic, keyed or a delivery, and the present state cannot be saved for a rollback (%s). Correct the state")
   NotExecutedException noSavepoint(String child, String cause);
 
   @LogMessage(level = Logger.Level.ERROR)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.state.InstanceState;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateRules;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,9 @@ public final class StateKeeper {
   private final Codec codec;
   private final CheckpointReplication replication;
 
-  /** Orders the snapshots of concurrent calls. */
-  private final Object snapshots = new Object();
+  private final SnapshotLock snapshots = new SnapshotLock();
+  private final WorkingLedger ledger = new WorkingLedger();
+  private volatile boolean loaded;
 
   /** Null unless the restored state has left something to remember. */
   private volatile @Nullable InstanceState retained;
@@ -74,9 +77,37 @@ public final class StateKeeper {
     return rules;
   }
 
+  public WorkingLedger ledger() {
+    return ledger;
+  }
+
+  SnapshotLock snapshotLock() {
+    return snapshots;
+  }
+
+  public Snapshot checkpoint() {
+    return checkpoint;
+  }
+
+  /** Reads the saved record, once. An instance may use the ledger before its state is restored. May block and throw. */
+  public void load() {
+    if (loaded) {
+      return;
+    }
+    synchronized (snapshots) {
+      if (!loaded) {
+        checkpoint = replication.writer().open();
+        ledger.resetTo(checkpoint);
+        replication.restored(checkpoint);
+        stale = !rules.isStateless();
+        loaded = true;
+      }
+    }
+  }
+
   /** Restores a new instance; throws whatever its code throws. */
   public void open(Subject created) throws Exception {
-    checkpoint = replication.writer().open();
+    load();
     restore(created);
     takeInitialCheckpoint();
     replication.restored(checkpoint);
@@ -87,9 +118,10 @@ public final class StateKeeper {
   }
 
   private void restore(Subject created) throws Exception {
-    if (!checkpoint.isNone()) {
+    Snapshot saved = Ledger.strip(checkpoint);
+    if (!saved.isNone() && !rules.isStateless()) {
       InstanceState state = instanceState();
-      state.restore(child.childName(), created, checkpoint, codec);
+      state.restore(child.childName(), created, saved, codec);
       retained = state.isBlank() ? null : state;
     }
     subject = created;
@@ -121,7 +153,12 @@ public final class StateKeeper {
   private Snapshot snapshot(Codec with) throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {
-        return instanceState().take(requireNonNull(subject), with).begunIn(checkpoint.begun());
+        Ledger pending = ledger.get();
+        // A bean without state carries along whatever an earlier release has left.
+        Snapshot state = rules.isStateless()
+            ? checkpoint
+            : instanceState().take(requireNonNull(subject), with, !pending.isEmpty());
+        return pending.replaceIn(state).begunIn(checkpoint.begun());
       } catch (RuntimeException failed) {
         if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
           throw failed;
@@ -201,7 +238,7 @@ public final class StateKeeper {
     return isCurrent() || tryCheckpoint() ? checkpoint : null;
   }
 
-  void markStale() {
+  public void markStale() {
     stale = true;
   }
 
@@ -230,9 +267,10 @@ public final class StateKeeper {
       return;
     }
     try {
-      Subject replacement = child.replaceInstance();
-      restore(replacement);
-      StateRules.invoke(replacement, rules.callbacks().afterRestore());
+      child.replaceInstance(replacement -> {
+        restore(replacement);
+        StateRules.invoke(replacement, rules.callbacks().afterRestore());
+      });
       markStale();
     } catch (Exception | Error failed) {
       freeze();
@@ -243,12 +281,13 @@ public final class StateKeeper {
   /** Returns the running instance to a savepoint; false if it has another state afterwards. */
   boolean restoreInPlace(Snapshot savepoint) {
     synchronized (snapshots) {
+      ledger.resetTo(savepoint);
       if (hasState(savepoint)) {
         return true;
       }
       try {
         Subject running = requireNonNull(subject);
-        if (instanceState().overwrite(child.childName(), running, savepoint, codec)) {
+        if (instanceState().overwrite(child.childName(), running, Ledger.strip(savepoint), codec)) {
           StateRules.invoke(running, rules.callbacks().afterRollback());
           return true;
         }
@@ -260,7 +299,7 @@ public final class StateKeeper {
     }
   }
 
-  private boolean hasState(Snapshot expected) {
+  boolean hasState(Snapshot expected) {
     try {
       return snapshot().hasSameContent(expected);
     } catch (Exception | Error halfChanged) {
@@ -269,6 +308,20 @@ public final class StateKeeper {
   }
 
   // ---- writes
+
+  /**
+   * Changes the ledger, also in the checkpoint, and replicates that. Takes no snapshot, so it also works after a crash. Called in the
+   * child's turn, or a rollback could undo the change.
+   */
+  public CompletableFuture<WriteOutcome> amend(UnaryOperator<Ledger> change) {
+    synchronized (snapshots) {
+      synchronized (this) {
+        ledger.amend(change);
+        checkpoint = change.apply(Ledger.of(checkpoint)).replaceIn(checkpoint);
+      }
+    }
+    return replication.write();
+  }
 
   /** Takes a checkpoint and replicates it; completes with false if either fails. */
   public CompletionStage<Boolean> save() {
@@ -311,7 +364,7 @@ public final class StateKeeper {
     return Optional.of(replication.write());
   }
 
-  boolean isFrozen() {
+  public boolean isFrozen() {
     return frozen;
   }
 
@@ -358,7 +411,9 @@ public final class StateKeeper {
   }
 
   private synchronized void closeAfterWrite() {
-    var unused = replication.write(); // the segment waits for it before a handoff
+    if (!(rules.isStateless() && replication.isRestored(checkpoint))) {
+      var unused = replication.write(); // the segment waits for it before a handoff
+    }
     discard();
   }
 

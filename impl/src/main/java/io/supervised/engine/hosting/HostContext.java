@@ -130,7 +130,9 @@ abstract class HostContext implements SegmentContext {
     CompletableFuture<Optional<DesiredState.Kept>> state = new CompletableFuture<>();
     host.threads()
         .read(
-            () -> host.registry().state(host.reader().key(segment, child)),
+            () -> host.registry()
+                .state(host.reader().key(segment, child))
+                .map(new StoredPages(host, segment, child)::inline),
             read -> host.threads().execute(() -> state.complete(read)),
             failed -> host.threads().execute(() -> state.completeExceptionally(failed)));
     return state;

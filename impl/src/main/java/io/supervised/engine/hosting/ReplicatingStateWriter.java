@@ -2,6 +2,7 @@ package io.supervised.engine.hosting;
 
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
@@ -36,7 +37,9 @@ final class ReplicatingStateWriter implements StateWriter {
     Optional<ChildEntry> saved = states.read(activation.child());
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
     restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
-    return saved.map(entry -> entry.stateOf(activation.life())).orElse(Snapshot.NONE);
+    Snapshot record = saved.map(entry -> entry.stateOf(activation.life())).orElse(Snapshot.NONE);
+    states.seen(activation, record);
+    return record;
   }
 
   @Override
@@ -45,6 +48,7 @@ final class ReplicatingStateWriter implements StateWriter {
       discardNewerState();
       restoredVersion = null;
     }
+    states.seen(activation, state);
     Version unchangedSince = restoredVersion;
     return host.ask(
         segment,
@@ -87,5 +91,34 @@ final class ReplicatingStateWriter implements StateWriter {
             holder -> CompletableFuture.completedStage(
                 holder.reserveState(activation.child(), activation.token(), state)))
         .join();
+  }
+
+  @Override
+  public byte[] readPage(String page) {
+    return new StoredPages(host, segment, activation.child()).read(page);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
+    String name = RegistryLookup.pageName(segment, activation.child(), page);
+    return host.ask(
+        segment,
+        WriteOutcome.LEASE_LOST,
+        holder -> holder
+            .reserveState(
+                activation.child(), activation.token(), new Snapshot(0, content).begunLongAgo())
+            .map(entry -> states.kept().write(name, entry))
+            .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed));
+  }
+
+  @Override
+  public CompletionStage<Boolean> isTerminated() {
+    return host.ask(segment, false, holder -> {
+      ChildEntry entry = holder.known(activation.child());
+      return CompletableFuture.completedStage(entry != null
+          && entry.isOfChild()
+          && !entry.isPassivated()
+          && !(entry.runs() && entry.desired().life().equals(activation.life())));
+    });
   }
 }

@@ -31,4 +31,19 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates s
   public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
     return grid.write(state, changed);
   }
+
+  @Override
+  public byte[] readPage(String page) {
+    return grid.readPage(page);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
+    return grid.writePage(page, content);
+  }
+
+  @Override
+  public CompletionStage<Boolean> isTerminated() {
+    return grid.isTerminated();
+  }
 }

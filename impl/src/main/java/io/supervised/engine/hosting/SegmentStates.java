@@ -4,16 +4,20 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
+import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /** Where the children of a segment leave their states, and find them again. For the thread of the segments, except for reads. */
@@ -24,6 +28,9 @@ final class SegmentStates implements PendingStateWrites.Desk {
   private final int segment;
   private final SegmentHost host;
   private final PendingStateWrites kept = new PendingStateWrites(this);
+
+  /** The children that have a record although their bean has no state. */
+  private final Set<String> statelessWithRecord = ConcurrentHashMap.newKeySet();
 
   SegmentStates(int segment, SegmentHost host) {
     this.segment = segment;
@@ -76,10 +83,33 @@ final class SegmentStates implements PendingStateWrites.Desk {
             : CompletableFuture.completedStage(false));
   }
 
-  void superseded(String child, Version version, ChildEntry by) {
-    if (!by.written().grant().equals(version.grant())) { // or a later write of this holder answers
-      kept.superseded(child, version);
+  /** Notes that an activation has read or written a record; for any thread. */
+  void seen(StartRequest activation, Snapshot record) {
+    if (!record.isNone() && isStateless(activation.spec())) {
+      statelessWithRecord.add(activation.child());
     }
+  }
+
+  private boolean isStateless(StoredSpec spec) {
+    SupervisedBean bean = host.plan().beans().get(spec.bean());
+    return bean != null && bean.state().isEmpty();
+  }
+
+  /** Deletes the record of a child that was terminated or has moved. */
+  void forget(String child, StoredSpec spec, Version version) {
+    if (statelessWithRecord.remove(child) || !isStateless(spec)) {
+      DesiredState nothing = new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED);
+      var unused = kept.write(child, new ChildEntry(nothing, version, version, null))
+          .thenAccept(outcome -> {
+            if (outcome.isSafe()) {
+              new StoredPages(host, segment, child).removeBefore(version);
+            }
+          });
+    }
+  }
+
+  void superseded(String child, Version version, ChildEntry by) {
+    kept.superseded(child, version, by.written());
   }
 
   @Override

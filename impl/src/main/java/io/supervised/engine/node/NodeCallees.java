@@ -10,6 +10,7 @@ import io.supervised.engine.operator.LocalOperator;
 import io.supervised.engine.operator.OperatorEndpoint;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What can be called on a node: the children that run there, and the registrars of its segments. */
@@ -51,5 +52,10 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalO
   @Override
   public boolean lacksReplica(String name) {
     return segments.lacksReplica(name);
+  }
+
+  @Override
+  public Optional<ChildHost> host() {
+    return Optional.of(children);
   }
 }

@@ -1,7 +1,11 @@
 package io.supervised.engine.registry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.supervised.engine.core.Holdings;
+import io.supervised.engine.state.Snapshot;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.ToIntFunction;
 
 /**
@@ -32,5 +36,22 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   /** The {@code stateVersion} of a child's saved state; 0 if it has none. */
   public int stateVersion(String child) {
     return state(child).map(kept -> kept.state().version()).orElse(0);
+  }
+
+  /** The name under which a page of a child's receipts is kept as a state. No child can have it. */
+  public static String pageName(int segment, String child, String page) {
+    // A child of one node is routed by its name; any other name may be too long for a suffix.
+    return segment == Holdings.LOCAL
+        ? child + "\u0005" + page
+        : "\u0005page:" + UUID.nameUUIDFromBytes(child.getBytes(UTF_8)) + ":" + page;
+  }
+
+  /** The content of such a page; no bytes if there is none. */
+  public byte[] page(int segment, String child, String page) {
+    return registry
+        .state(key(segment, pageName(segment, child, page)))
+        .map(DesiredState.Kept::state)
+        .orElse(Snapshot.NONE)
+        .bytes();
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.registry;
 
+import io.supervised.engine.state.PendingWork;
 import java.util.Optional;
 
 /**
@@ -42,7 +43,25 @@ public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
         : EntryCodec.read(name, state).map(read -> (DesiredState.Kept) read.desired());
   }
 
+  /** The reminders and messages in its state. */
+  public PendingWork work() {
+    return readState().map(kept -> PendingWork.of(kept.state())).orElse(PendingWork.NONE);
+  }
+
+  /** A passivated child takes its due time from the state, which may have been read later than the entry. */
   public SavedChild withoutState() {
-    return new SavedChild(name, segment, entry, new byte[0]);
+    ChildEntry read = readEntry();
+    return new SavedChild(
+        name,
+        segment,
+        read.desired() instanceof DesiredState.Passivated passivated
+            ? EntryCodec.of(new ChildEntry(
+                new DesiredState.Passivated(passivated.life(), passivated.spec(), work()),
+                read.decided(),
+                read.written(),
+                null,
+                read.history()))
+            : entry,
+        new byte[0]);
   }
 }

@@ -11,6 +11,7 @@ import io.supervised.engine.child.Exit;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.WriteOutcome;
 import io.supervised.event.ChildEvent;
@@ -63,6 +64,9 @@ final class Activation {
   private boolean outdated;
   private StartCause cause = StartCause.OTHER;
   private long starts;
+
+  /** Of the last state that this activation has written; a child is saved before it is passivated. */
+  private PendingWork work = PendingWork.NONE;
 
   Activation(
       String name,
@@ -204,7 +208,8 @@ final class Activation {
     if (hasEnded(which)) {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
-      return context.writeState(name, stateEntry(state, unchangedSince));
+      work = PendingWork.of(state);
+      return withDueTime(context.writeState(name, stateEntry(state, unchangedSince)));
     }
     boolean endedHere = grant.made(decision.entry().decided().grant());
     return endedHere
@@ -212,6 +217,21 @@ final class Activation {
             .allKnow()
             .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
         : WriteOutcome.SUPERSEDED.completed();
+  }
+
+  /** The last snapshot follows the decision to passivate, and may change the time to wake the child. */
+  private CompletionStage<WriteOutcome> withDueTime(CompletionStage<WriteOutcome> write) {
+    if (!(decision.desired() instanceof DesiredState.Passivated passivated)
+        || passivated.work().equals(work)) {
+      return write;
+    }
+    decision.passivate(life, work);
+    return write.thenCombine(
+        decision.allKnow(), (outcome, known) -> known ? outcome : WriteOutcome.LEASE_LOST);
+  }
+
+  PendingWork work() {
+    return work;
   }
 
   /** A child that terminates itself still commits its last transaction, with an empty state. */
@@ -249,6 +269,7 @@ final class Activation {
     boolean crashed = ending.exit().isCrash() && !context.isEnding();
     boolean byItself = crashed || ending.exit() == Exit.NORMAL;
     if (phase == Phase.STARTING && ending.cause() != null && waitsForNextCall()) {
+      work = ending.work();
       startFailed(which, ending.cause(), crashed);
     } else if (byItself && decision.entry().runs() && !isOfAnotherLife()) {
       endedByItself(which, ending);
@@ -281,8 +302,10 @@ final class Activation {
     if (cause == StartCause.FIRST_CALL) {
       decision.end(DesiredState.NO_OPERATION);
     } else {
-      decision.passivate(life);
-      context.expireLater(name, decision.entry());
+      decision.passivate(life, work);
+      if (work.isNone()) {
+        context.expireLater(name, decision.entry());
+      }
     }
     rest();
     if (crashed) {

@@ -157,7 +157,7 @@ final class ChildController {
   CompletionStage<Reply> passivate(DesiredState.Passivated identity) {
     fresh = false;
     record.wake(identity.spec());
-    decision.passivate(identity.life());
+    decision.passivate(identity.life(), activation.work());
     return promise(Reply.of(Kind.DONE), true);
   }
 

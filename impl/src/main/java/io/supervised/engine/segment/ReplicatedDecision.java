@@ -8,6 +8,7 @@ import io.supervised.engine.registry.History;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.state.PendingWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -97,15 +98,18 @@ final class ReplicatedDecision {
 
   /** The child is over, and so is its state. */
   void end(UUID operation) {
+
     boolean passing = entry.isPassing() && around.declared(name).isEmpty();
     make(new DesiredState.Ended(operation, passing));
     forgetState();
   }
 
   /** The child keeps its identity and state, without an instance. */
-  void passivate(UUID life) {
+  void passivate(UUID life, PendingWork work) {
     make(
-        new DesiredState.Passivated(life, record.spec()), null, record.history().passivated());
+        new DesiredState.Passivated(life, record.spec(), work),
+        null,
+        record.history().passivated());
   }
 
   /** No life of the child here will need what it has left. */

@@ -100,7 +100,10 @@ record SegmentRestore(SegmentSupervisor segment) {
 
   private DesiredState inactive(SavedChild child) {
     DesiredState desired = child.desired();
-    if (!child.wasActive()) {
+    if (desired instanceof DesiredState.Passivated passivated) {
+      return new DesiredState.Passivated(
+          passivated.life(), passivated.spec()); // nothing is due before all are loaded
+    } else if (!child.wasActive()) {
       return desired;
     }
     return child

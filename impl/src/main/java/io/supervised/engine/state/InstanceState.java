@@ -43,12 +43,19 @@ public final class InstanceState {
   }
 
   public Snapshot take(Subject subject, Codec codec) throws Exception {
+    return take(subject, codec, false);
+  }
+
+  /** With {@code forSections}, the result never has format 1. */
+  public Snapshot take(Subject subject, Codec codec, boolean forSections) throws Exception {
     @Nullable Object[] values = read(subject);
     Baseline before = baseline;
-    boolean legacy = writesLegacy();
+    boolean legacy = !forSections && writesLegacy();
     if (before != null || !legacy || values == null) {
       Snapshot state = document(values, codec);
-      if (before != null && state.hasSameContent(before.restored())) {
+      if (before != null
+          && state.hasSameContent(before.restored())
+          && (!forSections || LedgerSection.fits(before.saved()))) {
         return before.saved();
       } else if (!legacy || values == null) {
         return state;

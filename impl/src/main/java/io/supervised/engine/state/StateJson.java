@@ -28,7 +28,8 @@ public final class StateJson {
   private StateJson() {}
 
   /** Needs no class of the application. A state of format 1 does not say which values are secret, so none is shown. */
-  public static String show(Snapshot state) {
+  public static String show(Snapshot record) {
+    Snapshot state = LedgerSection.strip(record);
     if (!StateDocument.isDocument(state.bytes())) {
       return state.isNone() ? "{}" : "{\"@format\":1}";
     }
@@ -38,7 +39,8 @@ public final class StateJson {
   /** Also reads format 1, and masks the fields that have become secret since the state was written. */
   public static String show(Snapshot state, StateRules rules, Codec codec) {
     return shown(
-        () -> current(state, new StateDecoder(rules, codec)), rules.schema().secretNames());
+        () -> current(LedgerSection.strip(state), new StateDecoder(rules, codec)),
+        rules.schema().secretNames());
   }
 
   private static String shown(Supplier<StateDocument> document, Set<String> secretNames) {
@@ -60,14 +62,21 @@ public final class StateJson {
   }
 
   /**
-   * Returns the state that an edited copy of {@code current} describes, with the same version, or the bean's if that is lower. Placeholders keep their values. Runs
+   * Returns the state that an edited copy of {@code current} describes, with the same version, or the bean's if that is lower. Placeholders keep their values, and reminders, messages and receipts are retained. Runs
    * constructors and the migration, but no method of a bean instance.
    */
   public static Snapshot parse(
       String json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
+    boolean legacy = !formats.allows(2) && !StateDocument.isDocument(current.bytes());
+    return LedgerSection.replace(
+        parseState(json, LedgerSection.strip(current), rules, codec, legacy),
+        LedgerSection.of(current));
+  }
+
+  private static Snapshot parseState(
+      String json, Snapshot current, StateRules rules, Codec codec, boolean legacy) {
     StateDecoder decoder = new StateDecoder(rules, codec);
     int version = current.isNone() ? rules.version() : Math.min(current.version(), rules.version());
-    boolean legacy = !formats.allows(2) && !StateDocument.isDocument(current.bytes());
     try {
       StateDocument before = current(current, decoder);
       Set<String> names = fieldNames(before.root());

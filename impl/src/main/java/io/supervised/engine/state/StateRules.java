@@ -67,6 +67,21 @@ public final class StateRules {
         new StateRules(formOf(type), StateCallbacks.of(type), durability, interval, version, true));
   }
 
+  /** Those of a bean without state, whose children commit only reminders, messages and receipts. */
+  public static StateRules ofStateless() {
+    return new StateRules(
+        new KeptFields(Object.class),
+        StateCallbacks.of(Object.class),
+        Durability.HANDOFF,
+        Duration.ZERO,
+        0,
+        true);
+  }
+
+  public boolean isStateless() {
+    return schema().types().isEmpty();
+  }
+
   private static StateForm formOf(Class<?> type) {
     return Stateful.class.isAssignableFrom(type) ? new Snapshots(type) : new KeptFields(type);
   }
@@ -159,7 +174,11 @@ public final class StateRules {
    * @return the paths of the stored fields that this release lacks
    * @throws UnreadableStateException if the state does not fit
    */
-  public Collection<String> check(String child, Snapshot state, Codec codec) {
+  public Collection<String> check(String child, Snapshot record, Codec codec) {
+    Snapshot state = LedgerSection.strip(record);
+    if (state.isNone()) {
+      return List.of();
+    }
     try {
       return new StateDecoder(this, codec).decode(state).unknownFields().values();
     } catch (MismatchException mismatch) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.state;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** One activation's access to the replicated state of its child, fenced by the activation's token. Thread-safe. */
@@ -21,4 +22,19 @@ public interface StateWriter {
 
   /** Reports such a state as discarded, if there is one, because this activation has changed its own. May block. */
   default void discardNewerState() {}
+
+  /** Reads a page of the child's older receipts; returns no bytes if there is none. May block and throw. */
+  default byte[] readPage(String page) {
+    return new byte[0];
+  }
+
+  /** Replicates such a page, as {@link #write} does a state. */
+  default CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
+    return WriteOutcome.ACTIVATION_ENDED.completed();
+  }
+
+  /** Completes with whether the child is known to be terminated, so that no activation will read its state. */
+  default CompletionStage<Boolean> isTerminated() {
+    return CompletableFuture.completedStage(false);
+  }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Caller;
 import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -22,14 +21,17 @@ class IncomingCallTest {
   void an_answer_that_can_not_be_sent_is_no_exception_of_the_method() throws Exception {
     Instance instance = new Answering();
     Method method = IncomingCallTest.class.getDeclaredMethod("answer");
+
     IncomingCall call = new IncomingCall(
         new IncomingCall.Order(
             "child",
-            new Target(method, false),
-            () -> new Object[0],
+            method,
+            false,
+            null,
+            () -> new IncomingCall.Invocation(method, new Object[0]),
             1,
             List.of(),
-            () -> () -> {},
+            called -> () -> {},
             "child",
             here -> new Caller(here, Optional.empty()),
             () -> true,

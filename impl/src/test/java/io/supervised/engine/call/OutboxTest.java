@@ -64,7 +64,7 @@ class OutboxTest {
   }
 
   private static PendingCall call(String name) {
-    CallPlan plan = new CallPlan(1, 1, null, false, false, false, true);
+    CallPlan plan = new CallPlan(1, 1, null, false, false, false, true, KeyParameters.NONE);
     return new PendingCall(
         "child",
         plan,

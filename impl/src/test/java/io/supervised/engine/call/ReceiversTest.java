@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Receive;
+import io.supervised.engine.ledger.Receivers;
 import io.supervised.engine.stub.StubClass;
 import java.io.Serializable;
 import java.util.List;
@@ -28,7 +29,9 @@ class ReceiversTest {
 
   private final CallPlans plans = new CallPlans(List.of(Taking.class));
   private final Receivers receivers = Receivers.of(
-      StubClass.of(Taking.class), method -> plans.of(Taking.class, method).receives());
+      Taking.class,
+      StubClass.of(Taking.class).methods(),
+      method -> plans.of(Taking.class, method).receives());
 
   @Test
   void a_method_with_a_primitive_parameter_takes_its_box() {

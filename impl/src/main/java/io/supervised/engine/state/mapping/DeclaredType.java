@@ -3,6 +3,7 @@ package io.supervised.engine.state.mapping;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -30,6 +31,11 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
   /** The type of a field that this type declares or inherits. */
   public DeclaredType typeOf(Field field) {
     return asSupertype(field.getDeclaringClass()).resolve(field.getGenericType());
+  }
+
+  /** A type in the signature of a method that this type declares or inherits. */
+  public DeclaredType typeIn(Method method, Type generic) {
+    return asSupertype(method.getDeclaringClass()).resolve(generic);
   }
 
   /** This type as one of its supertypes; without arguments if it is none. */

@@ -1,8 +1,8 @@
-package io.supervised.engine.call;
+package io.supervised.engine.ledger;
 
-import io.supervised.engine.stub.StubClass;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -11,12 +11,13 @@ import java.util.function.Predicate;
  *
  * @param type for messages
  */
-record Receivers(Class<?> type, List<Method> methods) {
+public record Receivers(Class<?> type, List<Method> methods) {
 
-  static Receivers of(StubClass<?> type, Predicate<Method> receives) {
+  public static Receivers of(
+      Class<?> type, Collection<Method> callable, Predicate<Method> receives) {
     return new Receivers(
-        type.type(),
-        type.methods().stream()
+        type,
+        callable.stream()
             .filter(method -> !method.isBridge() && method.getParameterCount() == 1)
             .filter(receives)
             .toList());
@@ -27,7 +28,7 @@ record Receivers(Class<?> type, List<Method> methods) {
    *
    * @throws IllegalArgumentException if there is none, or not one
    */
-  Method find(Object message) {
+  public Method find(Object message) {
     List<Method> fitting =
         methods.stream().filter(method -> taken(method).isInstance(message)).toList();
     List<Method> best = fitting.stream()
@@ -35,7 +36,7 @@ record Receivers(Class<?> type, List<Method> methods) {
             fitting.stream().allMatch(other -> taken(other).isAssignableFrom(taken(method))))
         .toList();
     if (best.size() != 1) {
-      throw CallLog.LOG.noReceiver(
+      throw LedgerLog.LOG.noReceiver(
           type.getName(),
           message.getClass().getName(),
           (fitting.isEmpty() ? methods : fitting).stream().map(Receivers::taken).toList());

@@ -1,0 +1,40 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Sets the limits of a bean's reminders, outgoing reliable messages and idempotency keys. A bean without this annotation has the
+ * defaults. Durations are written as {@code 30s} or {@code PT30S}, and range from 1 ms to 365 days. An invalid value fails the deployment.
+ */
+@Documented
+@Inherited
+@Retention(RUNTIME)
+@Target(TYPE)
+public @interface DeliveryPolicy {
+  /** {@return the number of failed attempts after which a reminder or message is parked, at least 1} An outage, a timeout or backpressure parks nothing; such a delivery is reported as delayed instead. */
+  int maxAttempts() default 10;
+
+  /** {@return the delay after the first failed attempt} It doubles with each further one. */
+  String backoff() default "1s";
+
+  /** {@return the limit up to which the backoff doubles} */
+  String maxBackoff() default "5m";
+
+  /** {@return the number of undelivered messages that a child may have, at least 1} */
+  int outboxCapacity() default 1_000;
+
+  /** {@return how long the outcome of a keyed call is retained after the call has completed} */
+  String keyRetention() default "24h";
+
+  /**
+   * {@return the bytes of keys and outcomes that a child retains, from 8 KiB to 128 MiB} A key with a numeric result takes about 70 bytes.
+   * Beyond the limit, the oldest keys are evicted, which the node logs and reports as a problem.
+   */
+  int maxKeyBytes() default 2 << 20;
+}

@@ -1,0 +1,20 @@
+package io.supervised;
+
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Marks the parameter that is the idempotency key of a call, with the guarantees of {@link Child#withIdempotencyKey}. It applies to
+ * injected stubs, proxies and {@link Child} references; a key set on the reference takes precedence. If the argument is null, the call has no key.
+ *
+ * <p>A method may have one such parameter, of type {@code String}, {@code UUID}, {@code long} or {@code int}, or their wrappers; otherwise
+ * the deployment fails. If several beans implement the interface by which a child is called, annotate the interface.
+ */
+@Documented
+@Retention(RUNTIME)
+@Target(ElementType.PARAMETER)
+public @interface IdempotencyKey {}

@@ -1,0 +1,16 @@
+package io.supervised;
+
+/** A message or reminder was not accepted, because the child has reached {@link DeliveryPolicy#outboxCapacity()}, or its pending messages
+ * and reminders would exceed {@code supervised.state.max-size}. A synchronous method that lets it escape is rolled back. */
+public class OutboxFullException extends SupervisedException {
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * Creates an exception.
+   *
+   * @param message the detail message, starting with a message id
+   */
+  public OutboxFullException(String message) {
+    super(message);
+  }
+}

@@ -1,0 +1,9 @@
+package io.supervised.cdi.model;
+
+import io.supervised.Receive;
+
+/** The type by which accounts send to each other, in every release. */
+public interface Payee {
+  @Receive
+  void on(Account.Add message);
+}

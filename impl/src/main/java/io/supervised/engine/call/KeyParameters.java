@@ -1,0 +1,34 @@
+package io.supervised.engine.call;
+
+import io.supervised.IdempotencyKey;
+import io.supervised.engine.stub.Declarations;
+import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** Finds and checks the {@link IdempotencyKey} parameter of a method. */
+final class KeyParameters {
+  static final int NONE = -1;
+  private static final Set<Class<?>> TYPES =
+      Set.of(String.class, UUID.class, long.class, Long.class, int.class, Integer.class);
+
+  private KeyParameters() {}
+
+  static int indexIn(Declarations declared) {
+    return declared.methods().stream()
+        .flatMapToInt(KeyParameters::annotated)
+        .findFirst()
+        .orElse(NONE);
+  }
+
+  static boolean areValid(Method method) {
+    return annotated(method).count() <= 1
+        && annotated(method).allMatch(at -> TYPES.contains(method.getParameterTypes()[at]));
+  }
+
+  private static IntStream annotated(Method method) {
+    return IntStream.range(0, method.getParameterCount())
+        .filter(at -> method.getParameters()[at].isAnnotationPresent(IdempotencyKey.class));
+  }
+}

@@ -1,0 +1,41 @@
+package io.supervised.engine.call;
+
+import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.ledger.Route;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one delivery attempt for a reliable message, as a call whose only argument is the stored message. Thread-safe. */
+record MessageTransport(
+    LocalCallContext local, Outgoing outgoing, Duration deadline, Executor callbacks)
+    implements NodeDeliveries.Transport {
+  @Override
+  public CompletionStage<?> deliver(PendingMessage message) {
+    Route.ToChild route = (Route.ToChild) message.route();
+    CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+    try {
+      local.checkFormatLevel(route.child());
+      PendingCall call = new PendingCall(
+          route.child(),
+          CallPlan.ofMessage(route.type()),
+          Arguments.encoded(local.codec(), new Object[] {message.payload()}),
+          local.clock().getAsLong(),
+          CallOptions.nanos(deadline),
+          List.of(),
+          new CallIdentity.Sequenced(message.id(), message.time()).addTo(route.context()),
+          null);
+      outgoing.add(call);
+      var unused = call.outcome()
+          .thenAcceptAsync(outcome -> CallRouter.complete(result, outcome), callbacks);
+    } catch (RuntimeException refused) {
+      result.completeExceptionally(refused);
+    }
+    return result;
+  }
+}

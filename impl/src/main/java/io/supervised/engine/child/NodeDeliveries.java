@@ -1,0 +1,221 @@
+package io.supervised.engine.child;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.ledger.DeliveryClock;
+import io.supervised.engine.ledger.DeliveryRules;
+import io.supervised.engine.ledger.Ledger;
+import io.supervised.engine.ledger.LedgerLog;
+import io.supervised.engine.ledger.LossReport;
+import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.ledger.StoredValues;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.state.StateRules;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The services that the ledgers of one node's children share: clock, transport, codecs and problem reports. Thread-safe. */
+public final class NodeDeliveries {
+  /** Delivers a message once. Throws nothing; the stage completes on a thread that may block. */
+  public interface Transport {
+    CompletionStage<?> deliver(PendingMessage message);
+  }
+
+  private static final Duration LOSS_LISTED = Duration.ofDays(1);
+  private static final Duration DELAY_LISTED = Duration.ofMinutes(6);
+
+  private final Collection<LiveChild> children;
+  private final DeliveryClock time;
+  private final Clock clock;
+  private final Codec codec;
+  private final StateRules statelessRules = StateRules.ofStateless();
+  private final Map<Class<?>, StoredValues> values = new ConcurrentHashMap<>();
+  private final Map<Class<?>, DeliveryRules> rules = new ConcurrentHashMap<>();
+  private final List<Runnable> clockListeners = new CopyOnWriteArrayList<>();
+  private final Set<Throwable> unconfirmed =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final LossReport droppedMessages;
+  private final LossReport evictedKeys;
+  private final LossReport missingPages;
+  private final LossReport delayed;
+  private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Transport transport;
+  private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
+  private @Nullable Instant parkedSince;
+
+  NodeDeliveries(Collection<LiveChild> children, Clock base, Codec codec) {
+    this.children = children;
+    this.time = new DeliveryClock(base);
+    this.clock = time.withZone(ZoneOffset.UTC);
+    this.codec = codec;
+    this.droppedMessages =
+        new LossReport("messages-dropped", LedgerLog.LOG::messagesDropped, LOSS_LISTED, clock);
+    this.evictedKeys =
+        new LossReport("idempotency-keys-evicted", LedgerLog.LOG::keysEvicted, LOSS_LISTED, clock);
+    this.missingPages =
+        new LossReport("receipts-missing", LedgerLog.LOG::pagesLost, LOSS_LISTED, clock);
+    this.delayed = new LossReport("delivery-delayed", LedgerLog.LOG::delayed, DELAY_LISTED, clock);
+  }
+
+  /** Called before any child starts. */
+  public void sendThrough(Transport calls) {
+    transport = calls;
+  }
+
+  Transport transport() {
+    return requireNonNull(transport);
+  }
+
+  public StoredValues values(Class<?> bean) {
+    return values.computeIfAbsent(bean, type -> new StoredValues(type, codec));
+  }
+
+  DeliveryRules rules(Class<?> bean) {
+    return rules.computeIfAbsent(bean, type -> DeliveryRules.of(type, reportedAtDeployment -> {}));
+  }
+
+  StateRules statelessRules() {
+    return statelessRules;
+  }
+
+  void markUnconfirmed(Throwable thrown) {
+    unconfirmed.add(thrown);
+  }
+
+  /**
+   * Whether an activation of this node has thrown this because it could not commit a call. An equal exception that a bean passes on
+   * from a call of its own is a copy, and is the outcome of that bean's call.
+   */
+  public boolean isUnconfirmed(Throwable thrown) {
+    return thrown instanceof OutcomeUnknownException && unconfirmed.contains(thrown);
+  }
+
+  // ---- time
+
+  public Clock clock() {
+    return clock;
+  }
+
+  /** Replaces the source of the time, for a test. */
+  public void useClock(InstantSource source) {
+    time.follow(source);
+    clockChanged();
+  }
+
+  /** Begins the deliveries that are due after a test has advanced the time. */
+  public void clockChanged() {
+    children.forEach(
+        child -> child.usedLedger().ifPresent(ledger -> ledger.scheduler().clockChanged()));
+    clockListeners.forEach(Runnable::run);
+  }
+
+  public void onAdvance(Runnable listener) {
+    clockListeners.add(listener);
+  }
+
+  /** Whether no child is starting or stopping, and no active child has a delivery that is due or in flight. */
+  public boolean isIdle() {
+    return children.stream()
+        .allMatch(child -> child.isRunning() && ledgerOf(child).work().due() > clock.millis());
+  }
+
+  static Ledger ledgerOf(LiveChild child) {
+    StateKeeper keeper = child.keeper();
+    return keeper == null ? Ledger.EMPTY : keeper.ledger().get();
+  }
+
+  // ---- problems
+
+  public LossReport droppedMessages() {
+    return droppedMessages;
+  }
+
+  LossReport delayed() {
+    return delayed;
+  }
+
+  void warnIfKeysExpireEarly(SupervisedBean bean) {
+    bean.policy()
+        .onDemand()
+        .filter(demand -> !demand.sleeps())
+        .flatMap(OnDemand::unused)
+        .filter(expiry ->
+            expiry.toMillis() < rules(bean.type()).keyRetention() && warnedBeans.add(bean.name()))
+        .ifPresent(expiry -> LedgerLog.LOG.keysExpireEarly(bean.name(), expiry));
+  }
+
+  LossReport evictedKeys() {
+    return evictedKeys;
+  }
+
+  LossReport missingPages() {
+    return missingPages;
+  }
+
+  /** Adds the parked deliveries of passivated children, counted by child, to the problem list. */
+  public void includeParked(Supplier<Map<String, Integer>> passivated) {
+    parkedElsewhere = passivated;
+  }
+
+  List<Problem> problems() {
+    return Stream.of(
+            parked(),
+            delayed.problem(),
+            droppedMessages.problem(),
+            evictedKeys.problem(),
+            missingPages.problem())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** The number of parked deliveries of each child of this node that has any. */
+  public NavigableMap<String, Integer> parkedByChild() {
+    NavigableMap<String, Integer> byChild = new TreeMap<>(parkedElsewhere.get());
+    for (LiveChild child : children) {
+      int parked = ledgerOf(child).work().parked();
+      if (parked > 0) {
+        byChild.put(child.plan().name(), parked);
+      }
+    }
+    return byChild;
+  }
+
+  private synchronized Optional<Problem> parked() {
+    NavigableMap<String, Integer> byChild = parkedByChild();
+    if (byChild.isEmpty()) {
+      parkedSince = null;
+      return Optional.empty();
+    }
+    parkedSince = Objects.requireNonNullElseGet(parkedSince, Instant::now);
+    long count = byChild.values().stream().mapToLong(Integer::longValue).sum();
+    return Optional.of(new Problem(
+        "delivery-parked",
+        LedgerLog.LOG.parkedProblem(count, byChild.firstKey()),
+        count,
+        parkedSince));
+  }
+}

@@ -1,0 +1,48 @@
+package io.supervised.engine.hosting;
+
+import io.supervised.engine.ledger.ReceiptKind;
+import io.supervised.engine.ledger.ReceiptPage;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The entries with the older receipts of one child in one segment. Reads block. */
+record StoredPages(SegmentHost host, int segment, String child) {
+  String name(String page) {
+    return RegistryLookup.pageName(segment, child, page);
+  }
+
+  byte[] read(String page) {
+    return new RegistryLookup(host.registry(), host.reader()::homeOf).page(segment, child, page);
+  }
+
+  /** The state with all its receipts, for another segment. */
+  DesiredState.Kept inline(DesiredState.Kept kept) {
+    return new DesiredState.Kept(kept.life(), ReceiptPage.inline(kept.state(), this::read));
+  }
+
+  /** Removes the pages that were written before a version, in the background. One that remains is never used again. */
+  void removeBefore(Version version) {
+    host.threads()
+        .read(
+            () -> {
+              List<String> keys =
+                  Stream.of(ReceiptKind.values()).flatMap(this::keys).toList();
+              host.registry().forget(keys, new TombstoneHorizon(version));
+              return keys;
+            },
+            removed -> {},
+            failed -> SegmentLog.LOG.debugf(failed, "receipts of '%s' not removed", child));
+  }
+
+  private Stream<String> keys(ReceiptKind kind) {
+    return Stream.iterate(0, slot -> slot + 1)
+        .map(slot -> RegistryKey.stateOf(host.reader().key(segment, name(kind.page(slot)))))
+        .takeWhile(key -> host.registry().stateFrame(key) != null);
+  }
+}
