@@ -104,6 +104,7 @@ class ArchitectureTest {
   @ArchTest
   static void each_package_uses_only_the_listed_packages(JavaClasses classes) {
     Map<String, String> uses = new LinkedHashMap<>();
+    uses.put("ledger", "codec state state.mapping state.tree stub");
     uses.put("problem", ""); // every package may report problems
     uses.put("text", ""); // and parse text
 
@@ -121,27 +122,27 @@ class ArchitectureTest {
     uses.put("tiebreak", "core jdbc peer");
     uses.put("log", "core peer");
     uses.put("registry", "core state");
-    uses.put("commit", "codec state stub");
+    uses.put("commit", "codec ledger state stub");
     uses.put("executor", "log");
     uses.put("bean", "log state stub");
     uses.put("metrics", "bean");
-    uses.put("child", "bean codec commit executor log metrics state stub");
+    uses.put("child", "bean codec commit executor ledger log metrics state stub");
     uses.put("group", "bean registry");
     uses.put("event", "log registry");
     uses.put("jfr", "event");
-    uses.put("call", "bean child codec core jfr stub");
+    uses.put("call", "bean child codec core jfr ledger stub");
     uses.put("store", "core jdbc registry");
     uses.put("replica", "call core registry state store");
     uses.put("cluster.jgroups", "call core log peer tls");
     uses.put("cluster", "call cluster.jgroups core log peer registry replica store tls");
     uses.put("placement", "core registry");
     uses.put("segment", "bean child core group registry state");
-    uses.put("hosting", "bean child core group registry segment state store");
+    uses.put("hosting", "bean child core group ledger registry segment state store");
     uses.put("options", "call child cluster executor peer placement segment tiebreak tls");
     uses.put("directory", "bean child codec core group log placement registry segment");
     uses.put("operation", "call core directory log placement registry segment stub");
     uses.put("lock", "bean call child codec registry state");
-    uses.put("backup", "core directory lock operation placement registry segment state");
+    uses.put("backup", "core directory ledger lock operation placement registry segment state");
     uses.put("passivation", "bean call child codec hosting log operation registry segment state");
     uses.put("recovery", "bean codec core event log registry replica state store");
     uses.put("rollout", "bean core operation placement registry state");
