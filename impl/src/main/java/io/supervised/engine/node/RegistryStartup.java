@@ -76,7 +76,7 @@ final class RegistryStartup {
     marks = restored.marks();
     if (restored.lastRound() > 0) {
       long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
-      parts.loop.begin(parts.loop.state().remembering(restored.lastRound() + margin));
+      parts.loop.begin(parts.loop.state().remembering(restored.lastRound(), margin));
     }
   }
 
