@@ -107,7 +107,12 @@ public final class Cluster {
       throws Exception {
     given = options.dataGrid().get();
     return given == null
-        ? new OwnGrid(options, loader, Stack.xml(options.discovery(), place, places), name, sockets)
+        ? new OwnGrid(
+            options,
+            loader,
+            Stack.xml(options.discovery(), place, places, sockets.areSecure()),
+            name,
+            sockets)
         : new GivenGrid(options, given);
   }
 
