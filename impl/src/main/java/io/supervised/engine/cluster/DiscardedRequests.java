@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import org.infinispan.remoting.transport.impl.Request;
 import org.infinispan.remoting.transport.impl.RequestRepository;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
-import org.infinispan.remoting.transport.jgroups.SuspectException;
+import org.infinispan.statetransfer.OutdatedTopologyException;
 
 /**
  * Has Infinispan retry the requests that were in flight while other members had excluded this node. The targets never left this node's view, so
@@ -37,7 +37,7 @@ record DiscardedRequests(RequestRepository requests, Executor executor) {
   private void fail() {
     List<Request<?, ?>> pending = new ArrayList<>();
     requests.forEach(pending::add);
-    executor.execute(() -> pending.forEach(
-        request -> request.cancel(new SuspectException("the request was sent before a merge"))));
+    executor.execute(() ->
+        pending.forEach(request -> request.cancel(OutdatedTopologyException.RETRY_NEXT_TOPOLOGY)));
   }
 }

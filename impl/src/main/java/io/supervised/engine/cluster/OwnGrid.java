@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.jgroups.GridMembership;
 import io.supervised.engine.cluster.jgroups.MergeOrder;
 import io.supervised.engine.tls.Sockets;
 import org.infinispan.Cache;
@@ -35,6 +36,9 @@ final class OwnGrid implements Grid {
     Cache<String, byte[]> cache = caches.start();
     DiscardedRequests.retryAfterMerges(
         (JGroupsTransport) cache.getAdvancedCache().getRpcManager().getTransport());
+    StalledTopology.watch(
+        cache.getAdvancedCache(),
+        channel.raw().getProtocolStack().findProtocol(GridMembership.class));
     return cache;
   }
 

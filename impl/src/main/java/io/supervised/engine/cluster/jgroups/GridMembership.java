@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.jgroups;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
@@ -9,8 +10,10 @@ import org.jgroups.MergeView;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.GmsImpl.Request;
 import org.jgroups.util.ByteArray;
 import org.jgroups.util.Digest;
+import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The override of {@link #installView} can be removed with JGroups 5.5.7, and that of {@link #init} together with {@link GridMerger}.
  */
 public final class GridMembership extends GMS {
+
+  /** Names no member, so JGroups only orders it among the other changes. */
+  private static final Request REPEAT = new Request(Request.SUSPECT, new UUID(0, 0));
 
   private volatile Runnable afterExclusion = () -> {};
 
@@ -69,6 +75,23 @@ public final class GridMembership extends GMS {
     List<Address> suspects = new ArrayList<>(current == null ? List.of() : current.getMembers());
     suspects.removeIf(suspected.negate());
     stack.<SuspectVerifier>findProtocol(SuspectVerifier.class).suspect(suspects, true);
+  }
+
+  /** On the coordinator, installs the same members in a new view. May block. */
+  public void repeatView() {
+    if (isCoord()) {
+      view_handler.add(REPEAT);
+    }
+  }
+
+  @Override
+  protected void process(Collection<Request> requests) {
+    boolean repeat = requests.contains(REPEAT);
+    super.process(requests);
+    if (repeat && isCoord() && !isLeaving()) {
+      View next = getNextView(List.of(), List.of(), List.of());
+      castViewChangeAndSendJoinRsps(next, null, next.getMembers(), null, null);
+    }
   }
 
   /** As it travels in a message, without a digest. */
