@@ -42,6 +42,7 @@ public final class AppCluster implements AutoCloseable {
         "-XX:TieredStopAtLevel=1",
         "-XX:+ExitOnOutOfMemoryError",
         "-Dorg.jboss.logging.provider=jdk",
+        "-Djava.util.logging.manager=" + ShutdownLogManager.class.getName(),
         "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %3$s %5$s%6$s%n"));
     Stream.of(System.getProperty("app.jvm", "").split(" ", -1))
         .filter(option -> !option.isEmpty())
