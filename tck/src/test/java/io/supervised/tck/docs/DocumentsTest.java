@@ -28,6 +28,10 @@ class DocumentsTest {
     for (Path page : Documents.pages()) {
       unknown.addAll(Documents.unknownVariables(page));
     }
+    for (String manifest : List.of("deployment.yaml", "statefulset.yaml")) {
+      unknown.addAll(
+          Documents.unknownVariables(Documents.ROOT.resolve("examples/kubernetes/" + manifest)));
+    }
     assertThat(unknown).as("variables without a key").isEmpty();
   }
 
