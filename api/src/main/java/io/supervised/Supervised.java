@@ -125,7 +125,7 @@ public @interface Supervised {
   /**
    * The idle time after which an {@link #onDemand()} child is passivated. Its instance and
    * scheduled tasks are destroyed, and the next call activates it with the same bean, specification
-   * and state. A passivated child uses memory only for its saved state, and is listed only by
+   * and state. With a store, a passivated child leaves the heap. It is listed only by
    * {@link Supervisor#passivatedChildren}. Requires {@link Keep} or {@link Stateful}, and cannot be
    * combined with {@link #expireAfter()}.
    *

@@ -131,27 +131,29 @@ class ArchitectureTest {
     uses.put("event", "log registry");
     uses.put("jfr", "event");
     uses.put("call", "bean child codec core jfr ledger stub");
-    uses.put("store", "core jdbc registry");
-    uses.put("replica", "call core registry state store");
+    uses.put("spill", "registry");
+    uses.put("memory", "registry");
+    uses.put("store", "core jdbc registry spill");
+    uses.put("replica", "call core registry spill state store");
     uses.put("cluster.jgroups", "call core log peer tls");
-    uses.put("cluster", "call cluster.jgroups core log peer registry replica store tls");
+    uses.put("cluster", "call cluster.jgroups core log peer registry replica spill store tls");
     uses.put("placement", "core registry");
     uses.put("segment", "bean child core group registry state");
-    uses.put("hosting", "bean child core group ledger registry segment state store");
+    uses.put("hosting", "bean child core group ledger memory registry segment state store");
     uses.put("options", "call child cluster executor peer placement segment tiebreak tls");
     uses.put("directory", "bean child codec core group log placement registry segment");
-    uses.put("operation", "call core directory log placement registry segment stub");
+    uses.put("operation", "call core directory log memory placement registry segment stub");
     uses.put("lock", "bean call child codec registry state");
     uses.put("backup", "core directory ledger lock operation placement registry segment state");
     uses.put("passivation", "bean call child codec hosting log operation registry segment state");
-    uses.put("recovery", "bean codec core event log registry replica state store");
+    uses.put("recovery", "bean codec core event log registry replica spill state store");
     uses.put("rollout", "bean core operation placement registry state");
     uses.put(
         "operator",
         "bean call child codec commit core directory hosting metrics peer registry segment state store stub");
     uses.put(
         "node",
-        "backup bean call child cluster codec core directory event executor group hosting lock log metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
+        "backup bean call child cluster codec core directory event executor group hosting lock log memory metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
     uses.put(
         "admin", "admin.cli admin.http backup bean child event lock metrics operator options tls");
     uses.forEach((user, others) -> keepsTo(user, others).check(classes));

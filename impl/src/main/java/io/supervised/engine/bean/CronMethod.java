@@ -21,13 +21,11 @@ public record CronMethod(Method method, Timetable times, Cron.Missed missed, Str
     this(method, times, missed, "");
   }
 
-  /** Whether a missed tick must be run. */
-  public boolean isDue(Map<String, Instant> ticks, Instant deployed, Instant now) {
+  /** The next tick for which a passivated child is activated; it may be in the past. */
+  public Optional<Instant> dueTime(Map<String, Instant> ticks, Instant deployed) {
     return missed == Cron.Missed.RUN_ONCE
-        && lastTick(ticks, deployed)
-            .flatMap(times::next)
-            .filter(tick -> !tick.isAfter(now))
-            .isPresent();
+        ? lastTick(ticks, deployed).flatMap(times::next)
+        : Optional.empty();
   }
 
   /** Up to when ticks have run. A changed expression has missed none before it was deployed. */

@@ -2,7 +2,9 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.store.Store;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
 import org.infinispan.CacheStream;
@@ -26,6 +29,7 @@ final class CacheMap implements ReplicatedMap {
   private final Cache<String, byte[]> cache;
   private final boolean replicated;
   private final Optional<Store> store;
+  private final Optional<EvictingContainer> evicting;
   private final PartialWrites partial;
   private final BatchedWrites batched;
   private volatile @Nullable Seen seen;
@@ -40,6 +44,7 @@ final class CacheMap implements ReplicatedMap {
    */
   CacheMap(Cache<String, byte[]> cache, boolean replicated, Optional<Store> store) {
     this.store = store;
+    this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
     this.replicated = replicated;
     this.partial = new PartialWrites(cache.getAdvancedCache());
@@ -110,11 +115,91 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public void forEachHere(BiConsumer<String, byte[]> action) {
-    read(
-        cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).cacheEntrySet().stream(), action);
-    if (!cache.getStatus().allowInvocations()) { // a partial snapshot must not replace a journal
+    if (evicts()) {
+      segments()
+          .forEach(segment -> evicting
+              .orElseThrow()
+              .segment(segment)
+              .ifPresent(entries -> entries.forEach(action)));
+    } else {
+      read(
+          cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).cacheEntrySet().stream(),
+          action);
+    }
+    checkRunning();
+  }
+
+  /** A stopping cache discards its entries, and a partial snapshot must not replace a journal. */
+  private void checkRunning() {
+    if (!cache.getStatus().allowInvocations()) {
       throw new IllegalStateException("the data grid stopped while it was being read");
     }
+  }
+
+  private IntStream segments() {
+    return IntStream.range(0, cache.getCacheConfiguration().clustering().hash().numSegments());
+  }
+
+  @Override
+  public boolean evicts() {
+    return evicting.isPresent();
+  }
+
+  @Override
+  public byte @Nullable [] getHere(String key) {
+    CacheEntry<?, ?> entry = cache.getAdvancedCache().getDataContainer().peek(key);
+    return entry == null ? null : WriteThroughStore.frame(entry.getValue());
+  }
+
+  @Override
+  public List<Map<String, byte[]>> snapshotHere() {
+    List<Map<String, byte[]>> copies = evicting
+        .map(container -> segments().mapToObj(container::snapshot).toList())
+        .orElseGet(ReplicatedMap.super::snapshotHere);
+    checkRunning();
+    return copies;
+  }
+
+  @Override
+  public SegmentListing list(int segment, boolean withEvicted) {
+    byte[] listing = evicts() ? cache.get(EvictingSegment.listingKey(segment, withEvicted)) : null;
+    return listing == null
+        ? ReplicatedMap.super.list(segment, withEvicted)
+        : SegmentListing.fromBytes(listing);
+  }
+
+  @Override
+  public long listAll(boolean withEvicted, BiConsumer<String, byte[]> action) {
+    if (!evicts()) {
+      return ReplicatedMap.super.listAll(withEvicted, action);
+    }
+    long omitted = 0;
+    for (int segment : segments().toArray()) {
+      SegmentListing listing = list(segment, withEvicted);
+      listing.entries().forEach(action);
+      omitted += listing.omitted();
+    }
+    return omitted;
+  }
+
+  @Override
+  public boolean mayContain(String key) {
+    try {
+      return !cache
+              .getAdvancedCache()
+              .getDistributionManager()
+              .getCacheTopology()
+              .isReadOwner(key)
+          || getHere(key) != null;
+    } catch (UncheckedIOException damaged) {
+      return true;
+    }
+  }
+
+  @Override
+  public boolean isTransferring() {
+    return cache.getAdvancedCache().getDistributionManager().getCacheTopology().getPendingCH()
+        != null;
   }
 
   @Override

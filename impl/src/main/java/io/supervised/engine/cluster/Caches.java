@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.log.ClusterLog;
+import io.supervised.engine.store.Store;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -41,6 +42,9 @@ final class Caches {
 
   private static final long ANSWER_MILLIS = 15_000;
 
+  /** A chunk of evicted entries takes additional heap on both nodes. */
+  private static final int ENTRIES_PER_CHUNK = 64;
+
   private final DefaultCacheManager manager;
   private final ClusterOptions options;
   private volatile @Nullable Cache<String, byte[]> started;
@@ -69,7 +73,7 @@ final class Caches {
 
   private Cache<String, byte[]> receive() {
     try {
-      return manager.getCache(CHILDREN);
+      return InitialTransfer.complete(manager.getCache(CHILDREN));
     } catch (CacheException failed) {
       for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
         if (cause instanceof TimeoutException) {
@@ -147,15 +151,26 @@ final class Caches {
         .stateTransfer() // Infinispan refuses to wait less for it than for an answer
         .timeout(Math.max(ANSWER_MILLIS, options.startTimeout().toMillis()));
     cache.addModule(PrivateCacheConfigurationBuilder.class).consistentHashFactory(factory(options));
-    options
-        .store()
-        .ifPresent(store -> cache
-            .persistence()
-            .addStore(CustomStoreConfigurationBuilder.class)
-            .customStoreClass(WriteThroughStore.class)
-            .shared(store.isShared())
-            .segmented(false));
+    options.store().ifPresent(store -> addStore(store, cache));
     return cache.build();
+  }
+
+  private static void addStore(Store store, ConfigurationBuilder cache) {
+    Properties properties = new Properties();
+    properties.put(WriteThroughStore.EVICTION, store.eviction());
+    cache
+        .persistence()
+        .addStore(CustomStoreConfigurationBuilder.class)
+        .customStoreClass(WriteThroughStore.class)
+        .shared(store.isShared())
+        .segmented(false)
+        .withProperties(properties);
+    cache.expiration().disableReaper(); // nothing expires, and it would read all evicted entries
+    cache
+        .clustering()
+        .stateTransfer()
+        .chunkSize(ENTRIES_PER_CHUNK)
+        .awaitInitialTransfer(false); // see InitialTransfer
   }
 
   /** Hands Infinispan the channel; every other way to do so is ignored by it, and ends in a multicast cluster. */

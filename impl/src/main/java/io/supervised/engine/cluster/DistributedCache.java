@@ -7,6 +7,7 @@ import io.supervised.engine.replica.PartitionedCache;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntPredicate;
@@ -36,6 +37,7 @@ public final class DistributedCache implements PartitionedCache {
   private final Cache<String, byte[]> cache;
   private final ReplicatedMap map;
   private final InternalDataContainer<Object, Object> container;
+  private final Optional<EvictingContainer> evicting;
   private final Address self;
   private volatile @Nullable Observer observer;
 
@@ -43,6 +45,7 @@ public final class DistributedCache implements PartitionedCache {
   DistributedCache(Cache<String, byte[]> cache, ReplicatedMap map) {
     this.cache = cache;
     this.map = map;
+    this.evicting = EvictingContainer.of(cache);
     this.container = ComponentRegistry.componentOf(cache, InternalDataContainer.class);
     this.self = cache.getCacheManager().getAddress();
   }
@@ -64,6 +67,9 @@ public final class DistributedCache implements PartitionedCache {
 
   @Override
   public Map<String, byte[]> entries(int segment) {
+    if (evicting.isPresent()) {
+      return evicting.get().snapshot(segment);
+    }
     Map<String, byte[]> entries = new HashMap<>();
     container.forEach(IntSets.immutableSet(segment), entry -> put(entry, entries));
     return entries;
@@ -95,9 +101,16 @@ public final class DistributedCache implements PartitionedCache {
   private void removed(Iterable<InternalCacheEntry<Object, Object>> entries) {
     LocalizedCacheTopology topology = topology();
     Map<Integer, Map<String, byte[]>> segments = new HashMap<>();
-    entries.forEach(entry -> put(
-        entry,
-        segments.computeIfAbsent(topology.getSegment(entry.getKey()), none -> new HashMap<>())));
+    if (entries instanceof EvictingSegment.Values values) {
+      Map<String, byte[]> snapshot = values.snapshot();
+      snapshot.keySet().stream()
+          .findAny()
+          .ifPresent(key -> segments.put(topology.getSegment(key), snapshot));
+    } else {
+      entries.forEach(entry -> put(
+          entry,
+          segments.computeIfAbsent(topology.getSegment(entry.getKey()), none -> new HashMap<>())));
+    }
     observer().retain(segments);
   }
 

@@ -79,7 +79,7 @@ final class GivenGrid implements Grid {
   public Cache<String, byte[]> start() {
     manager.defineConfiguration(cacheName, Caches.children(options));
     defined = true;
-    return manager.getCache(cacheName);
+    return InitialTransfer.complete(manager.getCache(cacheName));
   }
 
   /** Nothing is left to stop if the application was faster. */

@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.store.Store;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.infinispan.Cache;
 import org.infinispan.distribution.LocalizedCacheTopology;
@@ -35,6 +36,13 @@ public final class InheritedRows implements Store.Entries {
   public void forEach(BiConsumer<String, byte[]> action) {
     LocalizedCacheTopology topology =
         cache.getAdvancedCache().getDistributionManager().getCacheTopology();
+    Optional<EvictingContainer> evicting = EvictingContainer.of(cache);
+    if (evicting.isPresent()) { // reads no evicted entry of another primary owner
+      for (int segment : topology.getLocalPrimarySegments()) {
+        evicting.get().segment(segment).ifPresent(entries -> entries.forEach(action));
+      }
+      return;
+    }
     map.forEachHere((key, entry) -> {
       if (topology.getDistribution(key).isPrimary()) {
         action.accept(key, entry);

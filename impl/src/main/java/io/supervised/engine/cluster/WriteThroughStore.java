@@ -1,7 +1,9 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.spill.Eviction;
 import io.supervised.engine.store.Store;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteThroughStore implements NonBlockingStore<Object, Object> {
 
+  /** The property that holds the {@link Eviction}. */
+  static final String EVICTION = "eviction";
+
+  private volatile Optional<EvictingContainer> evicting = Optional.empty();
   private volatile @Nullable Store store;
   private volatile @Nullable Executor executor;
   private volatile @Nullable DataContainer<?, ?> memory;
@@ -36,6 +42,10 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
         .next();
   }
 
+  Optional<EvictingContainer> evicting() {
+    return evicting;
+  }
+
   /** From now on entries are handed on. */
   void goTo(Store target, DataContainer<?, ?> entries) {
     memory = entries;
@@ -45,6 +55,10 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   @Override
   public CompletionStage<Void> start(InitializationContext context) {
     executor = context.getNonBlockingExecutor();
+    // the only callback between the creation of the data container and the first state transfer
+    if (context.getConfiguration().properties().get(EVICTION) instanceof Eviction eviction) {
+      evicting = EvictingContainer.install(context.getCache(), eviction);
+    }
     return CompletableFuture.completedStage(null);
   }
 

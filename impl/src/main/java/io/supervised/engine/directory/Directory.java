@@ -60,7 +60,7 @@ public final class Directory {
     this.specifications = specifications;
     this.groups = groups;
     this.segments = segments;
-    this.pages = new Pages(segments, segment -> registry.in(segment));
+    this.pages = new Pages(segments, segment -> registry.list(segment, false).decoded());
   }
 
   public List<ClusterNode> nodes() {
@@ -208,7 +208,7 @@ public final class Directory {
 
   public List<ChildInfo> children() {
     List<ChildInfo> children = new ArrayList<>();
-    registry.forEach((key, entry) -> told(key, entry).ifPresent(children::add));
+    registry.forEachResident((key, entry) -> told(key, entry).ifPresent(children::add));
     children.sort(Comparator.comparing(ChildInfo::name));
     return Collections.unmodifiableList(children);
   }
@@ -220,7 +220,7 @@ public final class Directory {
 
   public long countChildren(Predicate<ChildInfo> wanted) {
     AtomicLong count = new AtomicLong();
-    registry.forEach((key, entry) ->
+    registry.forEachResident((key, entry) ->
         told(key, entry).filter(wanted).ifPresent(there -> count.incrementAndGet()));
     return count.get();
   }
@@ -235,7 +235,7 @@ public final class Directory {
   }
 
   public PassivatedChildren passivated() {
-    return new PassivatedChildren(registry, pages);
+    return new PassivatedChildren(registry, new Pages(segments, registry::in));
   }
 
   public Set<String> localChildren() {

@@ -8,6 +8,7 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers questions about passivated children from the registry. Thread-safe. */
@@ -31,8 +32,15 @@ public final class PassivatedChildren {
 
   public long count(SupervisorScope scope) {
     AtomicLong count = new AtomicLong();
-    registry.forEach(
-        (key, entry) -> describe(key, entry, scope).ifPresent(child -> count.incrementAndGet()));
+    BiConsumer<String, ChildEntry> counter =
+        (key, entry) -> describe(key, entry, scope).ifPresent(child -> count.incrementAndGet());
+    if (scope
+        .supervisors()
+        .isEmpty()) { // all names are in this scope, so evicted ones need not be read
+      count.addAndGet(registry.forEachResident(counter));
+    } else {
+      registry.forEach(counter);
+    }
     return count.get();
   }
 

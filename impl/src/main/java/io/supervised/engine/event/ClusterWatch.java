@@ -40,7 +40,7 @@ public final class ClusterWatch {
         any -> true,
         (name, now) -> events.ofChild(told -> tell(told, watch.changed(name, now.child()))));
     List<ChildInfo> running = new ArrayList<>();
-    registry.forEach(
+    registry.forEachResident(
         (key, entry) -> entry.child().filter(ClusterWatch::runs).ifPresent(running::add));
     events.ofNode(told -> running.forEach(child -> find(child, told, self)));
   }

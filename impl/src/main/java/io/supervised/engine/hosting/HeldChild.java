@@ -6,6 +6,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StateReplacement;
 import java.util.Collection;
 import java.util.HashMap;
@@ -42,28 +43,38 @@ public final class HeldChild {
     return host.ask(
             segment,
             Optional.<HeldChild>empty(),
-            supervisor -> CompletableFuture.completedStage(
-                Optional.ofNullable(found.get()).filter(child -> child.repair.isResponsible())))
+            supervisor -> supervisor.resolving(
+                name,
+                Optional.<HeldChild>empty(),
+                () -> CompletableFuture.completedStage(Optional.ofNullable(found.get())
+                    .filter(child -> child.repair.isResponsible()))))
         .join();
   }
 
-  /** Returns the entries of this node's children of some beans, by name, including passivated children. */
-  public static Map<String, ChildEntry> entriesOf(
-      SegmentHost host, Collection<SupervisedBean> beans) {
+  /** Visits this node's children of some beans, including passivated children. */
+  public static void forEachOf(
+      SegmentHost host, Collection<SupervisedBean> beans, BiConsumer<String, ChildEntry> action) {
     Set<String> names =
         beans.stream().flatMap(bean -> BeanNames.all(bean).stream()).collect(Collectors.toSet());
-    Map<String, ChildEntry> entries = new HashMap<>();
-    BiConsumer<String, ChildEntry> collect = (child, entry) -> {
+    BiConsumer<String, ChildEntry> select = (child, entry) -> {
       if (spec(host, child, entry).map(StoredSpec::bean).filter(names::contains).isPresent()) {
-        entries.put(child, entry);
+        action.accept(child, entry);
       }
     };
-    host.forEachWanted(collect);
-    if (beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent())) {
-      host.forEachPassivated(collect);
-    }
+    Map<String, ChildEntry> wanted = new HashMap<>();
+    host.forEachWanted(wanted::put);
     CompletableFuture<Map<String, ChildEntry>> visited = new CompletableFuture<>();
-    return host.threads().execute(() -> visited.complete(entries)) ? visited.join() : Map.of();
+    if (!host.threads().execute(() -> visited.complete(wanted))) {
+      return;
+    }
+    visited.join().forEach(select);
+    if (beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent())) {
+      host.passivated().forEach((child, entry) -> {
+        if (!wanted.containsKey(child)) {
+          select.accept(child, entry);
+        }
+      });
+    }
   }
 
   /** Empty for a child that release d8b219a has passivated, or that a bean of another node declares. */
@@ -77,7 +88,7 @@ public final class HeldChild {
 
   /** Empty if there is no such child. */
   public Optional<ChildEntry> entry() {
-    return repair.entry();
+    return repair.entry().or(() -> ask(StateReplacement::entry).flatMap(loaded -> loaded));
   }
 
   /** The bean that an entry names, if this node has it. */
@@ -124,10 +135,17 @@ public final class HeldChild {
     return host.ask(
             segment.number,
             Optional.<T>empty(),
-            current -> CompletableFuture.completedStage(
-                current == repair.segment()
-                    ? Optional.of(question.apply(repair))
-                    : Optional.<T>empty()))
+            current -> current != repair.segment()
+                ? CompletableFuture.completedStage(Optional.<T>empty())
+                : current
+                    .resolving(
+                        name,
+                        Optional.<T>empty(),
+                        () -> CompletableFuture.completedStage(Optional.of(question.apply(repair))))
+                    .exceptionally(failed -> {
+                      SegmentLog.LOG.failed(failed);
+                      return Optional.empty();
+                    }))
         .join();
   }
 

@@ -3,7 +3,6 @@ package io.supervised.engine.hosting;
 import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.bean.OnDemand;
-import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.LiveChild;
@@ -16,16 +15,17 @@ import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Handover;
+import io.supervised.engine.segment.NameSource;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.StartRequest;
-import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -42,6 +42,7 @@ final class HostedSegment extends HostContext {
   private final SegmentSupervisor supervisor;
   private final InFlightWrites writes = new InFlightWrites();
   private final PendingOperations operations = new PendingOperations();
+  private final SegmentLoader loader = new SegmentLoader(this, writes);
   private final SegmentStates states;
   private final SegmentClosing closing;
   private final IdleSegmentWaiter idle;
@@ -71,6 +72,20 @@ final class HostedSegment extends HostContext {
     return supervisor;
   }
 
+  SegmentLoader loader() {
+    return loader;
+  }
+
+  @Override
+  public NameSource nameSource() {
+    return loader;
+  }
+
+  @Override
+  public Optional<String> memoryShortage() {
+    return host.memoryShortage();
+  }
+
   void open(Token which) {
     closing.reopen();
     again = order != null;
@@ -95,7 +110,7 @@ final class HostedSegment extends HostContext {
       return;
     }
     Token opening = ordered();
-    host.reader().read(number, supervisor::loaded, failed -> {
+    loader.readResident(supervisor::loaded, failed -> {
       if (failed instanceof StateUnavailableException) { // the problem list reports it
         host.threads().after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
       } else {
@@ -247,6 +262,7 @@ final class HostedSegment extends HostContext {
   @Override
   public void put(String child, ChildEntry entry) {
     writes.begun(child, entry);
+    loader.index().countParked(child, entry);
     host.groups().heard(child, entry);
     host.reader().learn(number, child, entry);
     host.registry().put(host.reader().key(number, child), entry);
@@ -259,11 +275,7 @@ final class HostedSegment extends HostContext {
 
   @Override
   public void forgetState(String child, StoredSpec spec, Version version) {
-    SupervisedBean bean = host.plan().beans().get(spec.bean());
-    if (bean == null || bean.state().isPresent()) {
-      DesiredState nothing = new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED);
-      var unused = states.kept().write(child, new ChildEntry(nothing, version, version, null));
-    }
+    states.forget(child, spec, version);
   }
 
   @Override

@@ -5,10 +5,9 @@ import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.ChildReports;
 import io.supervised.engine.core.Effect.AwaitIdle;
-import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Holdings;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.memory.MemoryGuard;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
@@ -16,20 +15,18 @@ import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
-import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.SegmentEvents;
-import io.supervised.engine.segment.SegmentLog;
-import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentRegistrar;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.WantedChild;
 import io.supervised.event.ChildEvent;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,7 +55,9 @@ public final class SegmentHost implements AutoCloseable {
   private final PreReplicationLimit ahead;
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final RestoredStates restored;
-  private Set<UUID> met = Set.of();
+  private final PassivatedSegments passivated = new PassivatedSegments(this);
+  private final SegmentMaintenance maintenance = new SegmentMaintenance(this);
+  private volatile Optional<MemoryGuard> memory = Optional.empty();
 
   /** A node that holds nothing; {@code state} is that of the protocol, as it would be at this moment. */
   public SegmentHost(
@@ -141,6 +140,26 @@ public final class SegmentHost implements AutoCloseable {
     return ahead;
   }
 
+  public PassivatedSegments passivated() {
+    return passivated;
+  }
+
+  public SegmentMaintenance maintenance() {
+    return maintenance;
+  }
+
+  Collection<HostedSegment> held() {
+    return segments.values();
+  }
+
+  public void guardWith(MemoryGuard guard) {
+    memory = Optional.of(guard);
+  }
+
+  Optional<String> memoryShortage() {
+    return memory.flatMap(MemoryGuard::refusal);
+  }
+
   // ---- from the core
 
   /** Runs what should run in a segment, in the present life of this node. */
@@ -200,43 +219,35 @@ public final class SegmentHost implements AutoCloseable {
             segment.supervisor().wanted(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
   }
 
-  /** Visits the passivated children of this node's segments, on the thread of the segments. */
-  public void forEachPassivated(BiConsumer<String, ChildEntry> consumer) {
-    threads.execute(() ->
-        segments.values().forEach(segment -> segment.supervisor().forEachPassivated(consumer)));
-  }
-
-  /** The same for the children that should run, whether or not they can. */
+  /** Visits the children that should run, whether or not they can, on the thread of the segments. */
   void forEachWanted(BiConsumer<String, ChildEntry> consumer) {
     threads.execute(
         () -> segments.values().forEach(segment -> segment.supervisor().forEachWanted(consumer)));
   }
 
-  /** Passivates or activates a child in its segment; the reply is {@code UNSETTLED} if this node does not hold that. */
-  public CompletableFuture<Reply> passivation(
-      String child, Function<SegmentPassivation, CompletionStage<Reply>> operation) {
-    return ask(
-        reader.segmentOf(child),
-        new Reply(Registrar.Kind.UNSETTLED, ""),
-        segment -> operation.apply(new SegmentPassivation(segment)));
+  /** The entry of a name in a segment that is open on this node; empty for an evicted child. */
+  public Optional<ChildEntry> entry(String child) {
+    return openFor(child).map(segment -> segment.known(child));
   }
 
-  /** The entry of a name in a segment that is open on this node. */
-  public Optional<ChildEntry> entry(String child) {
-    return Optional.ofNullable(find(reader.segmentOf(child)))
-        .filter(SegmentSupervisor::isOpen)
-        .map(segment -> segment.known(child));
+  Optional<SegmentSupervisor> openFor(String child) {
+    return Optional.ofNullable(find(reader.segmentOf(child))).filter(SegmentSupervisor::isOpen);
   }
 
   /** The problems of the children in this node's segments. */
   public List<Problem> problems() {
-    return children
-        .problems()
-        .list(
-            child -> entry(child)
-                .filter(known -> known.runs() || known.isPassivated())
-                .isPresent(),
-            children.runningStates());
+    List<Problem> problems =
+        new ArrayList<>(children.problems().list(this::exists, children.runningStates()));
+    memory.flatMap(MemoryGuard::problem).ifPresent(problems::add);
+    return problems;
+  }
+
+  /** Never waits for the network, so a name whose replicas are elsewhere counts as that of an evicted child. */
+  private boolean exists(String child) {
+    return entry(child)
+        .map(known -> known.runs() || known.isPassivated())
+        .orElseGet(() -> passivated.mayActivate(child)
+            && registry.mayContain(reader.key(reader.segmentOf(child), child)));
   }
 
   // ---- for calls
@@ -300,69 +311,9 @@ public final class SegmentHost implements AutoCloseable {
     return new SegmentWrites(this);
   }
 
-  /** The registry is open: from now on children hear of the others in their groups. */
-  public void watchGroups() {
-    groups.begin();
-  }
-
-  /** To be called now and then. */
-  public void lookAtGroups() {
-    groups.lookAtAll();
-  }
-
-  /**
-   * Nodes have come, or gone.
-   *
-   * @param brought whether somebody may have brought what only its disk knew
-   */
-  public void membersChanged(boolean brought) {
-    groups.membersChanged();
-    if (brought) {
-      threads.execute(this::readAgain);
-    }
-  }
-
-  /** The grid is another one now. When it has new members, two parts of it may have met, with different knowledge. */
-  public void gridChanged(GridView grid) {
-    threads.execute(() -> {
-      segments.values().removeIf(each -> each.supervisor().isClosed() && !each.isHeld());
-      boolean grown = !met.containsAll(grid.members());
-      met = grid.members();
-      if (grown) {
-        readAgain();
-      }
-    });
-  }
-
-  /** Rewrites what this node knows of segments that were lost: after an accepted loss, the data grid lacks the children that still run here. */
+  /** As {@link SegmentMaintenance#recovered}. */
   public void recovered(Set<Integer> hashed) {
-    threads.execute(() -> segments.forEach((number, each) -> {
-      if (number == Holdings.LOCAL || hashed.contains(number % plan.hashed())) {
-        each.supervisor().rewriteEntries();
-      }
-    }));
-  }
-
-  private void readAgain() {
-    if (registry.isOpen()) {
-      restored.reloadOutdated();
-      segments.forEach((number, each) -> reader.read(
-          number,
-          each.supervisor()::refreshed,
-          failed -> SegmentLog.LOG.debugf(failed, "segment %d not read again", number)));
-    }
-  }
-
-  /** Forgets names that are over, where that is worth it; to be called now and then. */
-  public void compact() {
-    threads.execute(() -> segments.forEach((number, each) -> {
-      if (each.supervisor().isCompactionDue()) {
-        reader.read(
-            number,
-            each.supervisor()::compact,
-            failed -> SegmentLog.LOG.debugf(failed, "segment %d not read again", number));
-      }
-    }));
+    maintenance.recovered(hashed);
   }
 
   /** Reads what is kept under a key, if anything is. */

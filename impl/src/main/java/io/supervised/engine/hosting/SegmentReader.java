@@ -5,6 +5,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.PlacedNames;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Knows to which segment a name belongs, and under which key; and reads what the registry has of a segment. Thread-safe. */
 final class SegmentReader {
@@ -88,15 +91,33 @@ final class SegmentReader {
         failed -> SegmentLog.LOG.debugf(failed, "nothing read of %s", key));
   }
 
-  /** Reads what is known of a segment, and goes on with it on the thread of the segments. */
-  void read(int segment, Consumer<Map<String, ChildEntry>> known, Consumer<Throwable> failure) {
-    threads.read(
-        () -> entries(segment),
-        entries -> threads.execute(() -> known.accept(entries)),
-        failed -> threads.execute(() -> failure.accept(failed)));
+  /** The entries of a segment by name, and how many evicted children are not among them. */
+  record Names(Map<String, ChildEntry> entries, int omitted) {}
+
+  /** Reads a segment without its evicted children, except for declared and required ones. Blocks. */
+  Names resident(int segment, Supplier<Stream<String>> required) {
+    Names read = entries(segment, false);
+    if (read.omitted() > 0) {
+      Stream.concat(plan.declaredIn(segment).stream().map(DeclaredChild::name), required.get())
+          .forEach(child ->
+              read.entries().computeIfAbsent(child, name -> entry(segment, name).orElse(null)));
+    }
+    return read;
   }
 
-  private Map<String, ChildEntry> entries(int segment) {
+  /** Blocks. */
+  Names all(int segment) {
+    return entries(segment, true);
+  }
+
+  /** Reads the entry of a name, unless it was purged. Blocks. */
+  Optional<ChildEntry> entry(int segment, String child) {
+    // the horizon first: live entries are rewritten before it advances
+    TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
+    return registry.entryOrUnread(key(segment, child)).filter(entry -> !horizon.hides(entry));
+  }
+
+  private Names entries(int segment, boolean withEvicted) {
     if (plan.declaredIn(segment).stream().anyMatch(child -> plan.groups().has(child.name()))) {
       groups.read(); // what one of them may do depends on the others
     }
@@ -105,11 +126,15 @@ final class SegmentReader {
       for (DeclaredChild child : plan.declaredIn(segment)) {
         registry.entryOrUnread(child.name()).ifPresent(entry -> known.put(child.name(), entry));
       }
-      return known;
+      return new Names(known, 0);
     }
     TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
     List<String> forgotten = new ArrayList<>();
-    registry.currentIn(segment % plan.hashed()).forEach((key, entry) -> {
+    int hashed = segment % plan.hashed();
+    SegmentListing listing = registry
+        .guard()
+        .read(hashed, () -> registry.list(hashed, withEvicted && segment == hashed));
+    listing.decoded().forEach((key, entry) -> {
       String child = RegistryKey.name(key);
       if (segmentOfKey(key) != segment) {
         return;
@@ -121,7 +146,8 @@ final class SegmentReader {
       }
     });
     forget(segment, forgotten, horizon);
-    return known;
+    return new Names(
+        known, segment == hashed ? listing.omitted() : 0); // placed children are always listed
   }
 
   /** Removes names of a segment that were forgotten. */

@@ -155,20 +155,18 @@ public final class Node {
       data.open();
       knowPlaces();
       monitor.start();
-      parts.segments.watchGroups();
-      parts.timer.every(LOOK_AT_CHILD_GROUPS, parts.segments::lookAtGroups);
+      parts.segments.maintenance().watchGroups();
+      parts.timer.every(LOOK_AT_CHILD_GROUPS, parts.segments.maintenance()::lookAtGroups);
       parts.timer.every(LOOK_AT_GROUPS, this::lookAtGroups);
       if (!parts.configuration.ownership().available()) { // two parts know different names
-        parts.timer.every(LOOK_AT_ENDED, parts.segments::compact);
+        parts.timer.every(LOOK_AT_ENDED, parts.segments.maintenance()::compact);
       }
       parts.timer.every(LOOK_AT_BEANS, this::lookAtBeans);
       parts.timer.every(LOOK_AT_OBSERVERS, parts.events::look);
       if (parts.onDemand.mayEnd()) {
         parts.timer.every(LOOK_AT_UNUSED, parts.onDemand::endUnused);
       }
-      if (parts.alarm.isNeeded()) {
-        parts.timer.every(LOOK_AT_UNUSED, parts.alarm::look);
-      }
+      parts.heap.start();
       StuckCallLimits patience = parts.configuration.supervision().patience();
       patience
           .interval()
@@ -192,7 +190,7 @@ public final class Node {
 
   private void gridChanged(Placement hash, GridView grid) {
     parts.placement.gridChanged(hash, grid);
-    parts.segments.gridChanged(grid);
+    parts.segments.maintenance().gridChanged(grid);
   }
 
   /** Where children belong, and who has them, is known before anybody can ask. */
@@ -245,7 +243,7 @@ public final class Node {
     parts.callTimer.after(0, () -> parts.calls.gone(lives));
     change.gone().forEach(member -> parts.watch.gone(member.asNode()));
     boolean haveDisks = parts.configuration.cluster().store().isPresent();
-    parts.segments.membersChanged(haveDisks && !change.come().isEmpty());
+    parts.segments.maintenance().membersChanged(haveDisks && !change.come().isEmpty());
   }
 
   private void tick() {
@@ -298,6 +296,7 @@ public final class Node {
     parts.calls.close();
     parts.callTimer.close();
     parts.watchTimer.close();
+    parts.heap.close();
     parts.segments.close();
     parts.handovers.close();
     parts.registry.close();

@@ -38,7 +38,6 @@ import io.supervised.engine.operation.RegistrarClient;
 import io.supervised.engine.operation.StrayChildren;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.SupervisionOptions;
-import io.supervised.engine.passivation.CronWakeup;
 import io.supervised.engine.passivation.OnDemandChildren;
 import io.supervised.engine.placement.PlacementFeed;
 import io.supervised.engine.placement.PlacementGroups;
@@ -106,7 +105,7 @@ final class NodeWiring {
   final OperationContext operations;
   final StrayChildren strays;
   final OnDemandChildren onDemand;
-  final CronWakeup alarm;
+  final HeapWiring heap;
   final BeanComparison beans;
   final TieBreakerClient tieBreaker;
   final OpeningSegments opening;
@@ -213,10 +212,7 @@ final class NodeWiring {
         plan.codec(supervision.maxState()),
         full -> scope(full).local(full),
         threads.endings());
-    this.alarm = new CronWakeup(
-        plan.beans(),
-        Clock.systemUTC(),
-        now -> segments.forEachPassivated((child, entry) -> onDemand.wakeIfDue(child, entry, now)));
+    this.heap = new HeapWiring(this);
     this.beans = new BeanComparison(configuration.cluster().name());
     this.past = configuration.admin().isOpen()
         ? Optional.of(new EventHistorySync(

@@ -3,6 +3,7 @@ package io.supervised.engine.operation;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.Constraint.OnNode;
+import io.supervised.OverloadedException;
 import io.supervised.StartResult;
 import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
@@ -11,6 +12,7 @@ import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.directory.Specifications;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
+import io.supervised.engine.memory.MemoryGuard;
 import io.supervised.engine.operation.RegistrarClient.Order;
 import io.supervised.engine.placement.BeanLabels;
 import io.supervised.engine.placement.ConstraintText;
@@ -146,6 +148,10 @@ public record ChildOperations(
   }
 
   private StartResult result(ChildSpec<?> spec, Reply reply) {
+    // sent as a conflict, which nodes of every release understand
+    if (reply.kind() == Kind.CONFLICT && MemoryGuard.isRefusal(reply.detail())) {
+      return new Rejected(spec.name(), new OverloadedException(reply.detail()));
+    }
     return switch (reply.kind()) {
       case DONE -> new Started(children.apply(spec));
       case PRESENT -> new AlreadyStarted(children.apply(spec), reply.asNode());

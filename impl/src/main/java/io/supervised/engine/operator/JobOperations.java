@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Lists and runs the scheduled jobs of the children in this node's segments. Methods block. */
 record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost segments) {
@@ -29,18 +30,24 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
       return List.of();
     }
     String part = namePart.toLowerCase(Locale.ROOT);
-    return HeldChild.entriesOf(segments, scheduled).entrySet().stream()
-        .filter(child -> child.getKey().toLowerCase(Locale.ROOT).contains(part))
-        .flatMap(child -> owner(child.getKey(), child.getValue()).stream())
-        .sorted(Comparator.comparing((Owner owner) -> !owner.failed()).thenComparing(Owner::name))
-        .limit(limit)
-        .flatMap(owner -> jobs(owner).stream())
-        .toList();
+    TreeSet<Owner> first = new TreeSet<>(
+        Comparator.comparing((Owner owner) -> !owner.failed()).thenComparing(Owner::name));
+    HeldChild.forEachOf(segments, scheduled, (child, entry) -> {
+      if (child.toLowerCase(Locale.ROOT).contains(part)) {
+        owner(child, entry).ifPresent(first::add);
+      }
+      if (first.size() > limit) {
+        first.pollLast();
+      }
+    });
+    return first.stream().flatMap(owner -> jobs(owner).stream()).toList();
   }
 
   List<JobStatus> of(String child) {
     return segments
-        .entry(child)
+        .passivated()
+        .load(child)
+        .join()
         .filter(entry -> entry.runs() || entry.isPassivated())
         .flatMap(entry -> owner(child, entry))
         .map(this::jobs)

@@ -1,6 +1,7 @@
 package io.supervised.engine.passivation;
 
 import io.supervised.ChildSpec;
+import io.supervised.OverloadedException;
 import io.supervised.StartResult;
 import io.supervised.engine.bean.BeanNames;
 import io.supervised.engine.bean.OnDemand;
@@ -16,7 +17,6 @@ import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.StartCause;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +45,7 @@ public final class OnDemandChildren {
   private final UnaryOperator<String> shown;
   private final Executor waiting;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<String> loading = ConcurrentHashMap.newKeySet();
 
   /**
    * For the beans of a node.
@@ -76,10 +77,14 @@ public final class OnDemandChildren {
    * @param called whether a bean of that class has what is called
    */
   public boolean begin(String child, Predicate<Class<?>> called) {
-    if (passivatedSpec(child).isPresent()) {
+    if (segments.passivated().isUnresolved(child)) {
+      lookUp(child, called);
+      return true;
+    } else if (passivatedSpec(child).isPresent()) {
       if (mayTry(child)) {
         var unused = segments
-            .passivation(child, segment -> segment.wake(child))
+            .passivated()
+            .change(child, segment -> segment.wake(child))
             .thenRun(() -> underWay.remove(child));
       }
       return true;
@@ -90,10 +95,23 @@ public final class OnDemandChildren {
       waiting.execute(() -> start(child, fitting.get(0)));
     }
     return fitting.size() == 1
-        || segments
-            .entry(child)
-            .filter(ChildEntry::runs)
-            .isPresent(); // another call may have activated it
+        || segments.passivated().mayActivate(child); // another call may have activated it
+  }
+
+  /** Loads a name that may be evicted, and continues without waiting for the caller's retry. */
+  private void lookUp(String child, Predicate<Class<?>> called) {
+    if (loading.add(child)) {
+      var unused = segments
+          .passivated()
+          .load(child)
+          .thenRun(() -> {
+            if (segments.lacks(child)
+                && passivatedBean(child).map(bean -> called.test(bean.type())).orElse(true)) {
+              begin(child, called);
+            }
+          })
+          .whenComplete((done, failure) -> loading.remove(child));
+    }
   }
 
   private boolean mayTry(String child) {
@@ -106,10 +124,13 @@ public final class OnDemandChildren {
 
   /** The bean of a passivated child of this node's segments. */
   public Optional<SupervisedBean> passivatedBean(String child) {
-    return passivatedSpec(child)
-        .flatMap(spec -> beans.stream()
-            .filter(bean -> BeanNames.all(bean).contains(spec.bean()))
-            .findFirst());
+    return passivatedSpec(child).flatMap(this::bean);
+  }
+
+  private Optional<SupervisedBean> bean(StoredSpec spec) {
+    return beans.stream()
+        .filter(bean -> BeanNames.all(bean).contains(spec.bean()))
+        .findFirst();
   }
 
   private Stream<SupervisedBean> candidates(String child) {
@@ -121,13 +142,11 @@ public final class OnDemandChildren {
     return legacy;
   }
 
-  /** Activates a passivated child if one of its ticks is due. */
-  public void wakeIfDue(String child, ChildEntry entry, Instant now) {
-    (entry.isLegacyPassivation() ? candidates(child) : passivatedBean(child).stream())
-        .filter(bean -> bean.crons().stream()
-            .anyMatch(cron -> cron.isDue(entry.history().ticks(), host.since(), now)))
-        .findFirst()
-        .ifPresent(bean -> begin(child, bean.type()::equals));
+  /** The beans that a passivated child may have; several only if release d8b219a has passivated it. */
+  Stream<SupervisedBean> beansOf(String child, ChildEntry entry) {
+    return entry.isLegacyPassivation()
+        ? candidates(child)
+        : entry.storedSpec().flatMap(this::bean).stream();
   }
 
   private void start(String child, SupervisedBean bean) {
@@ -144,7 +163,11 @@ public final class OnDemandChildren {
               OperationLog.LOG.notStartedOnDemand(
                   child, String.valueOf(ChildOperations.reason(failure).getMessage()));
             } else if (result instanceof StartResult.Rejected rejected
-                && segments.entry(child).filter(ChildEntry::isLegacyPassivation).isPresent()) {
+                && (rejected.why() instanceof OverloadedException
+                    || segments
+                        .entry(child)
+                        .filter(ChildEntry::isLegacyPassivation)
+                        .isPresent())) {
               host.problems().startFailed(child, bean, rejected.why());
             }
             underWay.remove(child);
@@ -229,7 +252,9 @@ public final class OnDemandChildren {
     boolean passivate =
         child.bean().policy().onDemand().filter(OnDemand::sleeps).isPresent();
     return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
-        ? segments.passivation(name, segment -> segment.stopUnused(name, child.token(), passivate))
+        ? segments
+            .passivated()
+            .change(name, segment -> segment.stopUnused(name, child.token(), passivate))
         : CompletableFuture.completedStage(null);
   }
 }

@@ -8,11 +8,14 @@ import io.supervised.engine.log.OperationLog;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StateSnapshot;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.event.StateEvent;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +34,7 @@ public final class DiscardedStates {
   private static final long FIRST_LOOK_MILLIS = 1_000;
   private static final long MOST_BETWEEN_LOOKS_MILLIS = 600_000;
   private static final int MOST_NAMED = 10;
+  private static final long MAX_WATCHED_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
   private final Grid grid;
   private final Map<String, SupervisedBean> beans;
@@ -70,9 +74,30 @@ public final class DiscardedStates {
 
   /** The node is back with these states, by their {@link RegistryKey}s. */
   public synchronized void lookFor(Map<String, byte[]> states) {
-    doubtful.putAll(states);
+    if (states instanceof StateSnapshot) {
+      watchSome(states.entrySet().iterator());
+    } else {
+      doubtful.putAll(states);
+    }
     if (!looking) {
       lookAfter(FIRST_LOOK_MILLIS);
+    }
+  }
+
+  /** States that may exceed the heap are watched up to a limit. The rest is compared once, when the data grids have merged. */
+  private void watchSome(Iterator<Map.Entry<String, byte[]>> states) {
+    long bytes = doubtful.values().stream().mapToLong(state -> state.length).sum();
+    while (states.hasNext() && bytes < MAX_WATCHED_BYTES) {
+      Map.Entry<String, byte[]> state = states.next();
+      doubtful.put(state.getKey(), state.getValue());
+      bytes += state.getValue().length;
+    }
+    if (states.hasNext()) {
+      timer.accept(MOST_BETWEEN_LOOKS_MILLIS, () -> {
+        List<String> discarded = new ArrayList<>();
+        states.forEachRemaining(state -> isOver(new AbstractMap.SimpleEntry<>(state), discarded));
+        log(discarded);
+      });
     }
   }
 

@@ -5,17 +5,20 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
-import io.supervised.engine.registry.Restoration;
 import io.supervised.engine.replica.ReplicaJournal;
+import io.supervised.engine.spill.EntryBatches;
 import io.supervised.engine.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Children that outlive the cluster: what a store has of them comes back when a node starts. */
 public record StoredChildren(
@@ -24,8 +27,6 @@ public record StoredChildren(
     Duration timeout,
     ToIntFunction<String> segmentOf,
     Optional<ReplicaJournal> replicas) {
-
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
    * What has come back.
@@ -45,42 +46,75 @@ public record StoredChildren(
   public Restored restore(Supplier<ReplicatedMap> data) throws InterruptedException {
     long begun = System.nanoTime();
     Map<String, byte[]> former = store.open(node);
-    replicas.ifPresent(journal -> journal.restore(former));
-    former.keySet().removeIf(ReplicaJournal::isKey);
+    Map<String, byte[]> replicaStates = new HashMap<>();
+    long lastRound = 0;
+    for (Map.Entry<String, byte[]> entry : former.entrySet()) {
+      if (ReplicaJournal.isKey(entry.getKey())) {
+        replicaStates.put(entry.getKey(), entry.getValue());
+      }
+      lastRound = Math.max(lastRound, EntryCodec.round(entry.getValue()));
+    }
+    replicaStates.keySet().forEach(former::remove);
+    replicas.ifPresent(journal -> journal.restore(replicaStates, former));
     ReplicatedMap present = data.get();
     // this node may already be the primary owner of keys that the members write
-    store.start(
-        action -> {
-          present.forEachHere(action);
-          replicas.ifPresent(journal -> journal.forEach(action));
-        },
-        present::get);
-    Restoration restoration = new Restoration(present);
-    Map<String, byte[]> missing = restoration.bring(former);
-    while (!missing.isEmpty()) {
-      if (System.nanoTime() - begun > timeout.toNanos()) {
-        throw JoinLog.LOG.notRestored(node, missing.size(), timeout);
-      }
-      LockSupport.parkNanos(RETRY_NANOS);
-      missing = restoration.bring(missing);
+    store.start(new LocalEntries(present, replicas), present::get);
+
+    StoreImport stored = new StoreImport(present, node, timeout, begun);
+    ExecutorService announcing = stored.announce(former.size());
+    Restored restored;
+    try {
+      EntryBatches.forEach(former::forEach, stored::replicate);
+      store.catchUp();
+      Map<String, byte[]> discarded = new HashMap<>(stored.discarded());
+      restored = new Restored(
+          lastRound,
+          discarded,
+          store.isShared() ? Optional.empty() : Optional.of(mark(present, former, discarded)));
+    } finally {
+      announcing.shutdown();
     }
-    store.catchUp();
     if (!former.isEmpty()) {
       JoinLog.LOG.restored(
           node, former.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
     }
-    long lastRound = former.values().stream().mapToLong(EntryCodec::round).max().orElse(0);
-    Map<String, byte[]> discarded = new HashMap<>(restoration.discarded());
-    if (store.isShared()) {
-      return new Restored(lastRound, discarded, Optional.empty());
-    }
+    former.clear();
+    stored.awaitOthers();
+    return restored;
+  }
+
+  private RestartMarks mark(
+      ReplicatedMap present, Map<String, byte[]> former, Map<String, byte[]> discarded) {
+    RestartMarks before = new RestartMarks(present, segmentOf);
     RestartMarks marks = new RestartMarks(present, segmentOf);
     former.forEach((key, entry) -> {
-      if (marks.isLost(key, entry)) {
+      if (before.isLost(key, entry)) {
         discarded.put(key, entry);
       }
+      marks.include(key, entry);
     });
-    former.forEach(marks::include);
-    return new Restored(lastRound, discarded, Optional.of(marks));
+    return marks;
+  }
+
+  private record LocalEntries(ReplicatedMap map, Optional<ReplicaJournal> replicas)
+      implements Store.Entries {
+
+    @Override
+    public void forEach(BiConsumer<String, byte[]> action) {
+      map.forEachHere(action);
+      replicas.ifPresent(journal -> journal.forEach(action));
+    }
+
+    @Override
+    public byte @Nullable [] peek(String key) {
+      return map.getHere(key);
+    }
+
+    /** Only a shared store takes one, and it has no replica journal. */
+    @Override
+    public Store.Entries snapshot() {
+      List<Map<String, byte[]>> segments = map.snapshotHere();
+      return action -> segments.forEach(segment -> segment.forEach(action));
+    }
   }
 }

@@ -2,10 +2,10 @@ package io.supervised.engine.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.core.GridView;
 import io.supervised.engine.state.NewerStateException;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -124,11 +124,13 @@ public final class ChildRegistry implements AutoCloseable {
     }
   }
 
-  /** All states that children have left, as they are written, by {@link RegistryKey}. */
+  /** All encoded states, by {@link RegistryKey}. A node that evicts returns a {@link StateSnapshot} of its own replicas. */
   public Map<String, byte[]> states() {
     Map<String, byte[]> states = new HashMap<>();
     ReplicatedMap replicated = map;
-    if (replicated != null) {
+    if (replicated != null && replicated.evicts()) {
+      return new StateSnapshot(replicated.snapshotHere());
+    } else if (replicated != null) {
       replicated.forEach((key, frame) -> {
         if (RegistryKey.isState(key)) {
           states.put(key, frame);
@@ -146,28 +148,53 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** Tells all that is known of names, with their {@link RegistryKey}s. */
   public void forEach(BiConsumer<String, ChildEntry> action) {
+    listAll(true, action);
+  }
+
+  /** The same without evicted children, all of which are passivated. Returns their number. */
+  public long forEachResident(BiConsumer<String, ChildEntry> action) {
+    return listAll(false, action);
+  }
+
+  private long listAll(boolean withEvicted, BiConsumer<String, ChildEntry> action) {
     ReplicatedMap replicated = map;
-    if (replicated != null) {
-      replicated.forEach((key, frame) -> {
-        if (!RegistryKey.isState(key)) {
-          EntryCodec.read(key, frame).ifPresent(entry -> action.accept(key, entry));
-        }
-      });
-    }
+    return replicated == null
+        ? 0
+        : replicated.listAll(
+            withEvicted,
+            (key, frame) ->
+                EntryCodec.read(key, frame).ifPresent(entry -> action.accept(key, entry)));
   }
 
   /** All that is kept in a segment, by {@link RegistryKey}; also what a newer build has written in a way that can't be read. */
   public Map<String, ChildEntry> in(int segment) {
-    Map<String, ChildEntry> entries = new LinkedHashMap<>();
+    return list(segment, true).decoded();
+  }
+
+  public SegmentListing list(int segment, boolean withEvicted) {
     ReplicatedMap replicated = map;
-    if (replicated != null) {
-      replicated.forEachIn(segment, (key, frame) -> {
-        if (!RegistryKey.isState(key)) {
-          entries.put(key, EntryCodec.readOrUnread(key, frame));
-        }
-      });
-    }
-    return entries;
+    return replicated == null
+        ? new SegmentListing(Map.of(), 0)
+        : replicated.list(segment, withEvicted);
+  }
+
+  /** As {@link ReplicatedMap#evicts}. */
+  public boolean evicts() {
+    ReplicatedMap replicated = map;
+    return replicated != null && replicated.evicts();
+  }
+
+  /** As {@link ReplicatedMap#mayContain}. */
+  public boolean mayContain(String key) {
+    return requireNonNull(map, "not open").mayContain(key);
+  }
+
+  public GridView view() {
+    return requireNonNull(map, "not open").view();
+  }
+
+  public SharedSignal signal(String name) {
+    return new SharedSignal(requireNonNull(map, "not open"), name, System::nanoTime);
   }
 
   /**

@@ -1,6 +1,9 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.core.GridView;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +57,54 @@ public interface ReplicatedMap {
 
   /** Reads one segment. */
   void forEachIn(int segment, BiConsumer<String, byte[]> action);
+
+  /** Lists one segment without its states. */
+  default SegmentListing list(int segment, boolean withEvicted) {
+    Map<String, byte[]> entries = new LinkedHashMap<>();
+    forEachIn(segment, (key, entry) -> {
+      if (!RegistryKey.isState(key)) {
+        entries.put(key, entry);
+      }
+    });
+    return new SegmentListing(entries, 0);
+  }
+
+  /** Visits the entries of all segments that are not states, and returns how many evicted ones it has omitted. */
+  default long listAll(boolean withEvicted, BiConsumer<String, byte[]> action) {
+    forEach((key, entry) -> {
+      if (!RegistryKey.isState(key)) {
+        action.accept(key, entry);
+      }
+    });
+    return 0;
+  }
+
+  /** Whether this node evicts passivated children from the heap. All reads still find them, unless they ask otherwise. */
+  default boolean evicts() {
+    return false;
+  }
+
+  /** Reads this node's own copy. */
+  default byte @Nullable [] getHere(String key) {
+    return get(key);
+  }
+
+  /** False if this node has a replica that lacks the key. Asks no other node. */
+  default boolean mayContain(String key) {
+    return getHere(key) != null;
+  }
+
+  /** Copies this node's entries without loading evicted ones. The copies outlast the data grid, until the store closes. */
+  default List<Map<String, byte[]>> snapshotHere() {
+    Map<String, byte[]> copy = new HashMap<>();
+    forEachHere(copy::put);
+    return List.of(copy);
+  }
+
+  /** Whether a state transfer is in progress between any nodes. */
+  default boolean isTransferring() {
+    return false;
+  }
 
   /** Who has the map at the moment. */
   GridView view();

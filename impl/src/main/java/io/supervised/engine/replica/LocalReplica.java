@@ -7,7 +7,6 @@ import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaPeers.Report;
 import io.supervised.engine.core.ReplicaState;
-import io.supervised.engine.registry.EntryCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class LocalReplica implements PartitionedCache.Observer {
   private static final Duration HANDOFF_SILENCE = Duration.ofSeconds(5);
 
   private final ReplicaContext context;
-  private final Map<Integer, Map<String, byte[]>> copies = new HashMap<>();
+  private final Map<Integer, RetainedCopy> copies = new HashMap<>();
   private final Map<UUID, Long> leavers = new HashMap<>();
   private volatile ReplicaState state;
   private volatile @Nullable PartitionedCache cache;
@@ -121,30 +120,36 @@ final class LocalReplica implements PartitionedCache.Observer {
 
   /** Retains the entries of stopped replicas, and answers for those replicas from now on. */
   synchronized void inherit(Map<String, byte[]> entries, Map<Integer, Set<ReplicaId>> replicas) {
-    Map<Integer, Map<String, byte[]>> segments = new HashMap<>();
-    entries.forEach((key, entry) -> segments
-        .computeIfAbsent(context.segmentOf().applyAsInt(key), none -> new HashMap<>())
-        .put(key, entry));
-    add(segments);
+    Map<Integer, Set<ReplicaId>> added = new HashMap<>();
+    entries.forEach((key, entry) -> {
+      int segment = context.segmentOf().applyAsInt(key);
+      copyToFill(segment).add(key, entry);
+      added.put(segment, Set.of());
+    });
+    state = state.retaining(added);
     state = state.retaining(replicas);
   }
 
   private void add(Map<Integer, Map<String, byte[]>> segments) {
     Map<Integer, Set<ReplicaId>> added = new HashMap<>();
     segments.forEach((segment, entries) -> {
-      merge(entries, copies.computeIfAbsent(segment, none -> new HashMap<>()));
+      copyToFill(segment).addAll(entries);
       added.put(segment, Set.of());
     });
     state = state.retaining(added);
   }
 
-  synchronized Map<String, byte[]> retained(int segment) {
-    return new HashMap<>(copies.getOrDefault(segment, Map.of()));
+  private RetainedCopy copyToFill(int segment) {
+    return copies.computeIfAbsent(segment, none -> new RetainedCopy(context.store()));
   }
 
-  static void merge(Map<String, byte[]> from, Map<String, byte[]> into) {
-    from.forEach((key, entry) ->
-        into.merge(key, entry, (known, next) -> EntryCodec.isNewer(next, known) ? next : known));
+  synchronized RetainedCopy copy(int segment) {
+    return copies.getOrDefault(segment, new RetainedCopy(Optional.empty()));
+  }
+
+  /** Loads the retained entries of a segment into the heap. */
+  Map<String, byte[]> retained(int segment) {
+    return copy(segment).newerThan(Map.of());
   }
 
   // ---- handoff

@@ -14,7 +14,7 @@ public interface PartitionedCache {
   /** By segment, the nodes that answer reads. */
   List<Set<UUID>> owners();
 
-  /** Returns a mutable copy of the entries of a segment in this node's memory. */
+  /** Returns a snapshot of this node's entries of a segment, without loading evicted ones. */
   Map<String, byte[]> entries(int segment);
 
   void observe(Observer observer);

@@ -48,18 +48,21 @@ public final class ReplicaJournal {
     return key.startsWith(PREFIX);
   }
 
-  /** Makes this node the heir of the replicas whose journals it has read. Must be called before the cache starts. */
-  public void restore(Map<String, byte[]> stored) {
+  /**
+   * Makes this node the heir of the replicas whose journals it has read. Must be called before the cache starts.
+   *
+   * @param states the stored entries that {@linkplain #isKey belong to this class}
+   * @param entries all others
+   */
+  public void restore(Map<String, byte[]> states, Map<String, byte[]> entries) {
     if (directory.isEmpty()) {
       return;
     }
     InSyncTable latest = InSyncTable.NONE;
     Map<Integer, Set<ReplicaId>> inherited = new HashMap<>();
-    Map<String, byte[]> entries = new HashMap<>();
-    for (Map.Entry<String, byte[]> entry : stored.entrySet()) {
-      if (!isKey(entry.getKey())) {
-        entries.put(entry.getKey(), entry.getValue());
-      } else if (EntryCodec.read(entry.getKey(), entry.getValue())
+
+    for (Map.Entry<String, byte[]> entry : states.entrySet()) {
+      if (EntryCodec.read(entry.getKey(), entry.getValue())
                   .map(ChildEntry::desired)
                   .orElse(null)
               instanceof DesiredState.Kept kept

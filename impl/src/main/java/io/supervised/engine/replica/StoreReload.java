@@ -55,10 +55,11 @@ final class StoreReload {
     FutureTask<Boolean> task = new FutureTask<>(() -> {
       Map<String, byte[]> entries =
           store.read(key -> segments.contains(context.segmentOf().applyAsInt(key)));
-      boolean written = repair.write(entries);
+      boolean written = repair.write(entries::forEach);
       if (written) {
         ReplicaLog.LOG.reloaded(segments.size(), entries.size());
       }
+      entries.clear();
       return written;
     });
     DaemonThreads.create(task, context.threadName("reload")).start();

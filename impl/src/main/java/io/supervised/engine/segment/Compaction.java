@@ -48,7 +48,9 @@ final class Compaction {
     }
     TombstoneHorizon possible = new TombstoneHorizon(old);
     long over = names.over(possible).size();
-    if (over > 0 && over * looks >= names.passing(possible).size()) {
+    if (over > 0
+        && over * looks
+            >= names.passing(possible).size() + (long) names.evicted().estimate()) {
       return true;
     }
     looks++;

@@ -46,6 +46,8 @@ final class KnownNames {
   /** What does not run. What is here of a name that has a controller is old; it stays, for a reader who missed that one. */
   private final Map<String, ChildEntry> resting = new ConcurrentHashMap<>();
 
+  private final EvictedNames evicted;
+
   private long starts; // of children that are over
 
   KnownNames(List<DeclaredChild> declared, Grant grant, SegmentContext context) {
@@ -54,6 +56,16 @@ final class KnownNames {
             DeclaredChild::name, child -> child, (one, other) -> one, LinkedHashMap::new));
     this.grant = grant;
     this.context = context;
+    this.evicted = new EvictedNames(this, context);
+  }
+
+  EvictedNames evicted() {
+    return evicted;
+  }
+
+  /** The names that are not evicted, possibly with duplicates. For any thread. */
+  Stream<String> all() {
+    return Stream.concat(children.keySet().stream(), resting.keySet().stream());
   }
 
   /** Those that run or should, or have not quite ended: a copy. */
@@ -93,7 +105,7 @@ final class KnownNames {
 
   /** Other names that the horizon would hide. */
   List<String> passing(TombstoneHorizon horizon) {
-    return Stream.concat(children.keySet().stream(), resting.keySet().stream())
+    return all()
         .distinct()
         .filter(name -> {
           ChildEntry entry = requireNonNull(entry(name));
@@ -116,11 +128,11 @@ final class KnownNames {
   }
 
   void rewriteAll() {
-    Stream.concat(children.keySet().stream(), resting.keySet().stream())
-        .forEach(name -> context.put(name, requireNonNull(entry(name))));
+    all().forEach(name -> context.put(name, requireNonNull(entry(name))));
   }
 
   void forget(List<String> over) {
+    over.forEach(evicted::purged);
     over.forEach(resting::remove);
   }
 
@@ -159,6 +171,7 @@ final class KnownNames {
       add(name, entry, spec);
     } else {
       resting.put(name, entry);
+      evicted.rests(name, entry);
     }
   }
 
@@ -208,6 +221,9 @@ final class KnownNames {
     if (present != null) {
       return present;
     }
+    if (evicted.isUnresolved(name)) {
+      throw new IllegalStateException("child '" + name + "' may be evicted, and was not looked up");
+    }
     ChildEntry known = resting.getOrDefault(name, NOTHING);
     return add(name, known, known.storedSpec().orElse(NO_SPEC));
   }
@@ -218,6 +234,7 @@ final class KnownNames {
       starts = Math.max(starts, child.activation().starts());
       resting.put(child.name(), child.entry()); // first, for who asks meanwhile whether it is there
       children.remove(child.name());
+      evicted.rests(child.name(), child.entry());
     }
   }
 }

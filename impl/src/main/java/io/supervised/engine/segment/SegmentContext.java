@@ -109,6 +109,9 @@ public interface SegmentContext {
   /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */
   default void expireLater(String child, ChildEntry passivated) {}
 
+  /** Reports that a passivated child was terminated with messages in its outbox. */
+  default void messagesDropped(String child, int count) {}
+
   /**
    * Reconstructs the identity of a {@link ChildEntry#isLegacyPassivation legacy passivation}; empty if that is impossible. Completed on the thread
    * of the segments.
@@ -153,5 +156,14 @@ public interface SegmentContext {
   /** As {@link Registrar#saveStates}. */
   default CompletionStage<List<String>> saveStates() {
     return CompletableFuture.completedFuture(List.of());
+  }
+
+  default NameSource nameSource() {
+    return NameSource.NONE;
+  }
+
+  /** Why new children are refused, if a node is near its heap limit. */
+  default Optional<String> memoryShortage() {
+    return Optional.empty();
   }
 }

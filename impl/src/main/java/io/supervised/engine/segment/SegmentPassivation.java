@@ -57,9 +57,12 @@ public record SegmentPassivation(SegmentSupervisor segment) {
 
   /** Terminates a passivated child unless it has been activated since. */
   public void expire(String child, ChildEntry passivated) {
-    if (isStill(child, passivated)) {
-      var unused = terminate(child);
-    }
+    var unused = segment.resolving(
+        child,
+        Reply.of(Kind.UNSETTLED),
+        () -> isStill(child, passivated)
+            ? terminate(child)
+            : Reply.of(Kind.ABSENT).now());
   }
 
   /** Activates a child if it is passivated; replies once all members know. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +22,25 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<List<Reply>> start(List<StartOrder> orders) {
+    return all(orders, order -> about(order.child(), () -> start(order)));
+  }
+
+  private static <O> CompletionStage<List<Reply>> all(
+      List<O> orders, Function<O, CompletionStage<Reply>> step) {
     List<CompletableFuture<Reply>> replies =
-        orders.stream().map(order -> start(order).toCompletableFuture()).toList();
+        orders.stream().map(order -> step.apply(order).toCompletableFuture()).toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
         .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
+  }
+
+  private CompletionStage<Reply> about(String name, Supplier<CompletionStage<Reply>> operation) {
+    return segment.resolving(name, Reply.of(Kind.UNSETTLED), operation);
+  }
+
+  private CompletionStage<Reply> ifDecidable(
+      String name, Supplier<CompletionStage<Reply>> operation) {
+    return about(
+        name, () -> mayDecide(name) ? operation.get() : Reply.of(Kind.UNSETTLED).now());
   }
 
   private CompletionStage<Reply> start(StartOrder order) {
@@ -42,6 +58,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       return Reply.of(Kind.ABSENT).now(); // a user has ended it
     } else if (isPassivated(order.child())) {
       return passivation().start(order.child(), order.operation(), spec);
+    }
+    Optional<String> refusal = segment.context().memoryShortage();
+    if (refusal.isPresent() && !order.isOfNoUser()) {
+      return new Reply(Kind.CONFLICT, refusal.get()).now();
     }
     return segment.decide(order.child(), name -> name.start(order.operation(), spec));
   }
@@ -71,6 +91,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped) {
+    return about(child, () -> terminateNow(child, operation, stopped));
+  }
+
+  private CompletionStage<Reply> terminateNow(String child, UUID operation, boolean stopped) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     }
@@ -103,12 +127,14 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   /** Runs an operation that stops an instance, unless that would lose the child's state. */
   private CompletionStage<Reply> unlessUnsaved(
       String child, Supplier<CompletionStage<Reply>> stop) {
-    return segment
-        .context()
-        .whyUnsaved(child)
-        .thenCompose(reason -> reason
-            .map(text -> new Reply(Kind.CONFLICT, text).now())
-            .orElseGet(() -> passivation().awake(child, stop)));
+    return about(
+        child,
+        () -> segment
+            .context()
+            .whyUnsaved(child)
+            .thenCompose(reason -> reason
+                .map(text -> new Reply(Kind.CONFLICT, text).now())
+                .orElseGet(() -> passivation().awake(child, stop))));
   }
 
   private CompletionStage<Reply> restartNow(String child, UUID operation, boolean stopped) {
@@ -124,6 +150,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> place(String child, int where) {
+    return about(child, () -> placeNow(child, where));
+  }
+
+  private CompletionStage<Reply> placeNow(String child, int where) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     }
@@ -141,9 +171,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> group(String constraint, int most) {
-    if (!mayDecide(RegistryKey.GROUPS)) {
-      return Reply.of(Kind.UNSETTLED).now();
-    }
+    return ifDecidable(RegistryKey.GROUPS, () -> groupNow(constraint, most));
+  }
+
+  private CompletionStage<Reply> groupNow(String constraint, int most) {
     List<String> present = known(RegistryKey.GROUPS) instanceof DesiredState.Groups groups
         ? groups.constraints()
         : List.of();
@@ -178,23 +209,17 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> moved(String child, UUID operation) {
-    return mayDecide(child)
-        ? moves().moved(child, operation)
-        : Reply.of(Kind.UNSETTLED).now();
+    return ifDecidable(child, () -> moves().moved(child, operation));
   }
 
   @Override
   public CompletionStage<Reply> receive(Handover order) {
-    return mayDecide(order.child())
-        ? moves().receive(order)
-        : Reply.of(Kind.UNSETTLED).now();
+    return ifDecidable(order.child(), () -> moves().receive(order));
   }
 
   @Override
   public CompletionStage<Reply> refer(String child, int where, long moves) {
-    return mayDecide(child)
-        ? moves().refer(child, where, moves)
-        : Reply.of(Kind.UNSETTLED).now();
+    return ifDecidable(child, () -> moves().refer(child, where, moves));
   }
 
   @Override
@@ -228,12 +253,21 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<List<Reply>> loadRestored(List<RestoreOrder> orders) {
-    return new SegmentRestore(segment).loadAll(orders);
+    return restoring(orders, new SegmentRestore(segment)::loadAll);
   }
 
   @Override
   public CompletionStage<List<Reply>> activateRestored(List<RestoreOrder> orders) {
-    return new SegmentRestore(segment).activateAll(orders);
+    return restoring(orders, new SegmentRestore(segment)::activateAll);
+  }
+
+  private CompletionStage<List<Reply>> restoring(
+      List<RestoreOrder> orders, Function<List<RestoreOrder>, CompletionStage<List<Reply>>> step) {
+    return all(
+        orders,
+        order -> about(
+            order.child().name(),
+            () -> step.apply(List.of(order)).thenApply(replies -> replies.get(0))));
   }
 
   private SegmentMoves moves() {

@@ -24,6 +24,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,28 @@ public final class SegmentSupervisor {
     }
     ChildEntry known = known(child); // read once: what is wanted may change meanwhile
     return known == null || known.isPassivated() || known.desired() instanceof DesiredState.Ended;
+  }
+
+  /** Whether a child runs, is passivated with its specification, or may be evicted; for any thread. */
+  public boolean mayActivate(String child) {
+    ChildEntry known = known(child);
+    return known == null
+        ? evicted().mayInclude(child)
+        : known.runs() || known.desired() instanceof DesiredState.Passivated;
+  }
+
+  public EvictedNames evicted() {
+    return names.evicted();
+  }
+
+  /** Runs an operation once a name is loaded, and keeps it loaded until the operation ends. Answers {@code unavailable} if the lookup fails. */
+  public <T> CompletionStage<T> resolving(
+      String name, T unavailable, Supplier<CompletionStage<T>> operation) {
+    Consumer<ChildEntry> adopt = entry -> {
+      names.learn(name, entry);
+      look(name);
+    };
+    return evicted().resolving(name, adopt, unavailable, operation);
   }
 
   /** Why a child was given up; empty if it was not. For any thread. */
@@ -351,7 +374,7 @@ public final class SegmentSupervisor {
     return names.controller(name);
   }
 
-  /** What is known of a name; null if nothing is. For any thread. */
+  /** What is known of a name; null if nothing is, or it is {@linkplain #resolving not loaded}. For any thread. */
   public @Nullable ChildEntry known(String name) {
     return names.entry(name);
   }

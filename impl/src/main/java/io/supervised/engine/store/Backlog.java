@@ -186,6 +186,10 @@ final class Backlog {
     }
   }
 
+  synchronized boolean isSuspended() {
+    return suspended;
+  }
+
   synchronized boolean isBehind() {
     return !behind.isEmpty();
   }

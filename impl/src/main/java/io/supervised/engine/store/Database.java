@@ -2,15 +2,15 @@ package io.supervised.engine.store;
 
 import io.supervised.StartupException;
 import io.supervised.engine.jdbc.Transactions;
-import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.spill.EntryBatches;
+import io.supervised.engine.spill.SpillFile;
+import io.supervised.engine.spill.SpillMap;
 import io.supervised.engine.store.EntryTable.Row;
 import io.supervised.engine.store.JournalFormat.Origin;
 import io.supervised.engine.store.Store.Entries;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,6 +24,8 @@ final class Database implements Place {
 
   /** The first connection of a pool takes its time, and so do many rows. */
   private static final Duration TO_READ = Duration.ofMinutes(2);
+
+  private static final Duration PER_ROW = Duration.ofMillis(5);
 
   private final Supplier<DataSource> dataSource;
   private final EntryTable table;
@@ -40,10 +42,15 @@ final class Database implements Place {
   }
 
   @Override
-  public Opened open(String node, FailurePolicy policy) {
+  public Path scratch() {
+    return Path.of(System.getProperty("java.io.tmpdir"));
+  }
+
+  @Override
+  public Opened open(String node, FailurePolicy policy, SpillFile spill) {
     try {
-      Map<String, byte[]> entries = new HashMap<>();
-      transactions.within(TO_READ, connection -> {
+      Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
+      transactions.within(timeToRead(transactions.within(TO_READ, table::count)), connection -> {
         table.read(connection, entries::put);
         table.checkWritable(connection);
         return entries;
@@ -58,10 +65,15 @@ final class Database implements Place {
 
   @Override
   public void read(BiConsumer<String, byte[]> action) throws Exception {
-    transactions.withoutSetup(TO_READ, connection -> {
-      table.read(connection, action);
-      return true;
-    });
+    transactions.withoutSetup(
+        timeToRead(transactions.withoutSetup(TO_READ, table::count)), connection -> {
+          table.read(connection, action);
+          return true;
+        });
+  }
+
+  private static Duration timeToRead(long rows) {
+    return TO_READ.plus(PER_ROW.multipliedBy(rows));
   }
 
   @Override
@@ -135,24 +147,20 @@ final class Database implements Place {
 
     @Override
     public void synchronize(Entries entries, Consumer<Change> missing) throws Exception {
-      List<Change> changes = new ArrayList<>();
-      entries.forEach((key, entry) -> {
-        if (!Arrays.equals(known.get(key), entry)) {
-          changes.add(Change.write(key, entry));
-        }
-      });
+      Map<String, byte[]> restored = known;
       known = Map.of();
-      // a horizon hides what was not rewritten before it, so it comes last
-      changes.sort(Comparator.comparing(change -> TombstoneHorizon.isKey(change.key())));
-      for (int from = 0; from < changes.size(); from += EntryTable.IDS_PER_QUERY) {
-        int to = Math.min(changes.size(), from + EntryTable.IDS_PER_QUERY);
-        List<Row> rows = changes.subList(from, to).stream().map(table::row).toList();
-        Map<String, String> stored =
-            transactions.withoutSetup(limit, connection -> table.newness(connection, rows));
+      EntryBatches.forEach(entries::forEach, batch -> {
+        List<Row> rows = batch.entrySet().stream()
+            .filter(entry -> !Arrays.equals(restored.get(entry.getKey()), entry.getValue()))
+            .map(entry -> table.row(Change.write(entry.getKey(), entry.getValue())))
+            .toList();
+        Map<String, String> stored = rows.isEmpty()
+            ? Map.of()
+            : transactions.withoutSetup(limit, connection -> table.newness(connection, rows));
         rows.stream()
             .filter(row -> row.newness().compareTo(stored.getOrDefault(row.id(), "")) > 0)
             .forEach(row -> missing.accept(row.change()));
-      }
+      });
     }
 
     @Override

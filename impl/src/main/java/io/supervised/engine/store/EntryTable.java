@@ -42,11 +42,11 @@ record EntryTable(Origin origin) {
 
   private static final String UPDATE =
       "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND newness = ?";
-  private static final int ROWS_AT_A_TIME = 1_000;
+  private static final int ROWS_AT_A_TIME = 64;
   private static final int HEADER = 3 * Integer.BYTES;
 
   /** A power of two below Oracle's limit of 1,000 values in a list. */
-  static final int IDS_PER_QUERY = 512;
+  private static final int IDS_PER_QUERY = 512;
 
   private static String bytes(String product) {
     return Map.of(
@@ -73,6 +73,16 @@ record EntryTable(Origin origin) {
             decode(rows.getString(3), ByteBuffer.wrap(rows.getBytes(2)), action);
           }
         }
+      }
+    }
+  }
+
+  long count(Connection connection) throws SQLException {
+    try (PreparedStatement query = connection.prepareStatement(
+        "SELECT COUNT(*) FROM supervised_entry WHERE cluster_name = ?")) {
+      query.setString(1, origin.cluster());
+      try (ResultSet rows = query.executeQuery()) {
+        return rows.next() ? rows.getLong(1) : 0;
       }
     }
   }

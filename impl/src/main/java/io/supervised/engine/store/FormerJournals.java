@@ -1,7 +1,6 @@
 package io.supervised.engine.store;
 
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.store.JournalFormat.Header;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.IOException;
@@ -9,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -25,7 +24,6 @@ final class FormerJournals {
   private final JournalNames names;
   private final List<Path> read = new ArrayList<>();
   private final Map<Path, Problem> damaged = new ConcurrentHashMap<>();
-  private Map<String, byte[]> newest = new HashMap<>();
 
   FormerJournals(JournalDirectory directory, JournalNames names) {
     this.directory = directory;
@@ -37,14 +35,14 @@ final class FormerJournals {
    *
    * @throws io.supervised.StartupException if one was written by a later build, or for another number of segments
    */
-  void read() throws IOException {
+  void read(BiConsumer<String, byte[]> action) throws IOException {
     Set<Path> seen = new HashSet<>();
     boolean replaced;
     do {
       replaced = false;
       for (Path journal : list(file -> JournalNames.isJournal(file) && seen.add(file))) {
         try (JournalReader reader = JournalReader.open(journal)) {
-          readOne(journal, reader);
+          readOne(journal, reader, action);
         } catch (
             NoSuchFileException compacted) { // by a running node: its next journal has the entries
           replaced = true;
@@ -59,7 +57,8 @@ final class FormerJournals {
     }
   }
 
-  private void readOne(Path journal, JournalReader reader) throws IOException {
+  private void readOne(Path journal, JournalReader reader, BiConsumer<String, byte[]> action)
+      throws IOException {
     Origin ours = directory.origin();
     reader.laterFormat().ifPresent(format -> {
       throw StoreLog.LOG.laterFormat(journal, format, JournalFormat.NUMBER);
@@ -73,7 +72,7 @@ final class FormerJournals {
       if (found.segments() != ours.segments()) {
         throw StoreLog.LOG.otherSegments(journal, found.segments(), ours.segments());
       }
-      found(journal, reader.forEach(this::add));
+      found(journal, reader.forEach(action));
     }
   }
 
@@ -85,17 +84,6 @@ final class FormerJournals {
       damaged.put(
           journal, new Problem("store-damaged", message, 1, directory.clock().instant()));
     }
-  }
-
-  private void add(String key, byte[] entry) {
-    newest.merge(key, entry, (one, other) -> EntryCodec.isNewer(other, one) ? other : one);
-  }
-
-  /** Gives the newest entry of each key, and keeps none: there may be many. */
-  Map<String, byte[]> handOver() {
-    Map<String, byte[]> found = newest;
-    newest = new HashMap<>();
-    return found;
   }
 
   /** Removes the journals of stopped nodes, whose entries are in a new snapshot now, and renames damaged ones. Never fails. */

@@ -1,10 +1,14 @@
 package io.supervised.engine.store;
 
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.spill.SpillFile;
+import io.supervised.engine.spill.SpillMap;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 
 /**
  * A directory, in which each node writes a journal of its own, and reads those of all others when it starts. Of two entries the newer one counts,
@@ -18,7 +22,8 @@ record JournalDirectory(
     implements Place {
 
   @Override
-  public Opened open(String node, FailurePolicy policy) {
+  public Opened open(String node, FailurePolicy policy, SpillFile spill) {
+    Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
     JournalNames names = new JournalNames(directory, node, origin.cluster(), clock);
     FormerJournals former = new FormerJournals(this, names);
     try {
@@ -26,11 +31,20 @@ record JournalDirectory(
       if (!Files.isWritable(directory)) {
         throw new IOException("it is not writable");
       }
-      former.read();
+      former.read((key, entry) -> {
+        if (EntryCodec.isNewer(entry, entries.get(key))) {
+          entries.put(key, entry);
+        }
+      });
     } catch (IOException unusable) {
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
-    return new Opened(former.handOver(), new Journals(this, names, former));
+    return new Opened(entries, new Journals(this, names, former, spill));
+  }
+
+  @Override
+  public Path scratch() {
+    return directory;
   }
 
   /** A new directory is durable only once its parent is synced. */

@@ -1,6 +1,7 @@
 package io.supervised.engine.store;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.spill.SpillFile;
 import io.supervised.engine.store.Store.Entries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +30,7 @@ final class Journals implements StoreBackend {
   private final JournalNames names;
   private final FormerJournals former;
 
-  /** Appended entries that no snapshot has seen. The data grid stores an entry before it shows it, so a snapshot alone could miss one. */
-  private final Map<String, Change> appended = new ConcurrentHashMap<>();
+  private final RecentAppends appended;
 
   private @Nullable JournalFile journal;
   private long limit;
@@ -39,10 +38,16 @@ final class Journals implements StoreBackend {
   private boolean broken;
   private boolean closed;
 
-  Journals(JournalDirectory directory, JournalNames names, FormerJournals former) {
+  Journals(JournalDirectory directory, JournalNames names, FormerJournals former, SpillFile spill) {
+    this.appended = new RecentAppends(spill);
     this.directory = directory;
     this.names = names;
     this.former = former;
+  }
+
+  @Override
+  public void attach(Entries entries) {
+    appended.compareWith(entries::peek);
   }
 
   @Override
@@ -54,7 +59,7 @@ final class Journals implements StoreBackend {
       if (change.removal()) {
         appended.remove(change.key());
       } else {
-        appended.merge(change.key(), change, (last, next) -> next.covers(last) ? next : last);
+        appended.add(change.key(), change.entry());
       }
     }
     return Map.of();
@@ -86,10 +91,12 @@ final class Journals implements StoreBackend {
         new JournalFile(names.temporary(target), directory.origin(), directory.disk());
     Optional<JournalFile> obsolete = Optional.of(next);
     try {
+      appended.snapshotRuns(true);
       entries.forEach((key, entry) -> copy(Change.write(key, entry), next));
       next.commit(true); // the long fsync, outside the lock
       obsolete = switchTo(next, target);
     } finally {
+      appended.snapshotRuns(false);
       obsolete.ifPresent(file -> {
         file.close();
         former.remove(file.path());
@@ -104,7 +111,7 @@ final class Journals implements StoreBackend {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    appended.computeIfPresent(change.key(), (key, last) -> change.covers(last) ? null : last);
+    appended.seen(change.key(), change.entry());
   }
 
   /** Returns the previous journal. */
@@ -113,9 +120,7 @@ final class Journals implements StoreBackend {
     if (closed) {
       throw new IOException("the store is closed");
     }
-    for (Change change : appended.values()) {
-      next.append(change.key(), change.entry());
-    }
+    appended.appendTo(next);
     next.commit(false);
     next.sync();
     next.rename(target);

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.StartupException;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.spill.Eviction;
+import io.supervised.engine.spill.SpillFile;
+import io.supervised.engine.spill.SpillMap;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -16,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,7 @@ public final class Store {
   private final FailurePolicy policy;
   private final Clock clock;
   private volatile String node = "";
+  private volatile Eviction eviction;
   private volatile @Nullable StoreBackend medium;
   private volatile @Nullable StoreWriter writer;
 
@@ -36,6 +41,7 @@ public final class Store {
     this.place = place;
     this.policy = policy;
     this.clock = clock;
+    this.eviction = new Eviction(new SpillFile(place.scratch()));
   }
 
   /**
@@ -69,6 +75,11 @@ public final class Store {
     return new Store(place, other, clock);
   }
 
+  /** Evicts passivated children from the heap, from {@link #open} until {@link #close}. */
+  public Eviction eviction() {
+    return eviction;
+  }
+
   public FailurePolicy policy() {
     return policy;
   }
@@ -79,13 +90,15 @@ public final class Store {
   }
 
   /**
-   * Gives what nodes have written in former lives of the cluster: of each key the newest entry.
+   * Gives what nodes have written in former lives of the cluster: of each key the newest entry. The map may exceed the
+   * heap; clear it after use.
    *
    * @param node the name of the node, unique in the cluster
    * @throws StartupException if there is nowhere to write to, or something that must not be forgotten and can't be read
    */
   public Map<String, byte[]> open(String node) {
-    Place.Opened opened = place.open(node, policy);
+    eviction = new Eviction(new SpillFile(place.scratch()));
+    Place.Opened opened = place.open(node, policy, eviction.file());
     this.node = node;
     medium = opened.medium();
     StoreLog.LOG.opened(node, opened.medium(), policy.refuses() ? "refuse" : "continue");
@@ -102,7 +115,7 @@ public final class Store {
     StoreWriter created =
         new StoreWriter(node, requireNonNull(medium, "not open"), policy, present, registry, clock);
     writer = created;
-    created.start();
+    created.start(eviction::catchUp);
   }
 
   /**
@@ -132,7 +145,7 @@ public final class Store {
 
   /** Reads the selected keys from a {@linkplain #isShared shared} store. Blocks. */
   public Map<String, byte[]> read(Predicate<String> keys) throws Exception {
-    Map<String, byte[]> entries = new HashMap<>();
+    Map<String, byte[]> entries = new SpillMap(eviction.file(), Place.RESIDENT_BYTES);
     place.read((key, entry) -> {
       if (keys.test(key)) {
         entries.put(key, entry);
@@ -194,7 +207,10 @@ public final class Store {
   /** The current problems of the store, as this node sees them. Never blocks. */
   public List<Problem> problems() {
     StoreWriter open = writer;
-    return open == null ? List.of() : open.problems();
+    return open == null
+        ? List.of()
+        : Stream.concat(open.problems().stream(), eviction.file().problems().stream())
+            .toList();
   }
 
   /** Flushes the backlog, and logs an error with the number of entries that could not be written. */
@@ -205,6 +221,7 @@ public final class Store {
     if (open != null) {
       open.close();
     }
+    eviction.file().close();
   }
 
   /** Reads the cluster's current entry of a key. May block. */
@@ -217,5 +234,17 @@ public final class Store {
   @FunctionalInterface
   public interface Entries {
     void forEach(BiConsumer<String, byte[]> action);
+
+    /** The entry that {@link #forEach} would pass now; null if there is none, or that is not known. */
+    default byte @Nullable [] peek(String key) {
+      return null;
+    }
+
+    /** A copy that outlasts the data grid. */
+    default Entries snapshot() {
+      Map<String, byte[]> copy = new HashMap<>();
+      forEach(copy::put);
+      return copy::forEach;
+    }
   }
 }

@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 /** The journals or the table that a node writes to. Any operation may fail or hang, and can be repeated. Thread-safe. */
 interface StoreBackend {
 
+  /** Receives the entries of this node before the first write. */
+  default void attach(Entries entries) {}
+
   /**
    * Returns once the changes survive this process. Without changes, checks that the medium can be written.
    *

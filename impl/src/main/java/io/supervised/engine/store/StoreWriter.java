@@ -1,13 +1,13 @@
 package io.supervised.engine.store;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.store.DirtyEntry.Waiter;
 import io.supervised.engine.store.Store.Entries;
 import io.supervised.engine.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreWriter {
 
   private static final long TICK_MILLIS = 100;
-  private static final int PERIODIC_TASKS = 3;
+  private static final int PERIODIC_TASKS = 4;
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
@@ -40,11 +41,14 @@ final class StoreWriter {
   private final ScheduledExecutorService maintenance;
   private final Retries retries = new Retries(MAX_RETRY_DELAY);
 
-  /** Saves {@link #confirm} a second write of what the data grid has just written through. */
-  private final Map<String, Change> recent = LruMap.withCapacity(RECENT_KEYS);
+  /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds the newness, since entries can be large. */
+  private final Map<String, String> recent = LruMap.withCapacity(RECENT_KEYS);
 
   /** The age of the current batch, or -1 without one. Counted in ticks, so that a pause of the JVM is not taken for an outage. */
   private int batchTicks = -1;
+
+  /** The progress of the last synchronization. */
+  private final AtomicLong compared = new AtomicLong();
 
   private volatile boolean failing;
   private volatile boolean closing;
@@ -70,7 +74,10 @@ final class StoreWriter {
         PERIODIC_TASKS, task -> DaemonThreads.create(task, name + "-maintenance"));
   }
 
-  void start() {
+  /** Also runs a task of the caller periodically. */
+  void start(Runnable periodic) {
+    medium.attach(all);
+    everyTick(periodic);
     thread.start();
     everyTick(this::watch);
     everyTick(() -> isolated.retryDue(() -> !failing && !closing));
@@ -78,7 +85,7 @@ final class StoreWriter {
 
   /** Writes all entries that the medium lacks, and keeps it synchronized from then on. */
   void catchUp() {
-    synchronizer.runNow(all).ifPresent(reason -> {
+    synchronizer.runNow(all, backlog::awaitCatchUp).ifPresent(reason -> {
       throw StoreLog.LOG.firstWriteFailed(medium, reason);
     });
     everyTick(synchronizer::runIfDue);
@@ -111,8 +118,8 @@ final class StoreWriter {
   }
 
   void confirm(Waiter waiter) {
-    Change last = recent.get(waiter.change().key());
-    if (last != null && last.covers(waiter.change())) {
+    String last = recent.get(waiter.change().key());
+    if (last != null && last.compareTo(EntryCodec.newness(waiter.change().entry())) >= 0) {
       waiter.stored().run();
     } else {
       backlog.add(waiter);
@@ -123,11 +130,11 @@ final class StoreWriter {
     synchronizer.request(entries);
   }
 
-  /** Copies the references to all entries, for a last synchronization after the data grid has stopped. */
+  /** Takes a snapshot of all entries, for a last synchronization after the data grid has stopped. */
   void synchronizeAtClose() {
-    Map<String, byte[]> copy = new HashMap<>();
-    all.forEach(copy::put);
-    lastEntries = copy::forEach;
+    Entries snapshot = all.snapshot();
+    lastEntries =
+        action -> snapshot.forEach(action.andThen((key, entry) -> compared.incrementAndGet()));
   }
 
   boolean isFailing() {
@@ -146,7 +153,7 @@ final class StoreWriter {
     flush();
     Entries last = lastEntries;
     if (last != null && !abandoned) {
-      synchronizer.runNow(last).ifPresent(status::synchronizationFailed);
+      synchronizer.runNow(last, this::flush).ifPresent(status::synchronizationFailed);
       flush();
     }
     if (!abandoned) {
@@ -196,7 +203,7 @@ final class StoreWriter {
         if (change.removal()) {
           recent.remove(change.key());
         } else if (policy.refuses()) {
-          recent.put(change.key(), change);
+          recent.put(change.key(), EntryCodec.newness(change.entry()));
         }
       }
     }
@@ -247,11 +254,11 @@ final class StoreWriter {
     }
     boolean interrupted = Thread.interrupted();
     try {
-      int before;
+      long before;
       do {
-        before = backlog.size();
+        before = backlog.size() - compared.get();
         thread.join(policy.hardLimit().toMillis() * 3 / 2); // time to retry an aborted batch
-      } while (thread.isAlive() && backlog.size() != before);
+      } while (thread.isAlive() && backlog.size() - compared.get() != before);
       abandon();
       thread.join(TICK_MILLIS);
       var unused = maintenance.awaitTermination(1, TimeUnit.SECONDS);

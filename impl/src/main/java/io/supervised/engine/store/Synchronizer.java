@@ -6,9 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Runs {@link StoreBackend#synchronize} when the medium or the node asks for it, and repeats it until it succeeds. Thread-safe. */
 final class Synchronizer {
+
+  /** Missing entries may have been evicted, so only this many bytes of them wait in the backlog. */
+  private static final int MAX_QUEUED_BYTES = 8 << 20;
+
+  private static final int MAX_WHILE_FAILING = 256;
 
   private final StoreBackend medium;
   private final Backlog backlog;
@@ -43,7 +49,7 @@ final class Synchronizer {
 
   private void attempt(Entries entries) {
     try {
-      medium.synchronize(entries, backlog::add);
+      synchronize(entries, backlog::awaitCatchUp);
       retries.reset();
       status.synchronizationDone();
     } catch (Exception | Error failure) {
@@ -56,13 +62,13 @@ final class Synchronizer {
   }
 
   /** Synchronizes in the caller's thread, with one immediate retry; returns the reason if both attempts fail. */
-  Optional<String> runNow(Entries entries) {
-    return failureOf(entries).flatMap(first -> failureOf(entries));
+  Optional<String> runNow(Entries entries, Runnable drain) {
+    return failureOf(entries, drain).flatMap(first -> failureOf(entries, drain));
   }
 
-  private Optional<String> failureOf(Entries entries) {
+  private Optional<String> failureOf(Entries entries, Runnable drain) {
     try {
-      medium.synchronize(entries, backlog::add);
+      synchronize(entries, drain);
       return Optional.empty();
     } catch (Exception failure) {
       if (failure instanceof InterruptedException) {
@@ -70,5 +76,20 @@ final class Synchronizer {
       }
       return Optional.of(FailureText.of(failure));
     }
+  }
+
+  /** {@code drain} returns once the backlog is written, or the store fails. */
+  private void synchronize(Entries entries, Runnable drain) throws Exception {
+    AtomicLong queued = new AtomicLong();
+    medium.synchronize(entries, change -> {
+      if (queued.addAndGet(change.entry().length) > MAX_QUEUED_BYTES) {
+        queued.set(0);
+        drain.run();
+      }
+      if (backlog.isSuspended() && backlog.size() > MAX_WHILE_FAILING) {
+        throw new IllegalStateException("the store is failing");
+      }
+      backlog.add(change);
+    });
   }
 }

@@ -22,14 +22,15 @@ class CronMethodTest {
   void a_changed_expression_begins_with_its_first_tick_after_the_deployment() {
     Map<String, Instant> ticks = Map.of("run", LAST, "run old", LAST);
 
-    assertThat(eachMinute.isDue(ticks, DEPLOYED, Instant.ofEpochSecond(100))).isFalse();
-    assertThat(eachMinute.isDue(ticks, DEPLOYED, Instant.ofEpochSecond(120))).isTrue();
+    assertThat(eachMinute.dueTime(ticks, DEPLOYED)).contains(Instant.ofEpochSecond(120));
   }
 
   @Test
   void an_unchanged_or_unrecorded_expression_makes_up_for_a_missed_tick() {
-    assertThat(eachMinute.isDue(Map.of("run", LAST, "run new", LAST), DEPLOYED, DEPLOYED))
-        .isTrue();
-    assertThat(eachMinute.isDue(Map.of("run", LAST), DEPLOYED, DEPLOYED)).isTrue();
+    assertThat(
+            eachMinute.dueTime(Map.of("run", LAST, "run new", LAST), DEPLOYED).orElseThrow())
+        .isBeforeOrEqualTo(DEPLOYED);
+    assertThat(eachMinute.dueTime(Map.of("run", LAST), DEPLOYED).orElseThrow())
+        .isBeforeOrEqualTo(DEPLOYED);
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,5 +19,11 @@ public final class KnownEntries {
         .filter(key -> !TombstoneHorizon.isKey(key))
         .forEach(key -> names.add(RegistryKey.name(RegistryKey.childOf(key))));
     return names;
+  }
+
+  /** Whether exactly these children have left both the data grid's heap and the segments of a node that holds them all. */
+  public static boolean areEvicted(Node node, List<String> children) {
+    return node.parts.registry.forEachResident((key, entry) -> {}) == children.size()
+        && children.stream().allMatch(node.parts.segments.passivated()::isUnresolved);
   }
 }

@@ -10,8 +10,10 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.spill.SpillFile;
 import io.supervised.engine.store.JournalFormat.Origin;
 import io.supervised.engine.tiebreak.TestDatabase;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
@@ -194,8 +196,9 @@ class DatabaseRecoveryTest {
       calls.add(operation.getName());
       return real.proceed();
     });
-    StoreBackend table =
-        new Database(() -> counted, new Origin("shop", 64)).open("a", PATIENT).medium();
+    StoreBackend table = new Database(() -> counted, new Origin("shop", 64))
+        .open("a", PATIENT, new SpillFile(Path.of("unused")))
+        .medium();
     table.write(List.of(Change.write("cart", OLD), Change.write("bill", OLD)));
     calls.clear();
     table.write(List.of(Change.write("cart", NEW), Change.write("bill", NEW)));

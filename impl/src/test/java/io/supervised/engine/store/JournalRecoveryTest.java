@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.spill.SpillFile;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,7 +154,7 @@ class JournalRecoveryTest {
 
   private Place.Opened open(FileOperations disk) {
     return new JournalDirectory(directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
-        .open("a", FailurePolicy.DEFAULT);
+        .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
   }
 
   private List<Path> files() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.StartupException;
 import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.spill.SpillFile;
 import io.supervised.engine.store.JournalFormat.Origin;
 import io.supervised.engine.tiebreak.TestDatabase;
 import java.io.IOException;
@@ -169,7 +170,7 @@ class StoreFaultsTest {
       } finally {
         store.close();
       }
-      Place.Opened after = healthy.open("reader", POLICY);
+      Place.Opened after = healthy.open("reader", POLICY, new SpillFile(Path.of("unused")));
       assertThat(after.entries()).containsExactlyInAnyOrderEntriesOf(memory);
       assertThat(after.medium().problems()).isEmpty();
     }
@@ -199,7 +200,7 @@ class StoreFaultsTest {
     }
 
     private static Map<String, byte[]> read(Place place) {
-      return place.open("reader", POLICY).entries();
+      return place.open("reader", POLICY, new SpillFile(Path.of("unused"))).entries();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.spill.SpillFile;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class StoredFormatsTest {
     copy("with-committed-length.journal");
     Place.Opened opened = new JournalDirectory(
             directory, new Origin("shop", 64), false, Clock.systemUTC(), FileOperations.REAL)
-        .open("a", FailurePolicy.DEFAULT);
+        .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
     assertThat(opened.entries()).hasSize(6);
     assertThat(opened.medium().problems()).isEmpty();
   }

@@ -1,0 +1,144 @@
+package io.supervised.engine.segment;
+
+import io.supervised.engine.registry.ChildEntry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Drops passivated children from the {@link KnownNames}, and loads them again on demand. Once a segment has evicted children, an unknown name
+ * is <i>unresolved</i>: nothing may be decided about it before a lookup. Not thread-safe, except where noted.
+ */
+public final class EvictedNames {
+
+  private final KnownNames names;
+  private final SegmentContext context;
+
+  /** Names that were looked up or passivated, and whether that was since the last sweep. */
+  private final Map<String, Boolean> cached = new HashMap<>();
+
+  private final Set<String> absent = ConcurrentHashMap.newKeySet();
+  private final Map<String, Integer> pins = new ConcurrentHashMap<>();
+  private volatile boolean any;
+  private int estimate;
+
+  EvictedNames(KnownNames names, SegmentContext context) {
+    this.names = names;
+    this.context = context;
+  }
+
+  /** A read of the segment has omitted this many children. */
+  public void omitted(int children) {
+    estimate = children;
+    if (children > 0) {
+      any = true;
+    }
+  }
+
+  /** Whether the segment has ever had an evicted child. */
+  public boolean isInUse() {
+    return any;
+  }
+
+  /** Roughly how many children are evicted. */
+  public int estimate() {
+    return Math.max(0, estimate);
+  }
+
+  /** How many names wait for their eviction. */
+  public int cached() {
+    return cached.size();
+  }
+
+  /** The names whose entries a read of the segment must include even if they are evicted. For any thread. */
+  public Stream<String> resolved() {
+    return Stream.concat(names.all(), absent.stream());
+  }
+
+  /** Whether a name without an entry may be that of an evicted child. For any thread. */
+  boolean mayInclude(String name) {
+    return any && !absent.contains(name);
+  }
+
+  /** For any thread. */
+  public boolean isUnresolved(String name) {
+    return names.entry(name) == null && mayInclude(name);
+  }
+
+  void rests(String name, ChildEntry entry) {
+    if (entry.isPassivated()) {
+      context.nameSource().passivated(name, entry);
+      if (context.nameSource().evicts()) {
+        cached.put(name, true);
+      }
+    }
+  }
+
+  /** As {@link SegmentSupervisor#resolving}; {@code found} adopts an entry. */
+  <T> CompletionStage<T> resolving(
+      String name,
+      Consumer<ChildEntry> found,
+      T unavailable,
+      Supplier<CompletionStage<T>> operation) {
+    pins.merge(name, 1, Integer::sum);
+    cached.replace(name, true);
+    return (isUnresolved(name) ? lookUp(name, found) : CompletableFuture.completedFuture(true))
+        .thenCompose(
+            resolved -> resolved ? operation.get() : CompletableFuture.completedFuture(unavailable))
+        .whenComplete((result, failure) ->
+            pins.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1));
+  }
+
+  private CompletionStage<Boolean> lookUp(String name, Consumer<ChildEntry> found) {
+    return context.nameSource().lookUp(name).handle((entry, failure) -> {
+      if (failure != null) {
+        SegmentLog.LOG.debugf(failure, "entry of '%s' not read", name);
+        return false;
+      }
+      if (isUnresolved(name)) { // otherwise the segment knows something newer
+        entry.ifPresent(found);
+        if (names.entry(name) == null) {
+          absent.add(name);
+          cached.put(name, true);
+        } else {
+          estimate--;
+        }
+      }
+      return true;
+    });
+  }
+
+  /** Evicts the names that were not used since the previous call. */
+  public void sweep() {
+    cached.entrySet().removeIf(name -> !name.setValue(false) && evict(name.getKey()));
+  }
+
+  private boolean evict(String name) {
+    if (pins.containsKey(name) || !context.nameSource().isSettled(name)) {
+      return false;
+    }
+    absent.remove(name);
+    ChildEntry entry = names.entry(name);
+    if (entry != null && entry.isPassivated() && names.controller(name) == null) {
+      any = true; // first, for other threads
+      estimate++;
+      names.forget(List.of(name));
+    }
+    return true;
+  }
+
+  /** A tombstone is purged. An operation in flight must still find its name resolved. */
+  void purged(String name) {
+    if (pins.containsKey(name)) {
+      absent.add(name);
+      cached.put(name, true);
+    }
+  }
+}
