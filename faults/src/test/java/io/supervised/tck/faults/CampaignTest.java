@@ -55,6 +55,24 @@ class CampaignTest {
   }
 
   @Test
+  void partitioned_state_survives_a_kill_and_a_pause() throws IOException, InterruptedException {
+    CampaignTotals totals = run(
+        "--replicas=2",
+        "--seeds=1",
+        "--children=6",
+        "--kinds=kill",
+        "--faults=2",
+        "--lease=1000",
+        "--gap=1000",
+        "--calm=1000",
+        "--explain=no");
+    assertThat(totals.isGreen()).as(told()).isTrue();
+    assertThat(told())
+        .contains("2 replicas")
+        .containsPattern("\\d{2,} increments acknowledged.*, 0 increments lost, 0 doubled");
+  }
+
+  @Test
   void without_namespaces_it_says_what_it_skips() throws IOException, InterruptedException {
     CampaignTotals totals = run(
         "--mode=processes",

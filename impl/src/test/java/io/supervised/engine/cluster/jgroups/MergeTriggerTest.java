@@ -10,6 +10,8 @@ import io.supervised.engine.cluster.TestGrid;
 import io.supervised.engine.peer.FreePlaces;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,8 +154,12 @@ class MergeTriggerTest {
     Event view = new Event(
         Event.VIEW_CHANGE, View.create(channel.getAddress(), 9, channel.getAddress(), silent));
 
-    assertTimeoutPreemptively(
-        SOON, () -> stack(grid).<FD_SOCK2>findProtocol(FD_SOCK2.class).down(view));
+    try (ServerSocket neverAnswers = new ServerSocket()) {
+      neverAnswers.bind(new InetSocketAddress(
+          places.get(1).host(), places.get(1).port() + NodePorts.DETECTOR_OFFSET));
+      assertTimeoutPreemptively(
+          SOON, () -> stack(grid).<FD_SOCK2>findProtocol(FD_SOCK2.class).down(view));
+    }
   }
 
   private TestGrid start(NodePorts place, boolean distributed) throws Exception {
