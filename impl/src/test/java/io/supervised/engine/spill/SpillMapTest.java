@@ -110,6 +110,7 @@ class SpillMapTest {
     for (int step = 0; step < 2_000; step++) {
       map.put("key-" + step % 10, new byte[1_000]);
     }
+    assertThat(map).hasSize(10);
     assertThat(disk.length()).isLessThan(200_000);
   }
 
