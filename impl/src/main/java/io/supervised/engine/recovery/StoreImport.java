@@ -63,7 +63,11 @@ final class StoreImport {
     }
   }
 
+  /** Only while this node is alone: the multi-key writes of two importing nodes would wait for each other's locks. */
   private Set<String> writeAbsentTogether(Map<String, byte[]> batch) {
+    if (map.view().members().size() != 1) {
+      return Set.of();
+    }
     Map<String, byte[]> absent = new HashMap<>(batch);
     absent.keySet().removeIf(key -> map.getHere(key) != null);
     return map.writeTogether(absent);
