@@ -81,10 +81,12 @@ final class DatabaseArbitration {
     }
     NodeRow row = observed.row();
     Contact contact = state.peers().contacts().get(row.address());
-    return row.address().equals(state.self().address())
-        || (contact != null
-            && contact.isVacant()
-            && contact.since().mono() > observed.since()); // against vacancies older than a row
+    if (row.address().equals(state.self().address())) {
+      return true;
+    }
+    return contact != null
+        && contact.isVacant()
+        && contact.since().mono() > observed.since(); // against vacancies older than a row
   }
 
   static Step read(State state, Input.TableRead read) {

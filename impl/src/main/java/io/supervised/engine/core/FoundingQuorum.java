@@ -2,6 +2,7 @@ package io.supervised.engine.core;
 
 import io.supervised.engine.core.Peers.Seeker;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
@@ -88,13 +89,13 @@ final class FoundingQuorum {
     if (!HostLists.isElastic(state.self())) { // against founders with different lists
       return nodes;
     }
-    Set<NodeId> holders = new TreeSet<>(nodes);
+    Set<NodeId> holders = new LinkedHashSet<>();
     for (NodeId node : nodes) {
       Seeker seeker = state.peers().seekers().get(node);
       boolean same = seeker != null
           && seeker.member().settings().quorum().equals(state.self().settings().quorum());
-      if (!same && !node.equals(state.id())) {
-        holders.remove(node);
+      if (same || node.equals(state.id())) {
+        holders.add(node);
       }
     }
     return holders;
@@ -180,10 +181,14 @@ final class FoundingQuorum {
 
   /** How many of the addresses of the cluster are those of these nodes. */
   static long countAddresses(State state, Set<NodeId> voters) {
-    return state.setup().hosts().addresses().stream()
-        .filter(address -> address.equals(state.self().address())
-            || isOneOf(voters, state.peers().at(address)))
-        .count();
+    long count = 0;
+    for (Address address : state.setup().hosts().addresses()) {
+      if (address.equals(state.self().address())
+          || isOneOf(voters, state.peers().at(address))) {
+        count++;
+      }
+    }
+    return count;
   }
 
   static boolean isOneOf(Set<NodeId> nodes, @Nullable NodeId node) {

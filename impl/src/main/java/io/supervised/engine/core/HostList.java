@@ -41,7 +41,8 @@ public record HostList(String text, int quorum, List<Address> addresses) {
   }
 
   static Optional<HostList> heldBy(Member member) {
-    return parse(member.settings().quorum());
+    String text = member.settings().quorum();
+    return text.equals(ClusterSettings.UNLISTED) ? Optional.empty() : parse(text);
   }
 
   boolean isHeldBy(Member member) {

@@ -86,7 +86,8 @@ public final class HostLists {
     }
     List<Address> present = epoch.addresses(members);
     return blocks(present, lists.get(0)) // against leases without the current list
-        && blocks(present, lists.get(lists.size() - 1)); // against leases without the next list
+        && (lists.size() == 1
+            || blocks(present, lists.get(1))); // against leases without the next list
   }
 
   private static boolean blocks(List<Address> present, HostList list) {

@@ -53,7 +53,7 @@ final class LeaseKeeper {
    */
   static long missingSince(State state) {
     long since = Math.max(state.lease().lapsedAt(), state.witness().installedAt());
-    if (!state.setup().hosts().hasDatabase()) { // against bootstraps after an outage
+    if (!state.setup().hosts().hasDatabase()) { // against epochs during an outage
       return since;
     }
     return DatabaseArbitration.holdsClaim(state)

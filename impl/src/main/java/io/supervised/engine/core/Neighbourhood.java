@@ -5,7 +5,7 @@ import io.supervised.engine.core.Effect.Send;
 import io.supervised.engine.core.Message.Neighbours;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,15 +33,15 @@ final class Neighbourhood {
 
   /** Tells somebody who looks for a cluster. */
   static Step tell(State state, NodeId seeker) {
-    // with a database, the answer mainly shows that a cluster is alive, and a few answers do that
-    if (!learnsAddresses(state)
-        || (state.setup().hosts().hasDatabase() && !state.isWitness(state.id()))) {
+    if (!tells(state)) {
       return Step.of(state);
     }
-    List<Address> met = state.peers().contacts().entrySet().stream()
-        .filter(contact -> !contact.getValue().isVacant())
-        .map(Map.Entry::getKey)
-        .toList();
+    List<Address> met = new ArrayList<>();
+    state.peers().contacts().forEach((address, contact) -> {
+      if (!contact.isVacant()) {
+        met.add(address);
+      }
+    });
     return Step.of(state, new Send(seeker, new Neighbours(met)));
   }
 
@@ -58,9 +58,17 @@ final class Neighbourhood {
     if (!learnsAddresses(state)) {
       return Step.of(state);
     }
-    List<Address> unknown = new ArrayList<>(addresses);
-    unknown.removeAll(new HashSet<>(state.setup().hosts().addresses()));
-    return unknown.isEmpty() ? Step.of(state) : Step.of(state, new Reach(unknown));
+    Set<Address> unknown = new LinkedHashSet<>(addresses);
+    state.setup().hosts().addresses().forEach(unknown::remove);
+    return unknown.isEmpty() ? Step.of(state) : Step.of(state, new Reach(List.copyOf(unknown)));
+  }
+
+  /** With a database, the answer mainly shows that a cluster is alive, and a few answers do that. */
+  private static boolean tells(State state) {
+    Hosts hosts = state.setup().hosts();
+    return hosts.hasDatabase()
+        ? state.isWitness(state.id())
+        : hosts.changing() || (state.isElastic() && state.epoch() != null);
   }
 
   private static boolean learnsAddresses(State state) {

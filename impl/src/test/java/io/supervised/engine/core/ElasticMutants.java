@@ -4,7 +4,7 @@ import static io.supervised.engine.core.Mutant.always;
 import static io.supervised.engine.core.Mutant.instead;
 import static io.supervised.engine.core.Mutant.never;
 import static io.supervised.engine.core.Mutant.without;
-import static io.supervised.engine.core.Plan.Family.DATABASE;
+import static io.supervised.engine.core.Plan.Family.CLAIMS;
 import static io.supervised.engine.core.Plan.Family.OUTAGE;
 import static io.supervised.engine.core.Plan.Family.RELISTING;
 import static io.supervised.engine.core.Plan.Family.SURVIVORS;
@@ -25,22 +25,22 @@ final class ElasticMutants {
       never("unlisted founders", "S2 S4 L1").foundBy(UNLISTED),
       never("forgetting unlisted nodes", "S1 S3").foundBy(SURVIVORS),
       // ---- list changes
-      without("leases without the next list", "S2 S4").foundBy(RELISTING),
+      always("leases without the next list", "S2 S4").foundBy(RELISTING),
       never("forgotten list changes", "S2 S4").foundBy(RELISTING),
-      never("lists that retire early", "S2 S4").foundBy(RELISTING),
+      never("lists that retire early", "S2 S4 L1").foundBy(RELISTING),
       never("two lists that can bootstrap", "S2 S4").foundBy(RELISTING),
       always("founders with different lists", "S2 S4").foundBy(RELISTING),
       // ---- the database
-      never("leases without a claim", "S2 S4").foundBy(DATABASE),
-      without("leases on expired claims", "S2 S4").foundBy(DATABASE),
-      instead("lone members without a claim", "Time.FOREVER", "S2 S4").foundBy(DATABASE),
-      instead("deleting live claims", "$1 > $2 / 3", "S2 S4").foundBy(DATABASE),
-      without("vacancies older than a row", "S2 S4").foundBy(DATABASE),
-      never("superseded generations", "S2 S4").foundBy(DATABASE),
-      instead("slow databases", "state.now().plus($2, $3)", "S2 S4").foundBy(DATABASE),
-      never("claims renewed at the last moment", "S2 S4").foundBy(DATABASE),
-      always("leases that outlive a claim", "S2 S4").foundBy(DATABASE),
+      never("leases without a claim", "S2 S4").foundBy(CLAIMS),
+      without("leases on expired claims", "S2 S4").foundBy(CLAIMS),
+      instead("lone members without a claim", "Time.FOREVER", "S2 S4").foundBy(CLAIMS),
+      instead("deleting live claims", "$1 > $2 / 3", "S2 S4").foundBy(CLAIMS),
+      without("vacancies older than a row", "S2 S4").foundBy(CLAIMS),
+      never("superseded generations", "S2 S4 L1").foundBy(CLAIMS),
+      instead("slow databases", "state.now().plus($2, $3)", "S2 S4").foundBy(CLAIMS),
+      never("claims renewed at the last moment", "S2 S4").foundBy(CLAIMS),
+      always("leases that outlive a claim", "S2 S4").foundBy(CLAIMS),
       without("superseding a running cluster", "L1 L3").foundBy(OUTAGE),
       without("evictions during an outage", "L3").foundBy(OUTAGE),
-      always("bootstraps after an outage", "L3").foundBy(OUTAGE));
+      always("epochs during an outage", "L3").foundBy(OUTAGE));
 }

@@ -5,12 +5,18 @@ import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.Fault;
 import io.supervised.engine.core.Plan.Kind;
 import io.supervised.engine.core.Plan.Weather;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Plans with membership changes. With a host list, {@link Plan#quorum} is the number of hosts listed at first. */
 final class ElasticPlans {
+
+  static final int LISTED_HOSTS_DIE = 1_200;
 
   private static final Kind[] OF_LISTS = {
     Kind.KILL,
@@ -41,16 +47,27 @@ final class ElasticPlans {
     Kind.LOSE_DATABASE
   };
 
+  /** The percentile at which each family's share of a campaign begins. */
+  private static final NavigableMap<Integer, Family> SHARES = new TreeMap<>(Map.of(
+      0,
+      Family.SURVIVORS,
+      1,
+      Family.OUTAGE,
+      2,
+      Family.CLAIMS,
+      10,
+      Family.UNLISTED,
+      30,
+      Family.RELISTING,
+      60,
+      Family.DATABASE));
+
   private ElasticPlans() {}
 
   /** A plan of any family with membership changes. */
   static Plan plan(long seed) {
-    int share = new SplittableRandom(seed).nextInt(50);
-    if (share < 2) {
-      return Plan.of(seed, share == 0 ? Family.SURVIVORS : Family.OUTAGE);
-    }
     return Plan.of(
-        seed, share < 12 ? Family.UNLISTED : share < 28 ? Family.RELISTING : Family.DATABASE);
+        seed, SHARES.floorEntry(new SplittableRandom(seed).nextInt(100)).getValue());
   }
 
   static Plan plan(long seed, Family family, SplittableRandom random) {
@@ -59,20 +76,22 @@ final class ElasticPlans {
         : 1 + random.nextInt(3);
     int hosts = switch (family) {
       case DATABASE -> 1 + random.nextInt(random.nextInt(8) == 0 ? 7 : 4);
+      case CLAIMS -> 2 + random.nextInt(2);
       case OUTAGE -> 1 + random.nextInt(7);
       case RELISTING -> listed + 1;
       default -> listed + 1 + random.nextInt(2);
     };
     List<Fault> faults = switch (family) {
       case DATABASE -> database(random, hosts);
+      case CLAIMS -> claims(random, hosts);
       case OUTAGE -> List.of(new Fault(700, Kind.LOSE_DATABASE, 0, 0, random.nextInt(4_000), -1));
       case SURVIVORS ->
         IntStream.range(0, listed)
-            .mapToObj(host ->
-                new Fault(1_500 + random.nextInt(50), Kind.KILL, host, 0, random.nextInt(200), 1))
+            .mapToObj(host -> new Fault(
+                LISTED_HOSTS_DIE + random.nextInt(50), Kind.KILL, host, 0, random.nextInt(200), 1))
             .toList();
       case RELISTING ->
-        PlanGenerator.draw(random, hosts, OF_LISTS, 500 + random.nextInt(1_500), 10, 700, 700);
+        PlanGenerator.draw(random, hosts, OF_LISTS, 450 + random.nextInt(800), 10, 500, 700);
       default ->
         PlanGenerator.draw(random, hosts, OF_LISTS, 40 + random.nextInt(600), 10, 400, 700);
     };
@@ -91,31 +110,37 @@ final class ElasticPlans {
 
   private static List<Fault> database(SplittableRandom random, int hosts) {
     List<Fault> faults = PlanGenerator.draw(
-        random,
-        hosts,
-        OF_DATABASE,
-        40 + random.nextInt(400),
-        10,
-        200 + random.nextInt(1_500),
-        1_500);
+        random, hosts, OF_DATABASE, 40 + random.nextInt(400), 10, 200 + random.nextInt(600), 1_500);
     for (int host = 1; host < hosts; host++) {
       if (random.nextInt(3) == 0) {
-        faults.add(new Fault(random.nextInt(1_500), Kind.BOOT, host, 0, 0, 0));
+        faults.add(new Fault(random.nextInt(1_200), Kind.BOOT, host, 0, 0, 0));
       }
     }
-    if (random.nextInt(3) == 0) {
-      // one side loses both the others and the database, often for about as long as its claims last
-      int at = 200 + random.nextInt(400);
-      long side = random.nextLong();
-      faults.add(new Fault(at, Kind.SPLIT, 0, 0, 0, side));
-      faults.add(new Fault(
-          at,
-          Kind.LOSE_DATABASE,
-          0,
-          0,
-          SimulatedDatabase.TOLERANCE + random.nextInt(random.nextBoolean() ? 300 : 1_500),
-          side));
+    return faults;
+  }
+
+  /** Host 0 restarts in isolation. If the others restart too, it last saw their addresses vacant. */
+  private static List<Fault> claims(SplittableRandom random, int hosts) {
+    int at = 300 + random.nextInt(100);
+    List<Fault> faults = new ArrayList<>();
+    boolean allRestart = random.nextInt(3) == 0;
+    if (allRestart) {
+      faults.add(new Fault(at - 100, Kind.STOP, 0, 0, 5, 0));
+      faults.add(new Fault(at + 80, Kind.LOSE_DATABASE, 0, 0, 600, 1));
+    } else {
+      faults.add(new Fault(at, Kind.KILL, 0, 0, 5, 1));
     }
+    for (int host = 1; allRestart && host < hosts; host++) {
+      faults.add(new Fault(at, Kind.KILL, host, 0, 80 + random.nextInt(50), 1));
+    }
+    faults.add(new Fault(at + (allRestart ? 80 : 0), Kind.ISOLATE, 0, 0, 0, 0));
+    faults.add(new Fault(
+        at + random.nextInt(allRestart ? 1_200 : 600),
+        Kind.LOSE_DATABASE,
+        0,
+        0,
+        800 + random.nextInt(1_200),
+        -2));
     return faults;
   }
 }

@@ -36,7 +36,7 @@ final class ListOperator {
         plan.add(new Restart(1, configured.get(3)));
       }
       world.after(400, this::proceed);
-      world.after(Plan.HEAL + 1_000, this::recover);
+      world.after(world.plan.heal() + 500, this::recover);
     }
   }
 
@@ -77,6 +77,7 @@ final class ListOperator {
     if (areAllMembers()) {
       if (plan.isEmpty() && mistaken) {
         mistaken = false;
+        divide(configured.get(1));
         return;
       }
       if (plan.isEmpty()) {
@@ -86,16 +87,30 @@ final class ListOperator {
       configured.set(next.host(), next.list());
       restart(next.host(), world.random.nextInt(4) > 0);
       if (world.random.nextInt(5) == 0) {
-        world.strikes.schedule(new Plan.Fault(
-            (int) world.now() + world.random.nextInt(150),
-            Plan.Kind.SPLIT,
-            0,
-            0,
-            0,
-            world.random.nextLong()));
+        divide(next.list());
       }
     }
     world.after(30, this::proceed);
+  }
+
+  /** Separates the nodes by their lists, which gives both lists their best chance to bootstrap. */
+  private void divide(List<Integer> newest) {
+    int at = (int) world.now() + world.random.nextInt(250);
+    int crashes = world.random.nextInt(3);
+    long side = 0;
+    for (int host = 0; host < world.plan.hosts(); host++) {
+      List<Integer> list = configured.get(host);
+      if (list.contains(host) ? list.equals(newest) : world.random.nextBoolean()) {
+        side |= 1L << host;
+      } else if (crashes == 1) {
+        world.strikes.schedule(new Plan.Fault(at, Plan.Kind.KILL, host, 0, 200, 1));
+        at += 60;
+      }
+    }
+    world.strikes.schedule(new Plan.Fault(at, Plan.Kind.SPLIT, 0, 0, 0, side));
+    if (crashes == 2) {
+      world.strikes.schedule(new Plan.Fault(at, Plan.Kind.KILL_ALL, 0, 0, 50, 0));
+    }
   }
 
   private void planChange() {

@@ -28,6 +28,14 @@ record Plan(
   /** When the faults end, in milliseconds of the schedule. */
   static final int HEAL = 2_500;
 
+  /** When this plan's faults end. Most schedules with membership changes are shorter, so that a campaign tries more of them. */
+  int heal() {
+    return switch (family) {
+      case UNLISTED, RELISTING, DATABASE -> seed % 5 == 0 ? HEAL : 1_300;
+      default -> HEAL;
+    };
+  }
+
   /** Percentages of messages; of one kind, more get lost. */
   record Weather(int lost, int doubled, int slow, String starved, int starvedLost) {
     static final Weather FAIR = new Weather(0, 0, 0, "", 0);
@@ -102,6 +110,8 @@ record Plan(
     RELISTING,
     /** Nodes come, go and vanish, and lose the database that arbitrates between them. */
     DATABASE,
+    /** The cluster loses the database while a new node that cannot reach it tries to bootstrap. */
+    CLAIMS,
     /** Nothing fails but the database. */
     OUTAGE;
 
@@ -110,7 +120,7 @@ record Plan(
     }
 
     boolean hasDatabase() {
-      return this == DATABASE || this == OUTAGE;
+      return this == DATABASE || this == CLAIMS || this == OUTAGE;
     }
 
     Script script() {

@@ -57,7 +57,7 @@ final class PlanGenerator {
       case FOUNDING -> founding(seed, random);
       case REFOUNDING -> refounding(seed, random);
       case STORED -> stored(seed, random);
-      case UNLISTED, SURVIVORS, RELISTING, DATABASE, OUTAGE ->
+      case UNLISTED, SURVIVORS, RELISTING, DATABASE, CLAIMS, OUTAGE ->
         ElasticPlans.plan(seed, family, random);
       case TIES -> ties(seed, random);
       case PODS -> pods(seed, random);

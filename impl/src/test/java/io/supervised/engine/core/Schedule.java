@@ -51,10 +51,10 @@ final class Schedule {
       }
     }
     plan.faults().forEach(world.strikes::schedule);
-    world.run(Plan.HEAL);
+    world.run(plan.heal());
     world.heal();
     long since = -1;
-    for (long at = Plan.HEAL; at < Plan.HEAL + PATIENCE; at += 25) {
+    for (long at = plan.heal(); at < plan.heal() + PATIENCE; at += 25) {
       world.run(at);
       if (!world.invariants.settled()) {
         since = -1;
@@ -62,7 +62,7 @@ final class Schedule {
         since = at;
       } else if (at - since >= SETTLED_FOR) {
         world.checkData();
-        return since - Plan.HEAL;
+        return since - plan.heal();
       }
     }
     throw new Violation("L1", "not settled: " + world.invariants.whatIsMissing());

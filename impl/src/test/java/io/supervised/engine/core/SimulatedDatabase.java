@@ -9,9 +9,12 @@ final class SimulatedDatabase {
 
   static final int TOLERANCE = 900;
 
+  private static final int FLICKER = 80;
+
   private final World world;
   private final Map<NodeId, NodeRow> rows = new LinkedHashMap<>();
   private final long[] lostUntil;
+  private long openUntil;
   private Epoch generation = Epoch.NONE;
 
   SimulatedDatabase(World world) {
@@ -29,7 +32,7 @@ final class SimulatedDatabase {
   }
 
   boolean isReachable(SimulatedProcess from) {
-    return world.now() >= lostUntil[from.host()];
+    return world.now() < openUntil || world.now() >= lostUntil[from.host()];
   }
 
   void remove(SimulatedProcess stopped) {
@@ -43,9 +46,21 @@ final class SimulatedDatabase {
       NodeRow present = rows.get(heartbeat.row().node());
       if (present == null || present.beat() <= heartbeat.row().beat()) {
         rows.put(heartbeat.row().node(), heartbeat.row());
-        later(from, () -> advance(from, heartbeat));
+        world.after(flicker(heartbeat), () -> later(from, () -> advance(from, heartbeat)));
       }
     });
+  }
+
+  /** Sometimes all hosts reach the database for a moment just before a founder advances the generation; returns how long. */
+  private int flicker(Effect.Heartbeat heartbeat) {
+    if (world.healed()
+        || generation.equals(Epoch.NONE)
+        || heartbeat.generation().round() <= generation.round()
+        || world.plan.seed() % 3 != 0) {
+      return 0;
+    }
+    openUntil = world.now() + FLICKER;
+    return FLICKER;
   }
 
   private void advance(SimulatedProcess from, Effect.Heartbeat heartbeat) {
@@ -56,20 +71,29 @@ final class SimulatedDatabase {
     later(from, () -> {
       heartbeat.expired().forEach(row -> rows.remove(row.node(), row));
       List<NodeRow> all = List.copyOf(rows.values());
-      later(from, () -> {
-        all.forEach(row -> from.learn(List.of(row.address())));
-        from.take(new Input.TableRead(heartbeat, read, all));
-      });
+      world.after(delay(), () -> answer(from, new Input.TableRead(heartbeat, read, all)));
+    });
+  }
+
+  /** An answer that is in flight when an outage begins arrives much later. */
+  private void answer(SimulatedProcess to, Input.TableRead read) {
+    world.after(isReachable(to) ? 0 : TOLERANCE, () -> {
+      read.rows().forEach(row -> to.learn(List.of(row.address())));
+      to.take(read);
     });
   }
 
   private void later(SimulatedProcess from, Runnable statement) {
-    boolean slow =
-        !world.healed() && world.random.nextInt(200) < world.plan.weather().slow();
-    world.after(world.random.nextInt(slow ? 800 : 4), () -> {
+    world.after(delay(), () -> {
       if (isReachable(from)) {
         statement.run();
       }
     });
+  }
+
+  private int delay() {
+    boolean slow =
+        !world.healed() && world.random.nextInt(200) < world.plan.weather().slow();
+    return world.random.nextInt(slow ? 800 : 4);
   }
 }

@@ -294,6 +294,14 @@ final class SimulatedProcess {
     });
   }
 
+  void dialAllNeeded() {
+    for (int to = known.nextSetBit(0); to >= 0; to = known.nextSetBit(to + 1)) {
+      if (to != host) {
+        dialIfNeeded(to);
+      }
+    }
+  }
+
   /** Dials whoever is not connected, or has not been heard for a while. */
   void dialIfNeeded(int to) {
     SimulatedProcess there = connections[to];

@@ -129,11 +129,20 @@ final class Wire {
   /** Whether both would find each other in one group. */
   boolean areConnected(SimulatedProcess one, SimulatedProcess other) {
     return one.isAlive()
+        && !areInSeparateGrids(one, other)
         && other.isAlive()
         && !one.isPaused()
         && !other.isPaused()
         && !cut[one.host()][other.host()]
         && !cut[other.host()][one.host()];
+  }
+
+  /** Restarted hosts do not know the unlisted nodes, so their data grid merges with the old one only later. */
+  private boolean areInSeparateGrids(SimulatedProcess one, SimulatedProcess other) {
+    return world.plan.family() == Plan.Family.SURVIVORS
+        && !world.healed()
+        && world.now() >= ElasticPlans.LISTED_HOSTS_DIE
+        && (one.host() < world.plan.quorum()) != (other.host() < world.plan.quorum());
   }
 
   /** A row in a database, with a connection that can be lost. */

@@ -29,6 +29,9 @@ final class World {
       IntStream.range(0, 16).mapToObj(host -> new Address("h" + host, 18_000)).toList();
   private static final List<String> SEGMENT_NAMES =
       IntStream.range(0, SEGMENTS).mapToObj(number -> "segment " + number).toList();
+  private static final List<String> OWN_NAMES = IntStream.range(0, ADDRESSES.size())
+      .mapToObj(host -> "own segment of host " + host)
+      .toList();
   private static final int TICK = 20;
   private static final int DIAL = 30;
   private static final int MOST_EVENTS = 200_000;
@@ -88,10 +91,7 @@ final class World {
   }
 
   private int slowestView() {
-    return (plan.family() == Plan.Family.REFOUNDING || plan.family() == Plan.Family.SURVIVORS)
-            && plan.seed() % 3 == 0
-        ? 600
-        : 60;
+    return plan.family() == Plan.Family.REFOUNDING && plan.seed() % 3 == 0 ? 600 : 60;
   }
 
   /** Whether nothing may be forgotten that a living process knows, silent or not. */
@@ -168,6 +168,9 @@ final class World {
   }
 
   void installed(Epoch before, EpochRecord epoch) {
+    if (plan.family() == Plan.Family.OUTAGE && !database.isReachable(living().get(0))) {
+      throw new Violation("L3", "a new epoch during a database outage");
+    }
     if (registry != null) {
       registry.installed(before, epoch);
     }
@@ -202,7 +205,7 @@ final class World {
 
   /** The segment that a host has of its own. */
   static String own(int host) {
-    return "own segment of host " + host;
+    return OWN_NAMES.get(host);
   }
 
   static int host(Address address) {
@@ -237,6 +240,11 @@ final class World {
   private void begin(SimulatedProcess process) {
     process.beginToAnswer();
     process.every(TICK, 4, () -> process.take(new Input.Tick()));
+    if (plan.family().hasElasticList() || plan.family().hasDatabase()) {
+      process.every(DIAL, 10, process::dialAllNeeded);
+      process.dialAllNeeded();
+      return;
+    }
     for (int other = 0; other < plan.hosts(); other++) {
       if (other != process.host()) {
         int to = other;
