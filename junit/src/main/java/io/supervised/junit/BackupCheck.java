@@ -1,6 +1,7 @@
 package io.supervised.junit;
 
 import io.supervised.Child;
+import io.supervised.SerializationException;
 import io.supervised.Supervised;
 import io.supervised.engine.backup.BackupReader;
 import io.supervised.engine.bean.BeanNames;
@@ -8,6 +9,9 @@ import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.ledger.Ledger;
+import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.ledger.StoredValues;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.rollout.UnclaimedStates;
@@ -33,7 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks in a unit test that the states in a backup load with the current classes. It starts no container and creates no bean, so
- * constructors of state classes and migrations run, but {@code Stateful.restore} does not. Immutable.
+ * constructors of state classes and migrations run, but {@code Stateful.restore} does not. Pending reminders must have a handler; outgoing
+ * messages and stored results are not checked. Immutable.
  *
  * <pre>{@code
  * BackupCheck.of(Order.class, Cart.class).assertLoads(Path.of("src/test/resources/shop.backup"));
@@ -113,6 +118,7 @@ public final class BackupCheck {
 
   private final class Run {
     private final Map<String, StateRules> beans = new TreeMap<>();
+    private final Map<String, StoredValues> messages = new TreeMap<>();
     private final Set<String> unknown = new TreeSet<>();
     private final StringBuilder failures = new StringBuilder();
     private final Codec codec;
@@ -120,7 +126,6 @@ public final class BackupCheck {
     private long failed;
 
     Run() {
-      types.forEach(this::add);
       ClassLoader loader =
           types.isEmpty() ? BackupCheck.class.getClassLoader() : types.get(0).getClassLoader();
       AllowList classes = AllowList.of(
@@ -131,6 +136,7 @@ public final class BackupCheck {
               .toList());
       codec =
           new Codec(classes, loader, MAX_BYTES, new ChildReferences(types, BackupCheck::detached));
+      types.forEach(this::add);
     }
 
     private void add(Class<?> type) {
@@ -139,22 +145,53 @@ public final class BackupCheck {
       if (!objections.isEmpty()) {
         throw new IllegalArgumentException(type.getName() + ": " + String.join("; ", objections));
       }
+      List<String> names = Stream.concat(
+              Stream.of(BeanNames.declared(type, annotation.name())), BeanNames.former(type))
+          .toList();
       StateRules.of(type, annotation.durability(), Duration.ZERO, annotation.stateVersion())
-          .ifPresent(rules -> Stream.concat(
-                  Stream.of(BeanNames.declared(type, annotation.name())), BeanNames.former(type))
-              .forEach(name -> beans.put(name, rules)));
+          .ifPresent(rules -> names.forEach(name -> beans.put(name, rules)));
+      names.forEach(name -> messages.put(name, new StoredValues(type, codec)));
     }
 
     void check(SavedChild child) {
-      Snapshot state = child.readState().map(DesiredState.Kept::state).orElse(Snapshot.NONE);
-      if (state.isNone()) {
+      Snapshot record = child.readState().map(DesiredState.Kept::state).orElse(Snapshot.NONE);
+      if (record.isNone()) {
         return;
       }
+      Snapshot state = Ledger.strip(record);
       String bean = UnclaimedStates.beanOf(child.readEntry()).orElseGet(() -> bestFit(state));
+      if (!ignored.contains(bean) && checkReminders(child, bean, record) && !state.isNone()) {
+        checkState(child, bean, state);
+      }
+    }
+
+    private boolean checkReminders(SavedChild child, String bean, Snapshot record) {
+      StoredValues values = messages.get(bean);
+      try {
+        for (PendingMessage reminder : Ledger.of(record).messages().stream()
+            .filter(PendingMessage::isReminder)
+            .toList()) {
+          if (values == null) {
+            fail(
+                child,
+                "it has reminders, but none of the classes is a bean '" + bean
+                    + "'. Pass its class, add @FormerNames, or ignore it");
+            return false;
+          }
+          var unused = values.readMessage(reminder.payload());
+        }
+        return true;
+      } catch (UnreadableStateException
+          | SerializationException
+          | IllegalArgumentException unreadable) {
+        fail(child, "a reminder cannot be delivered: " + unreadable.getMessage());
+        return false;
+      }
+    }
+
+    private void checkState(SavedChild child, String bean, Snapshot state) {
       StateRules rules = beans.get(bean);
-      if (ignored.contains(bean)) {
-        return;
-      } else if (rules == null) {
+      if (rules == null) {
         fail(
             child,
             "none of the classes is a bean '" + bean
