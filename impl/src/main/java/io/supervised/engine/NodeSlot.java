@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A place for the node that all supervisors of an application share, which it takes while it runs. Thread-safe. */
@@ -19,11 +20,20 @@ final class NodeSlot implements ChildReference.Calls {
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
   private volatile @Nullable Node node;
   private volatile @Nullable Runnable start;
+  private volatile Consumer<Node> beforeJoin = connected -> {};
 
   /** Takes a node that has begun to start, or none after its end. */
   void set(@Nullable Node running) {
+    if (running != null) {
+      beforeJoin.accept(running);
+    }
     node = running;
     start = null;
+  }
+
+  /** Lets a test prepare each node before it joins. */
+  void beforeJoin(Consumer<Node> preparation) {
+    beforeJoin = preparation;
   }
 
   /** What starts the node once somebody asks for it. */

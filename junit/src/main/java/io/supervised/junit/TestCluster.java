@@ -1,6 +1,8 @@
 package io.supervised.junit;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.node.NodeDeliveryProbe;
+import io.supervised.engine.node.NodeDeliveryProbe.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ public final class TestCluster {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String name = "test-" + UUID.randomUUID();
+  private final ClusterClock clock = new ClusterClock();
   private final boolean discovery;
   private final List<Class<?>> beans;
   private final Map<String, String> settings;
@@ -75,6 +78,55 @@ public final class TestCluster {
         .whereIs(child)
         .map(ClusterNode::name)
         .flatMap(host -> members().filter(node -> node.name().equals(host)).findFirst());
+  }
+
+  /**
+   * Moves the time forward on all nodes, including those started later, and then waits as {@link #awaitDeliveries()} does.
+   *
+   * <p>The jump applies to reminders, the backoff of failed deliveries, the retention of idempotency keys and
+   * {@link io.supervised.ChildContext#now()}. As after an outage, a periodic reminder fires once per jump, and handlers see the time
+   * after the jump. Other timers, passivation, deadlines and leases use real time, which also keeps passing for reminders.
+   *
+   * @param time zero to 1,000 years
+   * @throws IllegalArgumentException if the time is out of range
+   * @throws AssertionError if deliveries are still in progress after a minute
+   */
+  public void advanceTime(Duration time) {
+    clock.advance(time);
+    probes().forEach(NodeDeliveryProbe::clockChanged);
+    awaitDeliveries();
+  }
+
+  /**
+   * Waits until all due reminders and reliable messages, and those that their handlers cause, are committed or have failed. It waits
+   * for a failover, but not for the backoff of a failed delivery, for a parked one, or for a child that was given up.
+   *
+   * @throws AssertionError if deliveries are still in progress after a minute
+   */
+  public void awaitDeliveries() {
+    if (await(PATIENCE, () -> once(hasNoDeliveries())).isEmpty()) {
+      throw new AssertionError(
+          "Deliveries are still in progress after " + PATIENCE + ". Check the children "
+              + scan().stream().flatMap(node -> node.due().stream()).distinct().toList()
+              + ", and any that are starting or stopping");
+    }
+  }
+
+  private boolean hasNoDeliveries() {
+    List<Progress> first = scan();
+    return first.stream().allMatch(Progress::isIdle) && first.equals(scan());
+  }
+
+  private List<Progress> scan() {
+    return probes().map(NodeDeliveryProbe::scan).toList();
+  }
+
+  private Stream<NodeDeliveryProbe> probes() {
+    return members().flatMap(node -> node.deliveries().stream());
+  }
+
+  ClusterClock clock() {
+    return clock;
   }
 
   private Stream<TestNode> members() {

@@ -3,11 +3,14 @@ package io.supervised.junit;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.node.NodeDeliveryProbe;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,7 +45,11 @@ public final class TestNode {
 
   private SeContainer start(boolean discovery, List<Class<?>> beans) {
     SeContainerInitializer starting = initializer()
-        .addExtensions(new ListedBeans(beans), new SessionBeans(), new ServerResources())
+        .addExtensions(
+            new ListedBeans(beans),
+            new SessionBeans(),
+            new ServerResources(),
+            new ClockInstaller(cluster.clock()))
         .setClassLoader(loader)
         .addBeanClasses(beans.toArray(Class<?>[]::new));
     if (!discovery) {
@@ -94,6 +101,10 @@ public final class TestNode {
       member = false;
       close();
     }
+  }
+
+  Optional<NodeDeliveryProbe> deliveries() {
+    return DeliveryControl.probe(supervisor);
   }
 
   /** Whether this node sees no pending moves. */

@@ -1,0 +1,78 @@
+package io.supervised.engine.node;
+
+import io.supervised.ChildState;
+import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.state.LedgerSection;
+import io.supervised.engine.state.PendingWork;
+import io.supervised.engine.state.Snapshot;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Controls and observes a node's reminders and reliable messages for a test. Thread-safe. */
+public record NodeDeliveryProbe(Node node) {
+
+  /**
+   * The result of a scan. A scan is not atomic, so the cluster is idle only if two in a row are idle and equal.
+   *
+   * @param due the children of the cluster whose replicated record has a delivery that is due
+   * @param ledgers change with each delivery
+   * @param locallyIdle covers changes on this node that are not replicated yet
+   */
+  public record Progress(Set<String> due, Map<String, ByteBuffer> ledgers, boolean locallyIdle) {
+
+    public boolean isIdle() {
+      return locallyIdle && due.isEmpty();
+    }
+  }
+
+  public void useClock(InstantSource clock) {
+    node.parts.host.deliveries().useClock(clock);
+  }
+
+  /** Begins the deliveries that are due after a jump of the clock. */
+  public void clockChanged() {
+    node.parts.host.deliveries().clockChanged();
+  }
+
+  /** Reads the whole registry, which also covers children that are passivated or failing over. */
+  public Progress scan() {
+    NodeDeliveries deliveries = node.parts.host.deliveries();
+    long now = deliveries.clock().millis();
+    Map<String, ChildEntry> children = new HashMap<>();
+    node.parts.registry.forEach(children::put);
+    children.values().removeIf(entry -> !canDeliver(entry));
+    Set<String> due = new TreeSet<>();
+    Map<String, ByteBuffer> ledgers = new HashMap<>();
+    children.forEach((key, entry) -> {
+      Snapshot record = node.parts
+          .registry
+          .stateEntry(key)
+          .map(state -> state.stateOf(entry.desired().life()))
+          .orElse(Snapshot.NONE);
+      byte[] ledger = LedgerSection.of(record);
+      if (ledger != null) {
+        ledgers.put(key, ByteBuffer.wrap(ledger));
+      }
+      // The entry of a passivated child includes the backoff after a failed start.
+      if ((entry.isPassivated() ? entry.work() : PendingWork.of(record)).due() <= now) {
+        due.add(RegistryKey.name(key));
+      }
+    });
+    return new Progress(due, ledgers, deliveries.isIdle());
+  }
+
+  private static boolean canDeliver(ChildEntry entry) {
+    return entry.isPassivated()
+        || (entry.runs()
+            && entry
+                .child()
+                .filter(child -> child.state() == ChildState.GIVEN_UP)
+                .isEmpty());
+  }
+}
