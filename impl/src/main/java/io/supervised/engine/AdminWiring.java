@@ -4,6 +4,7 @@ import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminContext;
 import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
+import io.supervised.engine.admin.DeliveryRoutes;
 import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.MetricRoutes;
@@ -56,6 +57,7 @@ final class AdminWiring {
       return details;
     });
     jobs.addTo(routes);
+    new DeliveryRoutes(operator).addTo(routes);
     new MetricRoutes(operator).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     LockRoutes.addTo(routes, locks);

@@ -30,8 +30,13 @@ public final class AdminRoutes {
     Routes routes = new Routes();
     routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));
-    for (String script :
-        List.of("page.js", "page-api.js", "page-view.js", "page-charts.js", "page-child.js")) {
+    for (String script : List.of(
+        "page.js",
+        "page-api.js",
+        "page-view.js",
+        "page-charts.js",
+        "page-child.js",
+        "page-deliveries.js")) {
       routes.get("/" + script, PUBLIC, new PageRoute(script, "text/javascript"));
     }
     routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));

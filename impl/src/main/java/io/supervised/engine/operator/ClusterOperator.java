@@ -94,6 +94,20 @@ public final class ClusterOperator {
         askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
   }
 
+  public DeliveryList deliveries(String child, int limit) {
+    return askHolder(child, (operator, segment) -> operator.deliveries(segment, child, limit));
+  }
+
+  public void retryDelivery(String child, String id) {
+    var unused =
+        askHolder(child, (operator, segment) -> operator.retryDelivery(segment, child, id));
+  }
+
+  public void discardDelivery(String child, String id) {
+    var unused =
+        askHolder(child, (operator, segment) -> operator.discardDelivery(segment, child, id));
+  }
+
   /** Never repeats a request whose outcome is unknown. */
   private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
     String node = names.nodeIn(child);

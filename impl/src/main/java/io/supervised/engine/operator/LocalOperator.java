@@ -12,8 +12,10 @@ import io.supervised.engine.metrics.MethodCalls;
 import io.supervised.engine.metrics.NodeMetrics;
 import io.supervised.engine.store.Store;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /**
  * Executes operators' requests on this node. Thread-safe.
@@ -74,6 +76,29 @@ public record LocalOperator(
   @Override
   public Optional<Boolean> replaceState(int segment, String child, JsonState document) {
     return find(segment, child).flatMap(target -> new StateEditor(target, this).replace(document));
+  }
+
+  @Override
+  public Map<String, Integer> parked(int limit) {
+    return host.deliveries().parkedByChild().entrySet().stream()
+        .limit(limit)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public Optional<DeliveryList> deliveries(int segment, String child, int limit) {
+    return find(segment, child)
+        .map(target -> DeliveryList.of(new DeliveryEditor(target, this).list(), limit));
+  }
+
+  @Override
+  public Optional<Boolean> retryDelivery(int segment, String child, String id) {
+    return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).retry(id));
+  }
+
+  @Override
+  public Optional<Boolean> discardDelivery(int segment, String child, String id) {
+    return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).discard(id));
   }
 
   private Optional<TargetChild> find(int segment, String child) {

@@ -6,6 +6,7 @@ import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.MethodCalls;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,16 @@ public interface NodeOperator {
 
   /** Returns once the state is replicated and stored. */
   Optional<Boolean> replaceState(int segment, String child, JsonState document);
+
+  /** The number of parked deliveries of the first {@code limit} children of this node, by name, that have any. */
+  Map<String, Integer> parked(int limit);
+
+  Optional<DeliveryList> deliveries(int segment, String child, int limit);
+
+  /** Returns once the change is replicated and stored, without waiting for the attempt. */
+  Optional<Boolean> retryDelivery(int segment, String child, String id);
+
+  Optional<Boolean> discardDelivery(int segment, String child, String id);
 
   /** The result of a manual run; {@code run} is null while it continues. */
   record JobProgress(@Nullable JobRun run) {}

@@ -87,4 +87,16 @@ interface OperatorLog extends BasicLogger {
       id = 2212,
       value = "This node has no quorum, so nothing was done for child '%s'. Ask another node")
   NotExecutedException noQuorum(String child);
+
+  @Message(
+      id = 2213,
+      value =
+          "Child '%s' has no delivery '%s'. It may have been delivered or cancelled; 'deliveries' lists the pending ones")
+  NotExecutedException noDelivery(String child, String id);
+
+  @Message(
+      id = 2214,
+      value =
+          "The change to delivery '%s' of child '%s' is not confirmed: %s. List the deliveries to learn whether it was made")
+  OutcomeUnknownException deliveryUnconfirmed(String id, String child, String reason);
 }

@@ -7,6 +7,7 @@ import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.hosting.HeldChild;
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.segment.StateReplacement;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateJson;
@@ -16,7 +17,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -29,9 +29,7 @@ import java.util.function.Supplier;
 final class StateEditor {
 
   private static final int REVISION_BYTES = 12;
-  private static final Set<String> STORE_DOWN = Set.of("store-failing");
-  private static final Set<String> STORE_INCOMPLETE =
-      Set.of("store-failing", "store-rejected-rows", "store-second-cluster");
+
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final TargetChild child;
@@ -54,7 +52,7 @@ final class StateEditor {
   Optional<JsonState> read() {
     return active()
         .map(state -> inTurn(state, () -> current(state)))
-        .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(stored()))
+        .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(child.storedState()))
         .map(state -> JsonState.of(revision(state), json(state)));
   }
 
@@ -67,15 +65,15 @@ final class StateEditor {
 
   Optional<Boolean> replace(JsonState document) {
     var unused = rules(); // refuses a child without state before anything waits
-    if (hasStoreProblem(STORE_DOWN)) {
-      throw OperatorLog.LOG.storeFailing(child.name());
-    }
+    WriteConfirmation confirmation = new WriteConfirmation(
+        node.store(), reason -> OperatorLog.LOG.unconfirmed(child.name(), reason));
+    confirmation.requireStore(child.name());
     return active()
         .map(state -> replaceActive(state, document))
         .orElseGet(() -> replaceInactive(document))
         .map(write -> {
           OperatorLog.LOG.replacing(child.name(), document.revision());
-          confirm(write);
+          confirmation.await(write);
           return true;
         });
   }
@@ -108,12 +106,6 @@ final class StateEditor {
             state.snapshotFailure().orElse("the child is stopping or changing it concurrently")));
   }
 
-  private Snapshot stored() {
-    return held.readState(child.entry())
-        .map(entry -> entry.stateOf(child.life()))
-        .orElse(Snapshot.NONE);
-  }
-
   private Optional<CompletionStage<WriteOutcome>> replaceActive(
       StateOperations state, JsonState document) {
     return inTurn(state, () -> {
@@ -135,7 +127,7 @@ final class StateEditor {
         return Optional.empty();
       }
       held.fence(child.entry());
-      Snapshot current = stored();
+      Snapshot current = child.storedState();
       Snapshot next = validated(document, current).begunIn(current.begun());
       Optional<CompletionStage<WriteOutcome>> write = held.ask(
               segment -> segment.write(child.entry(), child.life(), next))
@@ -166,31 +158,13 @@ final class StateEditor {
     return StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());
   }
 
-  private void confirm(CompletionStage<WriteOutcome> write) {
-    WriteOutcome outcome = TargetChild.await(write)
-        .orElseThrow(
-            () -> OperatorLog.LOG.unconfirmed(child.name(), "replication is still in progress"));
-    if (outcome != WriteOutcome.REPLICATED) {
-      throw OperatorLog.LOG.unconfirmed(child.name(), outcome.description());
-    } else if (hasStoreProblem(STORE_INCOMPLETE)) {
-      throw OperatorLog.LOG.unconfirmed(
-          child.name(), "the state is replicated, but the store may lack it");
-    }
-  }
-
-  /** Also with the failure policy {@code continue}, under which calls are acknowledged without the store. */
-  private boolean hasStoreProblem(Set<String> kinds) {
-    return node.store().stream()
-        .flatMap(store -> store.problems().stream())
-        .anyMatch(problem -> kinds.contains(problem.kind()));
-  }
-
   /** Depends on the content, so it outlasts passivation and moves, and on the name, so a file cannot be applied to the wrong child. */
   private String revision(Snapshot state) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update((child.name() + "\n" + state.version() + "\n").getBytes(UTF_8));
-      return HexFormat.of().formatHex(digest.digest(state.bytes()), 0, REVISION_BYTES);
+      return HexFormat.of()
+          .formatHex(digest.digest(Ledger.strip(state).bytes()), 0, REVISION_BYTES);
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(impossible);
     }

@@ -4,6 +4,7 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.hosting.HeldChild;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.state.Snapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,6 +37,11 @@ record TargetChild(
 
   String name() {
     return held.name();
+  }
+
+  /** The state that the next activation would start with. */
+  Snapshot storedState() {
+    return held.readState(entry).map(stored -> stored.stateOf(life)).orElse(Snapshot.NONE);
   }
 
   /**

@@ -1,6 +1,7 @@
 // The dialog of one child: its facts, state, jobs and history.
 
 import {act, get, notify, post, request} from './page-api.js';
+import {clearDeliveries, refreshDeliveries} from './page-deliveries.js';
 import {badge, byId, childStatus, count, duration, figure, fill, link, make, note, time, update} from './page-view.js';
 
 let shown = null;
@@ -70,6 +71,11 @@ export async function refreshChild() {
     update(byId('child-facts'), child, () => facts(child));
     fill('child-jobs', withoutChild(JOB_COLUMNS), child.jobs);
     fill('child-events', withoutChild(EVENT_COLUMNS), child.events.reverse(), 'No events since this node joined');
+    if (child.exists) {
+      refreshDeliveries(shown, openChild);
+    } else {
+      clearDeliveries();
+    }
   }
 }
 
@@ -77,6 +83,7 @@ export async function refreshChild() {
 export async function openChild(name) {
   shown = name;
   showState('');
+  clearDeliveries();
   note('child-notice', '');
   history.replaceState(null, '', '#' + encodeURIComponent(name));
   await refreshChild().then(() => shown === name && byId('child').showModal(), failed => notify(failed.message, 'bad'));

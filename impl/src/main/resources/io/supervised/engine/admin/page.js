@@ -132,6 +132,13 @@ async function showJobs() {
 
 const showCharts = async () => showHistory((await get('history')).points);
 
+async function showParked() {
+  const {children, more} = await get('parked');
+  byId('parked-children').hidden = !children.length;
+  byId('more-parked').hidden = !more;
+  fill('parked', [CHILD_COLUMN, ['Parked', row => count(row.parked), 'number']], children);
+}
+
 /** Lists children, passivated ones included, unless the query changes in the meantime. */
 async function listChildren(table, hint, currentQuery) {
   const query = currentQuery();
@@ -214,7 +221,7 @@ filter.addEventListener('input', () => attempt(showChildren));
 byId('configured').addEventListener('toggle', () => attempt(showSettings));
 
 const FAST = [showStatus, showEvents, refreshChild];
-const SLOW = [showBeans, showCharts, showJobs, showChildren, showResults];
+const SLOW = [showBeans, showCharts, showJobs, showParked, showChildren, showResults];
 FAST.forEach(show => poll(show, FAST_MILLIS));
 SLOW.forEach(show => poll(show, SLOW_MILLIS));
 ['changed', 'visibilitychange'].forEach(type => document.addEventListener(type, () => document.hidden || [...FAST, ...SLOW].forEach(attempt)));

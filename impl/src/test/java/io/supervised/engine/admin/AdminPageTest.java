@@ -9,9 +9,11 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
+import io.supervised.engine.admin.ShopCluster.Parcel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +65,7 @@ class AdminPageTest {
     replaceState(order);
     page.click("#child form button");
     runFailingJob();
+    resolveParkedReminders(ShopCluster.parcel(other, "parcel-1").proxy());
 
     await()
         .atMost(SOON)
@@ -109,6 +112,26 @@ class AdminPageTest {
     page.awaitText("#child-notice.good", MARKUP);
     assertThat(order.pay(0)).isEqualTo(9007199254740997L);
     check("child");
+  }
+
+  private void resolveParkedReminders(Parcel parcel) throws IOException {
+    parcel.failWith(MARKUP);
+    parcel.remind("expiry", Duration.ofDays(1));
+    parcel.remind(MARKUP, Duration.ZERO);
+    page.click("#parked button");
+    page.awaitText("#child-deliveries", "reminder:" + MARKUP, "parked", "Exception: " + MARKUP);
+    check("deliveries");
+
+    parcel.failWith("");
+    page.click("#child-deliveries .retry");
+    page.awaitText("#child-notice.good", MARKUP);
+    await().atMost(SOON).until(() -> parcel.scans().size() == 1);
+    page.click("[aria-label='Discard: reminder:expiry']");
+    await()
+        .atMost(SOON)
+        .until(() ->
+            page.evaluate("document.getElementById('child-pending').hidden").equals("true"));
+    page.click("#child form button");
   }
 
   private void runFailingJob() {

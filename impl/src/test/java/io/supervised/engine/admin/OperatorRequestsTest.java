@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.ChildState;
 import io.supervised.Keep;
@@ -14,6 +15,7 @@ import io.supervised.engine.FaultInjection;
 import io.supervised.engine.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
+import io.supervised.engine.admin.ShopCluster.Parcel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +78,53 @@ class OperatorRequestsTest {
         "replace-state",
         child,
         file(state.replace("\"cents\": " + from, "\"cents\": " + to)));
+  }
+
+  @Test
+  void a_parked_reminder_is_listed_without_activation_and_retried() {
+    Parcel parcel = ShopCluster.parcel(holder, "parcel-1").proxy();
+    parcel.failWith("scanner offline");
+    parcel.remind("expiry", Duration.ofDays(1));
+    parcel.remind("pickup", Duration.ZERO);
+    awaitParkedAndPassivated("parcel-1");
+
+    assertThat(command(asked, "deliveries", "parcel-1", "--limit=1"))
+        .contains("\"total\":2", "\"parked\":1", "reminder:pickup", "scanner offline")
+        .doesNotContain("expiry", "content of");
+    assertThat(command(asked, "discard", "parcel-1", "reminder:other"))
+        .contains("SUPV02213")
+        .endsWith("exit 1");
+    assertThat(command(asked, "deliveries", "parcel-0")).contains("SUPV02200");
+    assertThat(holder.isPassivated("parcel-1")).isTrue();
+
+    parcel.failWith("");
+    assertThat(command(asked, "retry", "parcel-1", "reminder:pickup")).contains("\"done\":true");
+    await().atMost(SOON).until(() -> parcel.scans().equals(List.of("content of pickup")));
+    await().atMost(SOON).until(() -> !command(asked, "parked").contains("parcel-1"));
+  }
+
+  @Test
+  void discarding_a_parked_message_releases_the_next() {
+    Parcel sender = ShopCluster.parcel(holder, "parcel-2").proxy();
+    Child<Parcel> receiver = ShopCluster.parcel(asked, "parcel-3");
+    receiver.proxy().failWith("scanner offline");
+    sender.forward(receiver, "first");
+    sender.forward(receiver, "second");
+    awaitParkedAndPassivated("parcel-2");
+    receiver.proxy().failWith("");
+
+    String id =
+        command(asked, "deliveries", "parcel-2").replaceAll("(?s).*?\"id\":\"(.*?)\".*", "$1");
+    assertThat(command(asked, "discard", "parcel-2", id)).contains("\"done\":true");
+
+    await().atMost(SOON).until(() -> receiver.proxy().scans().equals(List.of("second")));
+  }
+
+  private void awaitParkedAndPassivated(String child) {
+    await().atMost(SOON).until(() -> command(asked, "parked").contains(child));
+    await()
+        .atMost(SOON)
+        .until(() -> holder.isPassivated(child) && command(asked, "parked").contains(child));
   }
 
   @Test

@@ -5,11 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.AfterRestore;
+import io.supervised.Child;
+import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.Cron;
+import io.supervised.DeliveryPolicy;
 import io.supervised.Durability;
 import io.supervised.Every;
 import io.supervised.Keep;
+import io.supervised.Receive;
 import io.supervised.Secret;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.TestNodes;
@@ -34,6 +38,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -89,6 +94,46 @@ final class ShopCluster implements AutoCloseable {
     }
   }
 
+  /** Its handler fails until it is repaired, and the first failure parks a delivery. */
+  @DeliveryPolicy(maxAttempts = 1)
+  static class Parcel {
+    private final ChildContext self;
+
+    @Keep
+    private String failure = "";
+
+    @Keep
+    private List<String> scans = new ArrayList<>();
+
+    Parcel(ChildContext self) {
+      this.self = self;
+    }
+
+    void failWith(String message) {
+      failure = message;
+    }
+
+    void remind(String name, Duration delay) {
+      self.remind(name, delay, "content of " + name);
+    }
+
+    void forward(Child<Parcel> receiver, String scan) {
+      self.sendReliably(receiver, scan);
+    }
+
+    @Receive
+    void scan(String scan) {
+      if (!failure.isEmpty()) {
+        throw new IllegalStateException(failure);
+      }
+      scans.add(scan);
+    }
+
+    List<String> scans() {
+      return scans;
+    }
+  }
+
   static class Billing {
     @Keep
     private String failure = "";
@@ -128,21 +173,33 @@ final class ShopCluster implements AutoCloseable {
   }
 
   private static SupervisedBean[] beans(Supplier<?> order) {
-    OnDemand carts =
-        new OnDemand(Pattern.compile("cart-.+"), Optional.of(Duration.ofMillis(500)), true);
+
     return new SupervisedBean[] {
       bean("order", order, false),
+      bean(
+              "parcel",
+              Parcel.class,
+              self -> InstanceFactory.of(() -> new Parcel(self)).create(self),
+              false)
+          .under(BeanPolicy.DEFAULT.starting(onDemand("parcel-.+"))),
       bean("cart", Cart::new, false)
-          .under(BeanPolicy.DEFAULT.starting(carts))
+          .under(BeanPolicy.DEFAULT.starting(onDemand("cart-.+")))
           .running(yearly(Cart.class, "remind")),
       bean("billing", Billing::new, true).running(yearly(Billing.class, "settle"))
     };
   }
 
+  private static OnDemand onDemand(String names) {
+    return new OnDemand(Pattern.compile(names), Optional.of(Duration.ofMillis(500)), true);
+  }
+
   private static SupervisedBean bean(String name, Supplier<?> constructor, boolean autoStart) {
-    Class<?> type = constructor.get().getClass();
-    SupervisedBean bean =
-        new SupervisedBean(name, type, 1, false, autoStart, InstanceFactory.of(constructor));
+    return bean(name, constructor.get().getClass(), InstanceFactory.of(constructor), autoStart);
+  }
+
+  private static SupervisedBean bean(
+      String name, Class<?> type, InstanceFactory instances, boolean autoStart) {
+    SupervisedBean bean = new SupervisedBean(name, type, 1, false, autoStart, instances);
     return StateRules.of(type, Durability.HANDOFF, Duration.ofHours(1), 0)
         .map(bean::keeping)
         .orElse(bean);
@@ -163,6 +220,15 @@ final class ShopCluster implements AutoCloseable {
     node.startChild(
         ChildSpec.of(Order.class).named(name).onNode(node.localNode().name()).build());
     return node.child(Order.class, name).proxy();
+  }
+
+  /** Starts a parcel on that node. */
+  static Child<Parcel> parcel(ClusterSupervisor node, String name) {
+    return node.startChild(ChildSpec.of(Parcel.class)
+            .named(name)
+            .onNode(node.localNode().name())
+            .build())
+        .within(SOON);
   }
 
   static Cart passivatedCart(ClusterSupervisor node, String name, long cents) {

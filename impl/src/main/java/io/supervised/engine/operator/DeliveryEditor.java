@@ -1,0 +1,59 @@
+package io.supervised.engine.operator;
+
+import io.supervised.engine.child.DeliveryOperations;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.ledger.Ledger;
+import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.state.WriteOutcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Lists, retries and discards the deliveries of one child on the node that holds it. Only a change activates the child. Methods
+ * block, and return empty if the request should be repeated.
+ */
+record DeliveryEditor(TargetChild child, LocalOperator node) {
+
+  List<PendingDelivery> list() {
+    return node.host()
+        .find(child.name())
+        .map(live -> new DeliveryOperations(live).list())
+        .orElseGet(() -> Ledger.of(child.storedState()).pending());
+  }
+
+  Optional<Boolean> retry(String id) {
+    return change(id, deliveries -> deliveries.retry(id));
+  }
+
+  Optional<Boolean> discard(String id) {
+    return change(id, deliveries -> deliveries.discard(id));
+  }
+
+  private Optional<Boolean> change(
+      String id, Function<DeliveryOperations, Optional<CompletableFuture<WriteOutcome>>> change) {
+    WriteConfirmation confirmation = new WriteConfirmation(
+        node.store(), reason -> OperatorLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
+    confirmation.requireStore(child.name());
+    Optional<LiveChild> live = node.host().find(child.name());
+    if (live.isEmpty()) {
+      if (list().stream().noneMatch(delivery -> delivery.id().equals(id))) {
+        throw OperatorLog.LOG.noDelivery(child.name(), id);
+      }
+      var unused = child.held().ask(StateReplacement::wake);
+      return Optional.empty();
+    }
+    var task =
+        OperatorTask.submit(live.get(), () -> change.apply(new DeliveryOperations(live.get())));
+    if (!child.awaitEnd(task)) {
+      throw OperatorLog.LOG.deliveryUnconfirmed(id, child.name(), "its snapshot is still running");
+    }
+    return task.result().join().map(write -> {
+      confirmation.await(write.orElseThrow(() -> OperatorLog.LOG.noDelivery(child.name(), id)));
+      return true;
+    });
+  }
+}
