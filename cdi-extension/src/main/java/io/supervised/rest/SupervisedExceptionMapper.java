@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.supervised.CallCycleException;
 import io.supervised.CallDeniedException;
 import io.supervised.ChildConflictException;
+import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
+import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.SupervisedException;
@@ -47,7 +49,7 @@ public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedExce
    * Chooses the status. Subclasses may override it.
    *
    * @param exception the failure of a call or an operation
-   * @return 403 for a denied call, 404 for an unknown child, 409 for a conflict, 429 for overload, 504 for an unknown outcome, 500 for a
+   * @return 403 for a denied call, 404 for an unknown child, 409 for a conflict, 429 for overload or a full outbox, 504 for an unknown outcome, 500 for a
    *     programming error, and 503 for any other call that did not run
    */
   protected Status statusOf(SupervisedException exception) {
@@ -55,9 +57,11 @@ public class SupervisedExceptionMapper implements ExceptionMapper<SupervisedExce
       return Status.FORBIDDEN;
     } else if (exception instanceof NoSuchChildException) {
       return Status.NOT_FOUND;
-    } else if (exception instanceof ChildConflictException) {
+    } else if (exception instanceof ChildConflictException
+        || exception instanceof IdempotencyConflictException) {
       return Status.CONFLICT;
-    } else if (exception instanceof OverloadedException) {
+    } else if (exception instanceof OverloadedException
+        || exception instanceof OutboxFullException) {
       return Status.TOO_MANY_REQUESTS;
     } else if (exception instanceof OutcomeUnknownException) {
       return Status.GATEWAY_TIMEOUT;
