@@ -83,7 +83,7 @@ public class UsesServlet extends HttpServlet {
 
   private void submit() {
     for (int number = 0; number < JOBS; number++) {
-      jobs.submit(number);
+      jobs.submit("job-" + number, number);
     }
   }
 

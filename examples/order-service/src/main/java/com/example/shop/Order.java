@@ -1,0 +1,119 @@
+package com.example.shop;
+
+import io.supervised.Atomic;
+import io.supervised.Child;
+import io.supervised.ChildContext;
+import io.supervised.Durability;
+import io.supervised.IdempotencyKey;
+import io.supervised.Keep;
+import io.supervised.ReadOnly;
+import io.supervised.Receive;
+import io.supervised.Supervised;
+import io.supervised.Supervisor;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.UUID;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/**
+ * One order: it reserves stock, waits for the payment, and releases the stock if none arrives. Each
+ * method commits its state, reminders and messages together or not at all.
+ */
+@Supervised(
+    onDemand = true,
+    names = "order-.+",
+    passivateAfter = "1m",
+    durability = Durability.EACH_CALL)
+@Atomic
+public class Order {
+
+  private static final String TIMEOUT = "payment-timeout";
+
+  public enum Status {
+    NEW,
+    RESERVING,
+    OUT_OF_STOCK,
+    AWAITING_PAYMENT,
+    PAID,
+    CANCELLED
+  }
+
+  public record Item(String sku, int quantity) {}
+
+  public record Summary(Status status, Item item, String receipt) {}
+
+  /** The stock's answer to {@link Stock.Reserve}. */
+  public record Reservation(boolean granted) {}
+
+  public record PaymentOverdue() {}
+
+  @Inject
+  ChildContext self;
+
+  @Inject
+  Supervisor supervisor;
+
+  @Inject
+  @ConfigProperty(name = "shop.payment-timeout")
+  Duration paymentTimeout;
+
+  @Keep
+  private Status status = Status.NEW;
+
+  @Keep
+  private Item item;
+
+  @Keep
+  private String receipt;
+
+  /** Places the order. Repeating the call with the same item changes nothing. */
+  public Summary place(Item wanted) {
+    if (!wanted.equals(item)) {
+      expect(Status.NEW);
+      item = wanted;
+      status = Status.RESERVING;
+      self.sendReliably(stock(), new Stock.Reserve(self.name(), item.quantity()));
+    }
+    return summary();
+  }
+
+  @Receive
+  void reserved(Reservation reservation) {
+    if (reservation.granted()) {
+      status = Status.AWAITING_PAYMENT;
+      self.remind(TIMEOUT, paymentTimeout, new PaymentOverdue());
+    } else {
+      status = Status.OUT_OF_STOCK;
+    }
+  }
+
+  /** Records the payment. A retry with the same key returns the same receipt. */
+  public Summary pay(@IdempotencyKey String key) {
+    expect(Status.AWAITING_PAYMENT);
+    status = Status.PAID;
+    receipt = UUID.randomUUID().toString();
+    self.cancelReminder(TIMEOUT);
+    return summary();
+  }
+
+  @Receive
+  void cancel(PaymentOverdue overdue) {
+    status = Status.CANCELLED;
+    self.sendReliably(stock(), new Stock.Release(item.quantity()));
+  }
+
+  @ReadOnly
+  public Summary summary() {
+    return new Summary(status, item, receipt);
+  }
+
+  private Child<Stock> stock() {
+    return supervisor.child(Stock.class, "stock-" + item.sku());
+  }
+
+  private void expect(Status expected) {
+    if (status != expected) {
+      throw new OrderStatusException(status, expected);
+    }
+  }
+}

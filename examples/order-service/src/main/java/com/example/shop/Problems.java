@@ -1,0 +1,41 @@
+package com.example.shop;
+
+import io.supervised.rest.SupervisedExceptionMapper;
+import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import jakarta.ws.rs.ext.Provider;
+import java.util.Map;
+
+/** Maps exceptions to {@code application/problem+json} responses. */
+public final class Problems {
+
+  private Problems() {}
+
+  static Response response(int status, String detail) {
+    return Response.status(status)
+        .type("application/problem+json")
+        .entity(Map.of("status", status, "detail", detail))
+        .build();
+  }
+
+  /** Failed calls, for example 503 without a quorum and 409 for a reused key. */
+  @Provider
+  public static class FailedCall extends SupervisedExceptionMapper {}
+
+  @Provider
+  public static class WrongStatus implements ExceptionMapper<OrderStatusException> {
+    @Override
+    public Response toResponse(OrderStatusException exception) {
+      return response(409, exception.getMessage());
+    }
+  }
+
+  @Provider
+  public static class UnreadableBody implements ExceptionMapper<ProcessingException> {
+    @Override
+    public Response toResponse(ProcessingException exception) {
+      return response(400, "The body is not the expected JSON");
+    }
+  }
+}

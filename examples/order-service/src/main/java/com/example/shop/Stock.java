@@ -1,0 +1,61 @@
+package com.example.shop;
+
+import io.supervised.Atomic;
+import io.supervised.ChildContext;
+import io.supervised.Durability;
+import io.supervised.IdempotencyKey;
+import io.supervised.Keep;
+import io.supervised.ReadOnly;
+import io.supervised.Receive;
+import io.supervised.Supervised;
+import io.supervised.Supervisor;
+import jakarta.inject.Inject;
+
+/** The stock of one product. Its calls run one at a time, so it never oversells. */
+@Supervised(
+    onDemand = true,
+    names = "stock-.+",
+    passivateAfter = "10m",
+    durability = Durability.EACH_CALL)
+@Atomic
+public class Stock {
+
+  public record Reserve(String order, int quantity) {}
+
+  public record Release(int quantity) {}
+
+  @Inject
+  ChildContext self;
+
+  @Inject
+  Supervisor supervisor;
+
+  @Keep
+  private long available;
+
+  /** Adds units once per key, and returns the new level. */
+  public long restock(@IdempotencyKey String key, int quantity) {
+    available += quantity;
+    return available;
+  }
+
+  @Receive
+  void reserve(Reserve request) {
+    boolean granted = request.quantity() <= available;
+    if (granted) {
+      available -= request.quantity();
+    }
+    self.sendReliably(
+        supervisor.child(Order.class, request.order()), new Order.Reservation(granted));
+  }
+
+  @Receive
+  void release(Release release) {
+    available += release.quantity();
+  }
+
+  @ReadOnly
+  public long available() {
+    return available;
+  }
+}

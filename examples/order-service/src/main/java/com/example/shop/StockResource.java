@@ -1,0 +1,47 @@
+package com.example.shop;
+
+import io.supervised.Child;
+import io.supervised.Supervisor;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+
+/** Stock levels over HTTP. */
+@Path("stock/{sku}")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class StockResource {
+
+  public record Units(int quantity) {}
+
+  public record Level(long available) {}
+
+  @Inject
+  Supervisor supervisor;
+
+  @GET
+  public Level get(@PathParam("sku") String sku) {
+    Child<Stock> stock = stock(sku);
+    return new Level(supervisor.exists(stock.name()) ? stock.call(Stock::available) : 0);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Level restock(
+      @PathParam("sku") String sku, @HeaderParam("Idempotency-Key") String key, Units units) {
+    Requests.identifier("Idempotency-Key", key);
+    Requests.check(units != null && units.quantity() > 0, "quantity must be positive");
+    return new Level(stock(sku).call(stock -> stock.restock(key, units.quantity())));
+  }
+
+  private Child<Stock> stock(String sku) {
+    return supervisor.child(Stock.class, "stock-" + Requests.identifier("sku", sku));
+  }
+}

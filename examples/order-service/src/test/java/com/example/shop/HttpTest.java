@@ -1,0 +1,65 @@
+package com.example.shop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.supervised.junit.SupervisedCluster;
+import io.supervised.junit.TestCluster;
+import jakarta.ws.rs.SeBootstrap;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Jersey looks up the only CDI container, so this cluster has one node. */
+@Tag("nodes")
+@SupervisedCluster(nodes = 1, settings = "supervised.call.deadline=1m")
+class HttpTest {
+
+  private final HttpClient client = HttpClient.newHttpClient();
+  private SeBootstrap.Instance server;
+
+  @BeforeEach
+  void listen() throws Exception {
+    server = Main.listen(SeBootstrap.Configuration.FREE_PORT);
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop().toCompletableFuture().join();
+  }
+
+  @Test
+  void retries_take_effect_once_and_invalid_requests_none(TestCluster cluster) throws Exception {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      expect(200, "POST", "stock/tea", "delivery-1", "{\"quantity\":10}");
+      expect(200, "PUT", "orders/1", "", "{\"sku\":\"tea\",\"quantity\":3}");
+    }
+    cluster.awaitDeliveries();
+    String receipt = expect(200, "POST", "orders/1/payment", "payment-1", "");
+    assertEquals(receipt, expect(200, "POST", "orders/1/payment", "payment-1", ""));
+
+    expect(409, "POST", "orders/1/payment", "payment-2", "");
+    expect(409, "POST", "stock/tea", "delivery-1", "{\"quantity\":99}");
+    expect(400, "POST", "orders/1/payment", "", "");
+    expect(400, "PUT", "orders/2", "", "{\"sku\":\"tea\",\"quantity\":-1}");
+    expect(400, "PUT", "orders/2", "", "{");
+    expect(404, "GET", "orders/2", "", "");
+    assertEquals("{\"available\":7}", expect(200, "GET", "stock/tea", "", ""));
+  }
+
+  private String expect(int status, String method, String path, String key, String json)
+      throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(
+            server.configuration().baseUri().resolve(path))
+        .method(method, HttpRequest.BodyPublishers.ofString(json))
+        .header("Content-Type", "application/json")
+        .header("Idempotency-Key", key)
+        .build();
+    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    assertEquals(status, response.statusCode(), response.body());
+    return response.body();
+  }
+}

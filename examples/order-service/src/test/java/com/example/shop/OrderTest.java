@@ -1,0 +1,45 @@
+package com.example.shop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.supervised.junit.SupervisedCluster;
+import io.supervised.junit.TestCluster;
+import io.supervised.junit.TestNode;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("nodes")
+@SupervisedCluster(nodes = 2, settings = "supervised.call.deadline=1m")
+class OrderTest {
+
+  @Test
+  void only_the_unpaid_order_is_cancelled_although_its_node_is_killed(TestCluster cluster) {
+    TestNode node = cluster.node(0);
+    tea(node).restock("delivery-1", 10);
+    order(node, "paid").place(new Order.Item("tea", 2));
+    order(node, "unpaid").place(new Order.Item("tea", 3));
+    order(node, "large").place(new Order.Item("tea", 11));
+    cluster.awaitDeliveries();
+    Order.Summary paid = order(node, "paid").pay("payment-1");
+    assertEquals(5, tea(node).available());
+
+    TestNode host = cluster.nodeOf("order-unpaid");
+    host.kill();
+    cluster.advanceTime(Duration.ofMinutes(30));
+
+    TestNode survivor = cluster.another(host);
+    assertEquals(Order.Status.CANCELLED, order(survivor, "unpaid").summary().status());
+    assertEquals(Order.Status.OUT_OF_STOCK, order(survivor, "large").summary().status());
+    assertEquals(paid, order(survivor, "paid").pay("payment-1"));
+    assertEquals(8, tea(survivor).available());
+  }
+
+  private static Order order(TestNode node, String id) {
+    return node.supervisor().child(Order.class, "order-" + id).proxy();
+  }
+
+  private static Stock tea(TestNode node) {
+    return node.supervisor().child(Stock.class, "stock-tea").proxy();
+  }
+}
