@@ -1,0 +1,57 @@
+package io.supervised.tck.faults.transfers;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Compares the accounts with the transfers that were acknowledged.
+ *
+ * @param totalCents the sum of all balances, which must stay zero
+ * @param lost debits and credits that are missing
+ * @param duplicated surplus debits and credits
+ * @param reordered credits that arrived after a later one from the same sender
+ */
+record TransferAudit(long totalCents, int lost, int duplicated, int reordered) {
+
+  static TransferAudit of(int transfers, List<Statement> accounts) {
+    int applied = 0;
+    for (int id = 0; id < transfers; id++) {
+      Transfer transfer = Transfer.of(id, accounts.size());
+      applied += accounts.get(transfer.from()).debits().contains(id) ? 1 : 0;
+      applied += accounts.get(transfer.to()).credits().contains(id) ? 1 : 0;
+    }
+    int recorded = accounts.stream()
+        .mapToInt(account -> account.debits().size() + account.credits().size())
+        .sum();
+    return new TransferAudit(
+        accounts.stream().mapToLong(Statement::cents).sum(),
+        2 * transfers - applied,
+        recorded - applied,
+        accounts.stream()
+            .mapToInt(receiver -> countReordered(receiver, accounts))
+            .sum());
+  }
+
+  private static int countReordered(Statement receiver, List<Statement> accounts) {
+    Map<Integer, Integer> latestBySender = new HashMap<>();
+    int reordered = 0;
+    for (int id : receiver.credits()) {
+      int sender = Transfer.of(id, accounts.size()).from();
+      int position = accounts.get(sender).debits().indexOf(id);
+      if (position < latestBySender.merge(sender, position, Math::max)) {
+        reordered++;
+      }
+    }
+    return reordered;
+  }
+
+  boolean passed() {
+    return totalCents == 0 && lost == 0 && duplicated == 0 && reordered == 0;
+  }
+
+  /** Whether messages that are still in flight could explain all differences. */
+  boolean mayStillPass() {
+    return lost > 0 && duplicated == 0 && reordered == 0;
+  }
+}

@@ -1,0 +1,143 @@
+package io.supervised.tck.faults.transfers;
+
+import io.supervised.tck.faults.app.AppCluster;
+import io.supervised.tck.faults.app.AppProcess;
+import io.supervised.tck.faults.network.Abilities;
+import io.supervised.tck.faults.network.Link;
+import io.supervised.tck.faults.network.Loopback;
+import io.supervised.tck.faults.network.Namespaces;
+import io.supervised.tck.faults.network.Network;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/** Nodes with a directory store and a client each, and the faults that they suffer. Not thread-safe. */
+final class TransferCluster implements AutoCloseable {
+
+  private static final int HEAP_MEGABYTES = 256;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /** Twice the default lease, so that the majority takes over. */
+  private static final Duration PARTITION = Duration.ofSeconds(6);
+
+  private final List<Integer> nodes;
+  private final Path folder;
+  private final TransferQueue queue;
+  private final Network network;
+  private final AppCluster processes;
+  private final Map<Integer, TransferClient> clients = new TreeMap<>();
+
+  TransferCluster(TransferOptions options, Path folder, TransferQueue queue) {
+    this.nodes = IntStream.rangeClosed(1, options.nodes()).boxed().toList();
+    this.folder = folder;
+    this.queue = queue;
+    this.network = options.partitions() > 0 ? namespaces(options.nodes()) : new Loopback();
+    this.processes = new AppCluster(
+        folder, HEAP_MEGABYTES, settings(options), Account.class, TransferCommands.class);
+  }
+
+  private static Network namespaces(int nodes) {
+    if (!Abilities.ofThisMachine().namespaces()) {
+      throw new IllegalArgumentException(
+          "This machine cannot create network namespaces. Pass --partitions=0");
+    }
+    return Namespaces.open(nodes);
+  }
+
+  private Map<String, String> settings(TransferOptions options) {
+    Map<String, String> settings = new HashMap<>();
+    settings.put(TransferCommands.ACCOUNTS, String.valueOf(options.accounts()));
+    settings.put(TransferCommands.RELIABLE, String.valueOf(options.reliable()));
+    settings.put("supervised.cluster.name", folder.getFileName().toString());
+    settings.put("supervised.transport.port", String.valueOf(options.port()));
+    settings.put("supervised.node.start-timeout", TIMEOUT.toString());
+    settings.put("supervised.store.on-failure", "refuse");
+    // Keys and reliable messages must not depend on the bean's durability.
+    settings.put(
+        "supervised.bean.account.durability", options.reliable() ? "handoff" : "each-call");
+    if (network.canCut()) {
+      settings.put(
+          "supervised.transport.hosts",
+          nodes.stream().map(network::address).collect(Collectors.joining(",")));
+      settings.put("supervised.transport.insecure", "true");
+    } else {
+      settings.put("supervised.transport.port-range", String.valueOf(options.nodes()));
+    }
+    return settings;
+  }
+
+  /** Starts the nodes that are not running, and waits until all are members. */
+  void recover() throws IOException {
+    for (int node : nodes) {
+      if (!clients.containsKey(node)) {
+        // On loopback, the first node bootstraps alone, so it needs the journals of the others.
+        Path store = folder.resolve(network.canCut() ? "store-" + node : "store");
+        AppProcess process = processes.start(
+            "n" + node, Map.of("supervised.store.path", store.toString()), network.prefix(node));
+        clients.put(node, TransferClient.start(process, queue));
+      }
+    }
+    for (TransferClient client : clients.values()) {
+      await("all nodes are members", () -> Integer.parseInt(client.ask("members")) == nodes.size());
+    }
+  }
+
+  void kill(int node) {
+    Objects.requireNonNull(clients.remove(node)).kill();
+  }
+
+  void killAll() {
+    clients.values().forEach(TransferClient::kill);
+    clients.clear();
+  }
+
+  /** Isolates a node, and returns when the network has healed. */
+  void partition(int node) throws InterruptedException {
+    nodes.stream().filter(other -> other != node).forEach(other -> {
+      network.cut(new Link(node, other));
+      network.cut(new Link(other, node));
+    });
+    TimeUnit.NANOSECONDS.sleep(PARTITION.toNanos());
+    network.mendAll();
+  }
+
+  void awaitAcknowledged(int transfers) {
+    await(transfers + " transfers are acknowledged", () -> queue.acknowledged() >= transfers);
+  }
+
+  private void await(String description, Callable<Boolean> condition) {
+    Awaitility.await(description)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollInterval(Duration.ofMillis(20))
+        .atMost(TIMEOUT)
+        .until(() -> {
+          clients.values().forEach(TransferClient::checkHealthy);
+          return condition.call();
+        });
+  }
+
+  List<Statement> statements() throws InterruptedException {
+    return Stream.of(clients.values().iterator().next().ask("statements").split(" ", -1))
+        .map(Statement::parse)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    killAll();
+    processes.close();
+    network.close();
+  }
+}
