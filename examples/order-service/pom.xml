@@ -13,7 +13,6 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.deploy.skip>true</maven.deploy.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <port>8080</port>
   </properties>
 
   <dependencyManagement>
@@ -117,6 +116,24 @@
         <defaultGoal>verify</defaultGoal>
         <plugins>
           <plugin>
+            <!-- further nodes start from these jars, without another build -->
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.11.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                  <overWriteSnapshots>true</overWriteSnapshots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <version>3.6.4</version>
@@ -128,7 +145,7 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
-                  <commandlineArgs>-Dshop.port=${port} -cp %classpath com.example.shop.Main</commandlineArgs>
+                  <commandlineArgs>-cp target/classes${path.separator}target/lib/* com.example.shop.Main</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
