@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -34,6 +35,7 @@ class ArchitectureTest {
           "java.lang..",
           "java.util",
           "java.util.function",
+          "java.util.regex",
           "java.util.stream",
           "org.jspecify..")
       .because(
@@ -104,7 +106,6 @@ class ArchitectureTest {
   @ArchTest
   static void each_package_uses_only_the_listed_packages(JavaClasses classes) {
     Map<String, String> uses = new LinkedHashMap<>();
-    uses.put("ledger", "codec state state.mapping state.tree stub");
     uses.put("problem", ""); // every package may report problems
     uses.put("text", ""); // and parse text
 
@@ -116,6 +117,7 @@ class ArchitectureTest {
     uses.put("state.tree", "");
     uses.put("state.mapping", "codec state.tree");
     uses.put("state", "codec state.mapping state.tree stub");
+    uses.put("ledger", "codec state state.mapping state.tree stub");
     uses.put("tls", "");
     uses.put("peer", "core tls");
     uses.put("jdbc", "");
@@ -150,13 +152,17 @@ class ArchitectureTest {
     uses.put("rollout", "bean core operation placement registry state");
     uses.put(
         "operator",
-        "bean call child codec commit core directory hosting metrics peer registry segment state store stub");
+        "bean call child codec commit core directory hosting ledger metrics peer registry segment state store stub");
     uses.put(
         "node",
         "backup bean call child cluster codec core directory event executor group hosting lock log memory metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
     uses.put(
-        "admin", "admin.cli admin.http backup bean child event lock metrics operator options tls");
-    uses.forEach((user, others) -> keepsTo(user, others).check(classes));
+        "admin",
+        "admin.cli admin.http backup bean child event ledger lock metrics operator options tls");
+    CompositeArchRule.of(uses.entrySet().stream()
+            .map(use -> keepsTo(use.getKey(), use.getValue()))
+            .toList())
+        .check(classes);
   }
 
   private static ArchRule keepsTo(String user, String others) {

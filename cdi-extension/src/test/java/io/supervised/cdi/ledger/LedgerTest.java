@@ -15,12 +15,12 @@ import io.supervised.OutboxFullException;
 import io.supervised.OverloadedException;
 import io.supervised.Reminder;
 import io.supervised.cdi.Application;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.TestPorts;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
-import io.supervised.engine.child.TestDeliveries;
 import io.supervised.engine.ledger.PendingDelivery;
 import java.io.IOException;
 import java.net.URI;
@@ -81,8 +81,9 @@ class LedgerTest {
   }
 
   private static void setClock(Duration ahead) {
-    wallet("clock").balance();
-    TestDeliveries.of(probe("clock").activation).useClock(Clock.offset(Clock.systemUTC(), ahead));
+    DeliveryControl.probe(app.supervisor())
+        .orElseThrow()
+        .useClock(Clock.offset(Clock.systemUTC(), ahead));
   }
 
   private static void reject() {
