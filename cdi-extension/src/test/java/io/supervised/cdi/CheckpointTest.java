@@ -39,11 +39,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed call, a pending stage and a state that cannot be serialized cost. */
+@Tag("proves:rollback")
 class CheckpointTest {
   private static final int PORT = TestPorts.draw();
   private static final AtomicInteger SNAPSHOTS = new AtomicInteger();

@@ -28,11 +28,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kept state follows the outcome of Narayana's transactions. The TCK repeats this in servers. */
+@Tag("proves:rollback")
 class TransactionsTest {
   private static final TransactionManager MANAGER =
       com.arjuna.ats.jta.TransactionManager.transactionManager();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Real nodes that join, leave and change their lists, while counters keep their state. */
 @Tag("nodes")
+@Tag("proves:elastic")
 class ElasticMembershipTest {
 
   private static final String CLUSTER = "elastic-test";

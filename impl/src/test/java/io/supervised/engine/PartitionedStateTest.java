@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With one replica, the failure of any node takes all copies of some segments. */
 @Tag("nodes")
+@Tag("proves:replicas")
 class PartitionedStateTest {
 
   private static final List<String> NAMES =

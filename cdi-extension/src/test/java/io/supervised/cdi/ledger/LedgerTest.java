@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reminders, idempotency keys and reliable messages in a container. The model test combines them with changes of the cluster. */
 @Tag("nodes")
+@Tag("proves:reliability")
 class LedgerTest {
   private static final int PORT = TestPorts.draw();
   private static final String TOKEN = "a-token-for-this-test";

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares a cluster with a plain map under seeded random operations. {@code -Dmodel.minutes=10} continues with further seeds, from
  * {@code -Dmodel.seed}.
  */
+@Tag("proves:rollback")
+@Tag("proves:reliability")
 class StateModelTest {
   private static final long FIRST_SEED = Long.getLong("model.seed", 1);
   private static final Duration DURATION = Duration.ofMinutes(Long.getLong("model.minutes", 0));

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A small {@link ScaleOutRun}, in which the founding node leaves. */
 @Tag("processes")
+@Tag("proves:elastic")
 class ScaleOutTest {
 
   @Test

@@ -2,8 +2,10 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("proves:replicas")
 class ReplicaSimulationTest {
 
   @Test

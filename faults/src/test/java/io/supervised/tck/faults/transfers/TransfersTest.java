@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("proves:reliability")
 class TransfersTest {
 
   private static final int TRANSFERS = 20;
