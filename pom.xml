@@ -425,6 +425,9 @@
     <!-- mvn verify -P all: every test, in the first servers too -->
     <profile>
       <id>all</id>
+      <modules>
+        <module>examples/order-service</module>
+      </modules>
       <properties>
         <excludedGroups />
         <simulation.percent>100</simulation.percent>
@@ -547,6 +550,21 @@
         <spotless.check.skip>true</spotless.check.skip>
         <japicmp.skip>true</japicmp.skip>
         <folder />
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+      </build>
+    </profile>
+    <!-- mvn -q -P order-service -pl examples/order-service -am: builds what it needs and runs the order service -->
+    <profile>
+      <id>order-service</id>
+      <modules>
+        <module>examples/order-service</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <japicmp.skip>true</japicmp.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>

@@ -42,7 +42,7 @@ public final class ColdStartMeasurement {
       archived.add(run("-XX:SharedArchiveFile=" + archive));
     }
     System.out.printf(
-        "first answer after %d ms; with an archive of the classes after %d ms%n",
+        "first answer after %d ms; with a CDS archive after %d ms%n",
         median(usual), median(archived));
   }
 

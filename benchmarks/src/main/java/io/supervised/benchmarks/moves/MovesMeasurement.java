@@ -91,7 +91,7 @@ public final class MovesMeasurement {
     fleet.awaitBalance();
     Seen seen = fleet.seen();
     System.out.printf(
-        "%s, %.0f ms: balanced after %.0f ms more, moved %d of at least %d, longest silence %.0f ms, longest stall of a thread %.0f ms, longest call %.0f ms, %d calls%n",
+        "%s, %.0f ms: balanced after %.0f ms more, moved %d of at least %d, longest downtime %.0f ms, longest stall of a thread %.0f ms, longest call %.0f ms, %d calls%n",
         what,
         (since - begin) / 1e6,
         (seen.last() - since) / 1e6,

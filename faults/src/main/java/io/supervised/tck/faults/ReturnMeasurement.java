@@ -87,7 +87,7 @@ public final class ReturnMeasurement {
 
   private boolean tell(Measurement measured) {
     Returns returns = Returns.in(measured.history());
-    out.printf("%-30s %s%n", "after a cut of", Distribution.header());
+    out.printf("%-30s %s%n", "after a partition of", Distribution.header());
     for (int length : new TreeSet<>(lengths)) {
       out.printf("%-30s %s%n", length + " ms: a lease", at(length, returns.leased()));
       out.printf("%-30s %s%n", length + " ms: all answers", at(length, returns.answered()));

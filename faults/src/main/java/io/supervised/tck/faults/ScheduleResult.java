@@ -40,7 +40,7 @@ record ScheduleResult(
     return String.format(
         Locale.ROOT,
         "seed %-6d %s  %d faults, %d nodes  %.1f s  %d activations  %d effects  at rest after %d ms"
-            + "  longest silence %s  %d late  %d doubles seen  %d lost  %s  %d violations",
+            + "  longest downtime %s  %d late  %d doubles seen  %d lost  %s  %d violations",
         schedule.seed(),
         isGreen() ? "green" : "RED  ",
         schedule.faults().size(),

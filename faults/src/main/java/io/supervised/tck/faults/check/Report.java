@@ -70,7 +70,7 @@ public record Report(
     StringBuilder text = new StringBuilder();
     text.append(counts).append('\n').append(calls).append('\n');
     longestSilence()
-        .ifPresent(silence -> text.append("longest silence: ").append(silence).append('\n'));
+        .ifPresent(silence -> text.append("longest downtime: ").append(silence).append('\n'));
     text.append("at rest after ").append(convergence.toMillis()).append(" ms\n");
     growths.forEach(growth -> text.append(growth).append('\n'));
     violations.stream().limit(shown).forEach(violation -> text.append(violation).append('\n'));
