@@ -114,7 +114,10 @@ public final class AppProcess {
 
   /** Sends SIGKILL and waits for the exit. */
   public void kill() {
-    process.destroyForcibly().onExit().join();
+    // onExit waits by process id, which another process may have taken since this one has ended.
+    if (process.isAlive()) {
+      process.destroyForcibly().onExit().join();
+    }
   }
 
   private IllegalStateException failure(String fact) {
