@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One operation of a sequence. Every step is valid in every state, so any of them can be removed when a failure is shrunk.
@@ -71,16 +72,40 @@ record Step(Operation operation, String child, int value) {
     List<Step> steps = new ArrayList<>();
     for (Operation phaseEnd : onCluster) {
       for (int i = 0; i < STEPS_PER_PHASE; i++) {
-        steps.add(new Step(
-            onChildren.get(random.nextInt(onChildren.size())),
-            "c" + random.nextInt(CHILDREN),
-            random.nextInt(1_000)));
+        steps.add(draw(random, onChildren, random.nextInt(CHILDREN)));
       }
+      steps.addAll(crashAfterCall(random));
       steps.add(new Step(phaseEnd, "", random.nextInt(1_000)));
+      if (phaseEnd == Operation.PASSIVATE) {
+        steps.addAll(startsAndForeignCalls(random));
+      }
     }
     IntStream.range(0, CHILDREN)
         .forEach(child -> steps.add(new Step(Operation.READ, "c" + child, child)));
     return steps;
+  }
+
+  /** Most operations replicate the state, so random steps rarely crash a child that has unreplicated changes. */
+  private static List<Step> crashAfterCall(Random random) {
+    return random
+        .ints(CHILDREN / 2, 0, CHILDREN)
+        .boxed()
+        .flatMap(child -> Stream.of(Operation.CALL, Operation.THROW, Operation.READ)
+            .map(operation -> draw(random, List.of(operation), child)))
+        .toList();
+  }
+
+  /** Most operations activate a child, so random steps rarely apply these to a passivated one. */
+  private static List<Step> startsAndForeignCalls(Random random) {
+    List<Operation> choices =
+        List.of(Operation.START, Operation.START_OTHER_SPEC, Operation.OTHER_BEAN);
+    return IntStream.range(0, CHILDREN)
+        .mapToObj(child -> draw(random, choices, child))
+        .toList();
+  }
+
+  private static Step draw(Random random, List<Operation> choices, int child) {
+    return new Step(choices.get(random.nextInt(choices.size())), "c" + child, random.nextInt(1_000));
   }
 
   @Override
