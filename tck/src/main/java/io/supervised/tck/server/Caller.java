@@ -34,7 +34,7 @@ final class Caller implements AutoCloseable {
 
   private void run() {
     while (!ended && failures.size() < MOST_FAILURES) {
-      questions.forEach(this::call);
+      questions.stream().takeWhile(next -> !ended).forEach(this::call);
     }
   }
 

@@ -14,8 +14,12 @@ import java.time.Duration;
 /** Asks the applications of a node by HTTP. */
 final class Questions {
 
-  private final HttpClient client =
-      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(30)).build();
+  /** Concurrent responses on one HTTP/2 connection can block Open Liberty's write queue for ever. */
+  private final HttpClient client = HttpClient.newBuilder()
+      .version(HttpClient.Version.HTTP_1_1)
+      .connectTimeout(Duration.ofSeconds(30))
+      .build();
+
   private final int port;
 
   Questions(int port) {
