@@ -38,8 +38,15 @@ final class RegistryCatchUp {
         return false;
       }
       somebodyKnows |= knows(state, epoch, id);
+      somebodyKnows |= holdsSegment(state, id); // against non-voters that never catch up
     }
     return somebodyKnows || areAllGone(state, epoch);
+  }
+
+  /** Only voters receive the renewals in which members say that they are informed. The others infer it from the leader's table. */
+  private static boolean holdsSegment(State state, NodeId member) {
+    Routes routes = state.routes();
+    return routes.versionIn(state.base()) > 0 && routes.holders().contains(member);
   }
 
   /** Whether nobody is left who could know more than the members do. */

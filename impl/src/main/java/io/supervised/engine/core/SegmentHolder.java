@@ -146,7 +146,7 @@ final class SegmentHolder {
   static Step told(State state, NodeId from, Table table) {
     Routes told = new Routes(table.epoch(), table.version(), table.holders());
     return follows(state, from, table.epoch()) && told.isNewerThan(state.routes())
-        ? Step.of(state.with(told))
+        ? Step.of(RegistryCatchUp.lookUp(state.with(told)))
         : Step.of(state);
   }
 

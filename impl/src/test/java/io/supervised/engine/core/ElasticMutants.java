@@ -24,6 +24,7 @@ final class ElasticMutants {
       never("leases from vacant hosts", "S2 S4").foundBy(UNLISTED),
       never("unlisted founders", "S2 S4 L1").foundBy(UNLISTED),
       never("forgetting unlisted nodes", "S1 S3").foundBy(SURVIVORS),
+      without("non-voters that never catch up", "L1").foundBy(UNLISTED),
       // ---- list changes
       always("leases without the next list", "S2 S4").foundBy(RELISTING),
       never("forgotten list changes", "S2 S4").foundBy(RELISTING),

@@ -57,7 +57,9 @@ class ProtocolSimulationTest {
         // a node that was left out before it knew that it was in came again, and stayed a ghost
         Plan.of(1355143L, Family.REGISTRY).keeping(2),
         // the only one that knew everything left before the newcomer had heard of any of it
-        Plan.of(2610926L, Family.REGISTRY));
+        Plan.of(2610926L, Family.REGISTRY),
+        // the epoch listed no informed member, and a non-voter never learned of one
+        Plan.of(47029L, Family.UNLISTED));
   }
 
   @ParameterizedTest
