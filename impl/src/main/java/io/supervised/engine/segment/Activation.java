@@ -376,6 +376,13 @@ final class Activation {
     }
   }
 
+  /** Ends the backoff without a restart, so that no call waits for an instance of the former bean. */
+  void cancelRestart() {
+    if (phase == Phase.PAUSED) {
+      rest();
+    }
+  }
+
   /** If it is paused, there is nothing to wait for any longer. */
   void endPause() {
     if (phase == Phase.PAUSED) {

@@ -273,7 +273,7 @@ final class ChildController {
     boolean due = open && isWanted() && !fresh && !record.isGivenUp();
     boolean may = due && context.suits(spec());
     if (!may || group.isGivenUp()) {
-      activation.endPause();
+      activation.cancelRestart();
     }
     if (activation.isIdle() && may && group.mayBegin()) {
       activation.begin();

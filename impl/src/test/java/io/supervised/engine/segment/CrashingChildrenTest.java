@@ -38,6 +38,17 @@ class CrashingChildrenTest {
   }
 
   @Test
+  void calls_stop_waiting_for_a_restart_when_the_child_is_terminated() {
+    Room crashed = Room.started("x");
+    crashed.exits("x", Exit.CRASHED_BY_CALL);
+    assertThat(crashed.released).isEmpty();
+
+    var unused = new SegmentRegistrar(crashed.segment).terminate("x", new UUID(0, 2), true);
+
+    assertThat(crashed.released).containsExactly("x");
+  }
+
+  @Test
   void a_crash_is_told_with_its_cause_and_when_the_child_starts_again() {
     Room room = Room.started("x");
     room.exits("x", Exit.CRASHED);

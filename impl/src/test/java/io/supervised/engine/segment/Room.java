@@ -41,6 +41,10 @@ public final class Room implements SegmentContext {
   private static final ClusterNode HERE = new ClusterNode("here", new UUID(0, 1));
 
   final List<String> diary = new ArrayList<>();
+
+  /** The children whose waiting calls were released. */
+  final List<String> released = new ArrayList<>();
+
   final Map<String, ChildEntry> registry = new LinkedHashMap<>();
   final Map<String, ChildEntry> writes = new LinkedHashMap<>();
   final Set<String> again = new HashSet<>();
@@ -279,7 +283,7 @@ public final class Room implements SegmentContext {
 
   @Override
   public void rests(String child) {
-    // it has no calls
+    released.add(child);
   }
 
   @Override
