@@ -105,7 +105,8 @@ record Step(Operation operation, String child, int value) {
   }
 
   private static Step draw(Random random, List<Operation> choices, int child) {
-    return new Step(choices.get(random.nextInt(choices.size())), "c" + child, random.nextInt(1_000));
+    return new Step(
+        choices.get(random.nextInt(choices.size())), "c" + child, random.nextInt(1_000));
   }
 
   @Override
