@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.infinispan.Cache;
@@ -24,6 +27,7 @@ import org.infinispan.distribution.ch.impl.ConsistentHashFactory;
 import org.infinispan.distribution.ch.impl.ReplicatedConsistentHashFactory;
 import org.infinispan.distribution.ch.impl.TopologyAwareConsistentHashFactory;
 import org.infinispan.factories.GlobalComponentRegistry;
+import org.infinispan.factories.KnownComponentNames;
 import org.infinispan.manager.DefaultCacheManager;
 import org.infinispan.partitionhandling.PartitionHandling;
 import org.infinispan.remoting.transport.Address;
@@ -62,6 +66,14 @@ final class Caches {
     if (!(transport instanceof JGroupsTransport jgroups) || jgroups.getChannel() != channel) {
       throw ClusterLog.LOG.foreignChannel(String.valueOf(transport));
     }
+    keepTimeoutThreadAsleep();
+  }
+
+  /** Each write schedules a timeout, which wakes the scheduler's thread unless another task is due earlier. */
+  private void keepTimeoutThreadAsleep() {
+    Future<?> unused = GlobalComponentRegistry.of(manager)
+        .getComponent(ScheduledExecutorService.class, KnownComponentNames.TIMEOUT_SCHEDULE_EXECUTOR)
+        .scheduleWithFixedDelay(() -> {}, 0, ANSWER_MILLIS / 2, TimeUnit.MILLISECONDS);
   }
 
   Cache<String, byte[]> start() {

@@ -50,7 +50,7 @@ final class ReplicatingStateWriter implements StateWriter {
     }
     states.seen(activation, state);
     Version unchangedSince = restoredVersion;
-    return host.ask(
+    return host.askDirectly(
         segment,
         WriteOutcome.LEASE_LOST,
         holder -> holder.writeState(activation.child(), activation.token(), state, unchangedSince));

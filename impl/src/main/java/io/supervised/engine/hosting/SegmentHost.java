@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -334,19 +335,40 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Does something with a segment, if this node has it, on the thread of the segments. */
   void onHosted(int number, Consumer<HostedSegment> change) {
-    threads.execute(() -> {
-      HostedSegment present = segments.get(number);
-      if (present != null) {
-        change.accept(present);
-      }
-    });
+    threads.execute(() -> ifHosted(number, change));
+  }
+
+  /** As {@link #onHosted}, through {@link SegmentThreads#dispatch}. */
+  void onHostedDirectly(int number, Consumer<HostedSegment> change) {
+    threads.dispatch(() -> ifHosted(number, change));
+  }
+
+  private void ifHosted(int number, Consumer<HostedSegment> change) {
+    HostedSegment present = segments.get(number);
+    if (present != null) {
+      change.accept(present);
+    }
   }
 
   /** Asks a segment on the thread of the segments; completes with {@code absent} if this node does not have it, or the question fails. */
   <T> CompletableFuture<T> ask(
       int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
+    return ask(threads::execute, number, absent, question);
+  }
+
+  /** As {@link #ask}, through {@link SegmentThreads#dispatch}. */
+  <T> CompletableFuture<T> askDirectly(
+      int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
+    return ask(threads::dispatch, number, absent, question);
+  }
+
+  private <T> CompletableFuture<T> ask(
+      Predicate<Runnable> submit,
+      int number,
+      T absent,
+      Function<SegmentSupervisor, CompletionStage<T>> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    boolean asked = threads.execute(() -> {
+    boolean asked = submit.test(() -> {
       try {
         SegmentSupervisor present = find(number);
         if (present == null) {

@@ -2,6 +2,7 @@ package io.supervised.engine.hosting;
 
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.thread.DaemonThreads;
+import io.supervised.engine.thread.SerialExecutor;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 public final class SegmentThreads implements AutoCloseable {
 
   private final ThreadPoolExecutor deciding;
+  private final SerialExecutor decisions;
   private final ThreadPoolExecutor reading;
   private final Executor replying;
   private final Executor comparing;
@@ -36,6 +38,7 @@ public final class SegmentThreads implements AutoCloseable {
   public SegmentThreads(
       String prefix, Executor replying, Executor comparing, BiConsumer<Long, Runnable> timer) {
     this.deciding = single(prefix + "segments");
+    this.decisions = new SerialExecutor(deciding);
     this.reading = single(prefix + "reader");
     this.replying = replying;
     this.comparing = comparing;
@@ -61,8 +64,17 @@ public final class SegmentThreads implements AutoCloseable {
 
   /** Runs a task after those before it; false if it never will, since the node has ended. */
   boolean execute(Runnable task) {
+    return submit(decisions::execute, task);
+  }
+
+  /** As {@link #execute}, but the caller may run the task itself, under the conditions of {@link SerialExecutor#dispatch}. */
+  boolean dispatch(Runnable task) {
+    return submit(decisions::dispatch, task);
+  }
+
+  private static boolean submit(Executor executor, Runnable task) {
     try {
-      deciding.execute(() -> {
+      executor.execute(() -> {
         try {
           task.run();
         } catch (RuntimeException | Error failed) {

@@ -12,13 +12,12 @@ record SegmentWrites(SegmentHost host) implements WriteListener {
   @Override
   public void written(String key, Version version, GridView before, GridView after) {
     String child = RegistryKey.name(RegistryKey.childOf(key));
-    host.onHosted(host.reader().segmentOfKey(key), segment -> {
-      if (RegistryKey.isState(key)) {
-        segment.stateWritten(child, version, before, after);
-      } else {
-        segment.written(child, version, before, after);
-      }
-    });
+    int number = host.reader().segmentOfKey(key);
+    if (RegistryKey.isState(key)) { // a caller waits for it
+      host.onHostedDirectly(number, segment -> segment.stateWritten(child, version, before, after));
+    } else {
+      host.onHosted(number, segment -> segment.written(child, version, before, after));
+    }
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** Creates the platform threads of a node. */
+/** Creates the platform threads of a node, and serializes tasks on one of them. */
 @NullMarked
 package io.supervised.engine.thread;
 

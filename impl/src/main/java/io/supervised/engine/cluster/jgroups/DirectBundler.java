@@ -26,7 +26,9 @@ public final class DirectBundler extends TransferQueueBundler {
   }
 
   private boolean isSentAlone(Message message) throws Exception {
-    if (!running || message.getDest() == null || !queue.isEmpty() || !sending.tryLock()) {
+    // the data grid's writes are unordered; views and other ordered multicasts keep their thread
+    boolean orderedMulticast = message.getDest() == null && !message.isFlagSet(Message.Flag.OOB);
+    if (!running || orderedMulticast || !queue.isEmpty() || !sending.tryLock()) {
       return false;
     }
     try {
