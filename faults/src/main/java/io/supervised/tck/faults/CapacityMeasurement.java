@@ -75,6 +75,8 @@ public final class CapacityMeasurement {
   private boolean run() throws IOException, InterruptedException {
     start();
     fill(1);
+    // otherwise the JIT compilers would slow down the first measurement, and flatter the ratio
+    cluster.oldest().ask("verify", 0, filled / 2, 1, 1, inFlight);
     long small = activationMicros();
     for (int part = 2; part <= PARTS; part++) {
       fill(part);

@@ -2,6 +2,8 @@ package io.supervised.tck.faults;
 
 import io.supervised.tck.faults.app.AppProcess;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,18 +13,19 @@ import java.util.stream.Stream;
  * Grows a partitioned cluster without a store, and measures the heap per node and the CPU time per durable write at each size.
  *
  * <p>All nodes write, each to its own share of the names, wherever those children run. The CPU time is that of all processes, including callers,
- * heartbeats and garbage collection.
+ * heartbeats and garbage collection. The traffic is that of the loopback interface of Linux, which nothing else should use meanwhile.
  */
 public final class WriteCostMeasurement {
 
   private static final String HELP = """
-      WriteCostMeasurement: heap per node and CPU time per write
+      WriteCostMeasurement: heap per node, and CPU time and traffic per write
         --sizes=3,6,10    ascending, from 3
         --children=10000  active, with 1 kB each
         --rounds=3        measured after two for warm-up; a round writes each child once
         --in-flight=60    calls in the whole cluster""";
 
   private static final int WARM_UP_ROUNDS = 2;
+  private static final Path LOOPBACK_BYTES = Path.of("/sys/class/net/lo/statistics/tx_bytes");
 
   private final ScaleCluster cluster;
   private final int children;
@@ -69,19 +72,27 @@ public final class WriteCostMeasurement {
     }
   }
 
-  private void measureSize() throws InterruptedException {
+  private void measureSize() throws IOException, InterruptedException {
     List<Long> micros = new ArrayList<>();
+    List<Long> bytes = new ArrayList<>();
     for (int round = 0; round < WARM_UP_ROUNDS + rounds; round++) {
       long before = cluster.cpuMicros();
+      long sent = loopbackBytes();
       version++;
       callEachChild("write");
       micros.add((cluster.cpuMicros() - before) / children);
+      bytes.add((loopbackBytes() - sent) / children);
     }
     callEachChild("verify");
     ScaleCluster.expect("active children", children, cluster.sum("active"));
     cluster.print(cluster.nodes().size() + " nodes: CPU time per write "
         + micros.subList(WARM_UP_ROUNDS, micros.size()) + " us, heap " + cluster.heapMegabytes()
         + " MB");
+    cluster.print("traffic per write " + bytes.subList(WARM_UP_ROUNDS, bytes.size()) + " bytes");
+  }
+
+  private static long loopbackBytes() throws IOException {
+    return Long.parseLong(Files.readString(LOOPBACK_BYTES).strip());
   }
 
   private void callEachChild(String command) throws InterruptedException {
