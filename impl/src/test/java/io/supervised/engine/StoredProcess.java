@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
@@ -44,6 +45,7 @@ final class StoredProcess {
 
   private static final String CLUSTER = "all-killed-test";
   private static final int SEGMENTS = 64;
+  private static final Duration BACKOFF = Duration.ofMillis(20);
 
   /** They wait for each other, since the one that was killed last may have answered alone. */
   private static final OwnershipOptions OWNERSHIP = new OwnershipOptions(
@@ -82,7 +84,7 @@ final class StoredProcess {
       } catch (StoreUnavailableException refused) {
         Files.writeString(Path.of(arguments[3] + ".refused-" + number), name);
       } catch (SupervisedException notNow) {
-        // others start or end at the moment
+        LockSupport.parkNanos(BACKOFF.toNanos()); // leaves the CPU to the nodes that are starting
       }
     }
   }

@@ -2,9 +2,11 @@ package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** Asks a node the same questions, one after the other and again and again, until it is closed. */
 final class Caller implements AutoCloseable {
@@ -18,6 +20,9 @@ final class Caller implements AutoCloseable {
   record Question(String path, String expected) {}
 
   private static final int MOST_FAILURES = 100;
+
+  /** Without it, the callers take the CPU from the server that is starting. */
+  private static final Duration THINK_TIME = Duration.ofMillis(5);
 
   private final ServerNode node;
   private final List<Question> questions;
@@ -48,6 +53,7 @@ final class Caller implements AutoCloseable {
       failures.add(String.valueOf(failed.getMessage()));
     }
     calls.incrementAndGet();
+    LockSupport.parkNanos(THINK_TIME.toNanos());
   }
 
   /** Returns when each question has been asked once more, or one has failed. */
