@@ -28,7 +28,6 @@ class BalanceTest {
 
   private static final int MOST_NODES = 5;
   private static final int NAMES = 10_000;
-  private static final int EXPLAINED_NAMES = 2_500; // ten for each segment; explaining is slow
   private static final double MOST_OF_MEAN = 1.15;
 
   private final TestNodes nodes = new TestNodes("balance-test");
@@ -71,7 +70,7 @@ class BalanceTest {
   private boolean isSettled(ClusterSupervisor asked) {
     return asked.nodes().size() == members.size()
         && shares(asked).keySet().containsAll(asked.nodes())
-        && names().stream().limit(EXPLAINED_NAMES).allMatch(name -> belongs(asked, name));
+        && names().stream().allMatch(name -> belongs(asked, name));
   }
 
   private static boolean belongs(ClusterSupervisor asked, String name) {
