@@ -37,10 +37,14 @@ record Situation(
         && haveQuorum(group, late);
   }
 
-  /** Whether a node could be heard by any other one. */
+  /** Whether a node can exchange messages with any other one. A node that only sends gets no lease, and is rightly evicted. */
   boolean isThere(String node) {
     return running.contains(node)
-        && running.stream().anyMatch(other -> !other.equals(node) && carries(node, other));
+        && running.stream().anyMatch(other -> !other.equals(node) && areConnected(node, other));
+  }
+
+  private boolean areConnected(String one, String other) {
+    return carries(one, other) && carries(other, one);
   }
 
   private boolean carries(String from, String to) {
@@ -51,7 +55,16 @@ record Situation(
     Set<String> all = new HashSet<>(members);
     all.addAll(late);
     int votes = Math.min(WITNESSES, all.size());
+    Set<String> present = new HashSet<>(all);
+    present.retainAll(group);
     all.removeAll(group);
-    return 2 * all.size() < votes || (2 * all.size() == votes && dead.containsAll(all));
+    return 2 * all.size() < votes
+        || (2 * all.size() == votes
+            && all.stream().allMatch(node -> isProvablyDead(node, present)));
+  }
+
+  /** Only a refused connection proves a death, so a member must reach the host. */
+  private boolean isProvablyDead(String node, Set<String> observers) {
+    return dead.contains(node) && observers.stream().anyMatch(each -> areConnected(each, node));
   }
 }

@@ -24,6 +24,18 @@ class SilencesTest {
         .begin("b", "c", 2, to);
   }
 
+  /** Node d is evicted, and reachable again when a dies behind these cut links. */
+  private static Story afterDeathOfLastOtherMember(String cut) {
+    Story story = silent(7000, 11_000)
+        .told("b", 40, EventKind.NODEUP, "d/1")
+        .told("b", 5000, EventKind.NODEDOWN, "d/1")
+        .kill("a", 7000)
+        .driver(7000, EventKind.EXITED, "a#1", "137");
+    links(story, 4000, "d>a,d>b");
+    links(story, 7000, cut);
+    return story;
+  }
+
   private static Story links(Story story, int at, String cut) {
     return story.driver(at, EventKind.LINKS, "", cut);
   }
@@ -81,6 +93,12 @@ class SilencesTest {
     }
 
     @Test
+    void the_last_other_member_has_died_within_reach() {
+      assertThat(complains(afterDeathOfLastOtherMember("d>a,a>d")).nodes())
+          .containsExactly("b", "d");
+    }
+
+    @Test
     void a_process_stands_still_for_moments() {
       Story story = silent(5000, 9000);
       for (int at = 5000; at < 9000; at += 100) {
@@ -119,6 +137,23 @@ class SilencesTest {
           .told("a", 15_000, EventKind.NODEUP, "d/1");
       links(story, 4000, "d>a,d>b");
       links(story, 6000, "");
+      links(story, 7000, "a>b,a>d,b>a,d>a");
+      links(story, 14_000, "");
+      excuses(story);
+    }
+
+    @Test
+    void the_last_other_member_has_died_out_of_reach() {
+      excuses(afterDeathOfLastOtherMember("b>a,a>b"));
+    }
+
+    @Test
+    void the_last_members_have_lost_each_other_while_a_third_could_only_send() {
+      Story story = silent(7000, 15_000)
+          .told("a", 40, EventKind.NODEUP, "d/1")
+          .told("a", 5000, EventKind.NODEDOWN, "d/1")
+          .told("a", 15_000, EventKind.NODEUP, "d/1");
+      links(story, 4000, "a>d,b>d");
       links(story, 7000, "a>b,a>d,b>a,d>a");
       links(story, 14_000, "");
       excuses(story);
