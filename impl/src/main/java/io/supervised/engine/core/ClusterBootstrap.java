@@ -172,7 +172,7 @@ final class ClusterBootstrap {
         .indexOf(state.id());
   }
 
-  /** Whether a lease is beyond hope: too many witnesses are dead, or it has been missing for a long time. */
+  /** Whether a lease is beyond hope: too many witnesses are dead, too few hosts respond, or it has been missing for a long time. */
   static boolean isAdrift(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || state.lease().inForce()) {
@@ -183,6 +183,7 @@ final class ClusterBootstrap {
         witnesses.stream().filter(id -> !state.peers().isDead(id)).collect(Collectors.toSet());
     return 2 * living.size() < witnesses.size()
         || !HostLists.blockBootstrap(state, epoch, living)
+        || Exclusion.needsSilentMembers(state)
         || state.mono() - LeaseKeeper.missingSince(state) > state.timing().adriftAfter();
   }
 }

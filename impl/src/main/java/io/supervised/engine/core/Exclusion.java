@@ -1,7 +1,9 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.Ballot.Promised;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Whom a new epoch may leave out: who is proved dead, who has let go of everything, and who can have no lease any more
@@ -30,6 +32,42 @@ final class Exclusion {
     return true;
   }
 
+  /**
+   * Whether the ballot would evict members without which nobody can have a lease. Nothing could fail over, and their return would need a new
+   * bootstrap.
+   */
+  static boolean isFutile(State state, Ballot ballot) {
+    return needsOthers(state, id -> id.equals(state.id()) || !applies(state, ballot, id));
+  }
+
+  /** Whether this voter hears a majority of the voters, but too few hosts for a lease. */
+  static boolean needsSilentMembers(State state) {
+    long voters = state.witnesses().stream()
+        .filter(id -> !state.peers().isDead(id) && isResponsive(state, id))
+        .count();
+    return state.isWitness(state.id())
+        && 2 * voters > state.witnesses().size()
+        && needsOthers(state, id -> isResponsive(state, id));
+  }
+
+  /** Whether the living members occupy enough hosts for a lease, and the selected ones do not. */
+  private static boolean needsOthers(State state, Predicate<NodeId> selected) {
+    EpochRecord epoch = state.epoch();
+    if (epoch == null || state.setup().available()) {
+      return false;
+    }
+    List<NodeId> living = epoch.ids().stream()
+        .filter(id -> !state.peers().isDead(id) && !hasLeft(state, id))
+        .toList();
+    return HostLists.blockBootstrap(state, epoch, living)
+        && !HostLists.blockBootstrap(
+            state, epoch, living.stream().filter(selected).toList());
+  }
+
+  private static boolean isResponsive(State state, NodeId member) {
+    return member.equals(state.id()) || state.mono() < MembershipWatcher.silentSince(state, member);
+  }
+
   /** Whether the new epoch leaves this member of the base out. */
   static boolean applies(State state, Ballot ballot, NodeId member) {
     return state.peers().isDead(member)
@@ -49,7 +87,12 @@ final class Exclusion {
   private static boolean isBack(State state, Ballot ballot, NodeId suspect) {
     return state.isWitness(suspect)
         ? ballot.promises().containsKey(suspect)
-        : !MembershipWatcher.isSuspect(state, suspect);
+        : !MembershipWatcher.isSuspect(state, suspect) || sharesLapse(state, suspect);
+  }
+
+  /** A responsive member is not at fault for lacking a lease that this voter lacks too, and the next epoch may need it as a voter. */
+  private static boolean sharesLapse(State state, NodeId suspect) {
+    return !state.lease().inForce() && isResponsive(state, suspect);
   }
 
   private static boolean isOut(State state, Ballot ballot, NodeId member) {

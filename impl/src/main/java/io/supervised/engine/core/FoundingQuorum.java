@@ -41,7 +41,7 @@ final class FoundingQuorum {
     if (!ballot.collectsPromises()) {
       return true;
     }
-    if (state.isElastic() && awaitsSurvivors(state, ballot)) { // against forgetting unlisted nodes
+    if (state.isElastic() && awaitsKnownNodes(state, ballot)) { // against forgetting unlisted nodes
       return false;
     }
     if (state.setup().hosts().hasDatabase()) {
@@ -61,17 +61,22 @@ final class FoundingQuorum {
         && (nobodyElse
             || ages.getMin() > state.timing().granted()) // against clusters beside old leases
         && (covered
-            || ages.getMax()
-                > state.setup().hosts().patience()); // against forgetting what the silent know
+            || !awaitsSilentNodes(state, ballot)); // against forgetting what the silent know
+  }
+
+  /** Whether an unreachable node may have data that the voters lack, and the wait for it has not ended. */
+  private static boolean awaitsSilentNodes(State state, Ballot ballot) {
+    return ages(state, ballot).getMax() <= state.setup().hosts().patience()
+        && !Survivors.haveAllData(state, ballot.promises().keySet());
   }
 
   /** Whether a node that may have state has not voted. Unreachable nodes are awaited as long as listed hosts are. */
-  private static boolean awaitsSurvivors(State state, Ballot ballot) {
+  private static boolean awaitsKnownNodes(State state, Ballot ballot) {
     Set<NodeId> awaited = new HashSet<>();
     if (state.mono() - state.proposer().coveredSince() < 2 * state.timing().lease()) {
       awaited.addAll(candidates(state));
     }
-    if (ages(state, ballot).getMax() <= state.setup().hosts().patience()) {
+    if (awaitsSilentNodes(state, ballot)) {
       awaited.addAll(state.nodeTable().rows().keySet());
       for (Contact contact : state.peers().contacts().values()) {
         NodeId node = contact.node();

@@ -32,7 +32,7 @@ public record Member(
     return new ClusterNode(name, id.incarnation());
   }
 
-  Member reborn() {
-    return new Member(id.next(), name, address, data, settings, labels);
+  Member reborn(Set<String> nextLabels) {
+    return new Member(id.next(), name, address, data, settings, nextLabels);
   }
 }

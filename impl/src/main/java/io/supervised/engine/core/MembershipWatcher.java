@@ -167,8 +167,12 @@ final class MembershipWatcher {
     return !id.equals(state.id()) && state.mono() >= suspectSince(state, id);
   }
 
+  static long silentSince(State state, NodeId id) {
+    return state.peers().lastHeard(id) + state.timing().silentAfter();
+  }
+
   private static long suspectSince(State state, NodeId id) {
-    long silent = state.peers().lastHeard(id) + state.timing().silentAfter();
+    long silent = silentSince(state, id);
     Long lapsed = state.peers().lapsed().get(id);
     return lapsed == null ? silent : Math.min(silent, lapsed + state.timing().lease());
   }

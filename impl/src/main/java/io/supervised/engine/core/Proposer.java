@@ -88,7 +88,7 @@ final class Proposer {
     if (value != null) {
       return decide(state, value);
     }
-    if (!Exclusion.isSafe(state, ballot)) {
+    if (!Exclusion.isSafe(state, ballot) || Exclusion.isFutile(state, ballot)) {
       return Step.of(state);
     }
     EpochRecord proposed = ballot

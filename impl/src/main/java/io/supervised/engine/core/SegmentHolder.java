@@ -167,9 +167,11 @@ final class SegmentHolder {
 
   static Step opened(State state, int number, Token token) {
     Segment segment = state.holdings().opened(number, token);
-    return segment != null && segment.phase() == Phase.OPENING
-        ? tellOfOpen(put(state, number, segment.in(Phase.OPEN)), Set.of(number))
-        : Step.of(state);
+    if (segment == null || segment.phase() != Phase.OPENING) {
+      return Step.of(state);
+    }
+    State open = put(state, number, segment.in(Phase.OPEN));
+    return tellOfOpen(number == Holdings.LOCAL ? open : open.serving(), Set.of(number));
   }
 
   /** Tells the leader which of these segments, if it has granted them, are open. */

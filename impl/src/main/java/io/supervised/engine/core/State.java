@@ -40,6 +40,7 @@ public final class State {
   private GridView grid = GridView.NONE;
   private boolean informed;
   private boolean remembers;
+  private boolean served;
   private long storedRound;
   private Assignment assignment = Assignment.NONE;
   private Routes routes = Routes.NONE;
@@ -76,6 +77,7 @@ public final class State {
     grid = other.grid;
     informed = other.informed;
     remembers = other.remembers;
+    served = other.served;
     storedRound = other.storedRound;
     assignment = other.assignment;
     routes = other.routes;
@@ -401,6 +403,11 @@ public final class State {
     return copy(copy -> copy.grid = changed);
   }
 
+  /** This incarnation has opened a segment that it shares with the cluster. */
+  State serving() {
+    return served ? this : copy(copy -> copy.served = true);
+  }
+
   State becomingInformed() {
     return copy(copy -> copy.informed = true);
   }
@@ -463,7 +470,7 @@ public final class State {
 
   /** The next life: it knows the addresses it found, who seeks, the greatest round, and whether there is something to remember. */
   State reborn() {
-    State fresh = new State(setup, self.reborn(), now);
+    State fresh = new State(setup, Survivors.reborn(self, served), now);
     fresh.peers = Peers.NONE.found(peers.contacts(), peers.seekers());
     fresh.proposer = ProposerState.NONE.knowing(proposer.highestRound());
     fresh.holdings = holdings.leaving() ? Holdings.NONE.onTheWayOut() : Holdings.NONE;

@@ -25,6 +25,7 @@ final class DataGrid {
   private static final int NAMES = 6;
 
   private final World world;
+  private final int delay;
   private final int slowest;
   private final Map<SimulatedProcess, Replica> replicas = new HashMap<>();
   private final List<Acknowledged> acknowledged = new ArrayList<>();
@@ -37,10 +38,12 @@ final class DataGrid {
   /**
    * A grid.
    *
-   * @param slowest how long a new view takes at most, in milliseconds
+   * @param delay how long a new view takes at least, in milliseconds
+   * @param slowest how much longer it takes at most
    */
-  DataGrid(World world, int slowest) {
+  DataGrid(World world, int delay, int slowest) {
     this.world = world;
+    this.delay = delay;
     this.slowest = slowest;
     pace();
   }
@@ -179,8 +182,8 @@ final class DataGrid {
       boolean changed = group.stream().anyMatch(member -> !of(member).members.equals(group));
       if (changed) {
         long number = ++views;
-        group.forEach(member ->
-            world.after(world.random.nextInt(slowest), () -> install(member, number, group)));
+        group.forEach(member -> world.after(
+            delay + world.random.nextInt(slowest), () -> install(member, number, group)));
       }
     }
   }

@@ -5,6 +5,7 @@ import static io.supervised.engine.core.Mutant.instead;
 import static io.supervised.engine.core.Mutant.never;
 import static io.supervised.engine.core.Mutant.without;
 import static io.supervised.engine.core.Plan.Family.AVAILABLE;
+import static io.supervised.engine.core.Plan.Family.CASCADE;
 import static io.supervised.engine.core.Plan.Family.FOUNDING;
 import static io.supervised.engine.core.Plan.Family.JOINERS;
 import static io.supervised.engine.core.Plan.Family.PODS;
@@ -26,6 +27,8 @@ final class FoundingMutants {
       without("stale vacancies", "S2 S4").foundBy(FOUNDING),
       without("rounds of a former cluster", "S4"),
       without("forgetting what the silent know", "S1 S3").foundBy(REFOUNDING),
+      always("survivors that never caught up", "S1 S3").foundBy(CASCADE),
+      instead("too few survivors", "$1 > 0", "S1 S3").foundBy(CASCADE),
       always("forgetting what is on another disk", "S3 S4").foundBy(STORED),
       without("rounds that a disk tells of", "S3 S4").foundBy(STORED),
       without("beginning with nothing", "S1 S3").foundBy(REFOUNDING),

@@ -32,6 +32,7 @@ record Plan(
   int heal() {
     return switch (family) {
       case UNLISTED, RELISTING, DATABASE -> seed % 5 == 0 ? HEAL : 1_300;
+      case CASCADE -> 6_000;
       default -> HEAL;
     };
   }
@@ -113,7 +114,9 @@ record Plan(
     /** The cluster loses the database while a new node that cannot reach it tries to bootstrap. */
     CLAIMS,
     /** Nothing fails but the database. */
-    OUTAGE;
+    OUTAGE,
+    /** Hosts restart and minorities are cut off one after another, until only a new bootstrap restores the quorum. */
+    CASCADE;
 
     boolean hasElasticList() {
       return this == UNLISTED || this == SURVIVORS || this == RELISTING;

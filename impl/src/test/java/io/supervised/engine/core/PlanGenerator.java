@@ -56,6 +56,7 @@ final class PlanGenerator {
       case JOINERS -> joiners(seed, random);
       case FOUNDING -> founding(seed, random);
       case REFOUNDING -> refounding(seed, random);
+      case CASCADE -> CascadePlans.plan(seed, random);
       case STORED -> stored(seed, random);
       case UNLISTED, SURVIVORS, RELISTING, DATABASE, CLAIMS, OUTAGE ->
         ElasticPlans.plan(seed, family, random);

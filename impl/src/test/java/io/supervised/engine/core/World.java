@@ -38,7 +38,11 @@ final class World {
   private static final Set<Plan.Family> UNLIMITED =
       EnumSet.of(Plan.Family.REGISTRY, Plan.Family.FOUNDING, Plan.Family.REFOUNDING);
   private static final Set<Plan.Family> WITH_DATA = EnumSet.of(
-      Plan.Family.REGISTRY, Plan.Family.REFOUNDING, Plan.Family.STORED, Plan.Family.SURVIVORS);
+      Plan.Family.REGISTRY,
+      Plan.Family.REFOUNDING,
+      Plan.Family.STORED,
+      Plan.Family.SURVIVORS,
+      Plan.Family.CASCADE);
   private static final MoveLimits NO_LIMITS = new MoveLimits(SEGMENTS, 0, 0, 100);
 
   final Plan plan;
@@ -72,7 +76,7 @@ final class World {
     this.operator = new ListOperator(this);
     boolean elastic = plan.family().hasElasticList() || plan.family().hasDatabase();
     this.registry = WITH_DATA.contains(plan.family()) || (elastic && plan.seed() % 8 == 0)
-        ? new DataGrid(this, slowestView())
+        ? new DataGrid(this, CascadePlans.viewDelay(plan), slowestView())
         : null;
   }
 
@@ -98,6 +102,7 @@ final class World {
   boolean remembersAll() {
     return haveDisks()
         || plan.family() == Plan.Family.SURVIVORS
+        || plan.family() == Plan.Family.CASCADE
         || (plan.family() == Plan.Family.REFOUNDING && plan.seed() % 2 == 0);
   }
 
