@@ -1,10 +1,13 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.store.Store;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +35,8 @@ final class CacheMap implements ReplicatedMap {
   private final Optional<EvictingContainer> evicting;
   private final PartialWrites partial;
   private final BatchedWrites batched;
+  private final RemoteReads remote;
+  private final FormatGate formats;
   private volatile @Nullable Seen seen;
 
   /** A topology and who can be heard, and what it means to the core: it is looked at with each write, and seldom another one. */
@@ -42,13 +47,18 @@ final class CacheMap implements ReplicatedMap {
    *
    * @param replicated whether every member has every entry
    */
-  CacheMap(Cache<String, byte[]> cache, boolean replicated, Optional<Store> store) {
+  CacheMap(
+      Cache<String, byte[]> cache, boolean replicated, Optional<Store> store, FormatGate formats) {
+    this.formats = formats;
     this.store = store;
     this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
     this.replicated = replicated;
     this.partial = new PartialWrites(cache.getAdvancedCache());
     this.batched = new BatchedWrites(cache.getAdvancedCache());
+    this.remote = new RemoteReads(
+        () -> topology().getTopologyId(),
+        Duration.ofMillis(cache.getCacheConfiguration().clustering().remoteTimeout()));
   }
 
   /** The owner of the key compares. What it has is not always what this node has: a write can miss a copy while parts of a grid meet. */
@@ -89,7 +99,7 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public byte @Nullable [] get(String key) {
-    return cache.get(key);
+    return replicated ? cache.get(key) : remote.read(() -> cache.getAsync(key));
   }
 
   @Override
@@ -162,7 +172,7 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public SegmentListing list(int segment, boolean withEvicted) {
-    byte[] listing = evicts() ? cache.get(EvictingSegment.listingKey(segment, withEvicted)) : null;
+    byte[] listing = evicts() ? get(EvictingSegment.listingKey(segment, withEvicted)) : null;
     return listing == null
         ? ReplicatedMap.super.list(segment, withEvicted)
         : SegmentListing.fromBytes(listing);
@@ -185,12 +195,7 @@ final class CacheMap implements ReplicatedMap {
   @Override
   public boolean mayContain(String key) {
     try {
-      return !cache
-              .getAdvancedCache()
-              .getDistributionManager()
-              .getCacheTopology()
-              .isReadOwner(key)
-          || getHere(key) != null;
+      return !topology().isReadOwner(key) || getHere(key) != null;
     } catch (UncheckedIOException damaged) {
       return true;
     }
@@ -198,22 +203,47 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public boolean isTransferring() {
-    return cache.getAdvancedCache().getDistributionManager().getCacheTopology().getPendingCH()
-        != null;
+    return topology().getPendingCH() != null;
   }
 
   @Override
   public void forEachIn(int segment, BiConsumer<String, byte[]> action) {
-    AdvancedCache<String, byte[]> read =
-        replicated ? cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL) : fromOwners();
-    read(read.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment)), action);
+    if (replicated) {
+      readSegment(cache.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL), segment, action);
+    } else {
+      ownCopy(segment)
+          .ifPresentOrElse(
+              entries -> entries.forEach(action), () -> readSegment(fromOwners(), segment, action));
+    }
+  }
+
+  /** Saves a distributed stream. Empty unless this node owned the segment throughout, because a former owner discards its entries. */
+  private Optional<Map<String, byte[]>> ownCopy(int segment) {
+    LocalizedCacheTopology before = topology();
+    if (!before.isSegmentReadOwner(segment)) {
+      return Optional.empty();
+    }
+    Map<String, byte[]> entries = new HashMap<>();
+    readSegment(fromOwners().withFlags(Flag.CACHE_MODE_LOCAL), segment, entries::put);
+    checkRunning();
+    return before.getTopologyId() == topology().getTopologyId()
+        ? Optional.of(entries)
+        : Optional.empty();
+  }
+
+  private static void readSegment(
+      AdvancedCache<String, byte[]> source, int segment, BiConsumer<String, byte[]> action) {
+    read(source.cacheEntrySet().stream().filterKeySegments(IntSets.immutableSet(segment)), action);
+  }
+
+  private LocalizedCacheTopology topology() {
+    return cache.getAdvancedCache().getDistributionManager().getCacheTopology();
   }
 
   @Override
   @SuppressWarnings("ReferenceEquality") // cheap, and never says the same of two that differ
   public GridView view() {
-    LocalizedCacheTopology topology =
-        cache.getAdvancedCache().getDistributionManager().getCacheTopology();
+    LocalizedCacheTopology topology = topology();
     List<Address> heard = cache.getCacheManager().getMembers();
     Seen last = seen;
     if (last == null || last.topology() != topology || !last.heard().equals(heard)) {
@@ -225,6 +255,6 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public void observe(Observer observer) {
-    cache.addListener(new EntryListener(observer));
+    EntryListener.add(cache, observer, formats);
   }
 }

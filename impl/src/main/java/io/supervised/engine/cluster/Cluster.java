@@ -5,6 +5,7 @@ import io.supervised.engine.call.FrameChannel;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.ReplicaGuard;
@@ -173,10 +174,10 @@ public final class Cluster {
    *
    * @throws StartupException if the others keep it in another way
    */
-  public ReplicatedMap startData(ClusterEvents events) {
+  public ReplicatedMap startData(ClusterEvents events, FormatGate formats) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store());
+    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store(), formats);
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).goTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRows(cache, map, store));

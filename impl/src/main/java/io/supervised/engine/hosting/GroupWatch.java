@@ -7,7 +7,6 @@ import io.supervised.engine.group.GroupRoster;
 import io.supervised.engine.group.GroupTies;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.segment.SegmentLog;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,19 +46,18 @@ final class GroupWatch {
   /** Looks at all of them: where two parts of a grid meet, not all that changes is told of. To be called now and then. */
   void lookAtAll() {
     if (!isIdle()) {
-      threads.read(
-          this::read,
-          read -> membersChanged(),
-          failed -> SegmentLog.LOG.debug("nothing read of the children of groups", failed));
+      threads.poll(this, () -> {
+        read();
+        membersChanged();
+      });
     }
   }
 
   /** Reads what is known of all of them, which may take a while. */
-  boolean read() {
+  void read() {
     for (String child : roster.groups().children()) {
       registry.of(child).ifPresent(known -> heard(child, known));
     }
-    return !isIdle();
   }
 
   void heard(String child, ChildEntry entry) {

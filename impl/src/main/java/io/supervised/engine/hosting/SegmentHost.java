@@ -317,9 +317,9 @@ public final class SegmentHost implements AutoCloseable {
     maintenance.recovered(hashed);
   }
 
-  /** Reads what is kept under a key, if anything is. */
-  public void read(String key, Consumer<ChildEntry> known) {
-    reader.read(key, known);
+  /** Reads the entry of a key in the background, if there is one; to be called periodically. */
+  public void poll(String key, Consumer<ChildEntry> known) {
+    threads.poll(key, () -> registry.entry(key).ifPresent(known));
   }
 
   /** Null if this node does not have the segment. */

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -82,14 +81,6 @@ final class SegmentReader {
   }
 
   // ---- reading
-
-  /** Reads what is kept under a key, if anything is. */
-  void read(String key, Consumer<ChildEntry> known) {
-    threads.read(
-        () -> registry.entry(key),
-        entry -> entry.ifPresent(known),
-        failed -> SegmentLog.LOG.debugf(failed, "nothing read of %s", key));
-  }
 
   /** The entries of a segment by name, and how many evicted children are not among them. */
   record Names(Map<String, ChildEntry> entries, int omitted) {}

@@ -3,9 +3,11 @@ package io.supervised.engine.hosting;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.thread.DaemonThreads;
 import io.supervised.engine.thread.SerialExecutor;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,14 +18,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The one thread that decides about children, the one that reads for it and may have to wait, and those that reply for it. The first two
- * run from the beginning: what is decided must not fail for lack of a thread.
+ * The one thread that decides about children, the one that reads for it and may have to wait, the one that polls, and those that reply for
+ * it. The first three run from the beginning: what is decided must not fail for lack of a thread.
  */
 public final class SegmentThreads implements AutoCloseable {
 
   private final ThreadPoolExecutor deciding;
   private final SerialExecutor decisions;
   private final ThreadPoolExecutor reading;
+  private final ThreadPoolExecutor polling;
+  private final Set<Object> pendingPolls = ConcurrentHashMap.newKeySet();
   private final Executor replying;
   private final Executor comparing;
   private final BiConsumer<Long, Runnable> timer;
@@ -40,6 +44,7 @@ public final class SegmentThreads implements AutoCloseable {
     this.deciding = single(prefix + "segments");
     this.decisions = new SerialExecutor(deciding);
     this.reading = single(prefix + "reader");
+    this.polling = single(prefix + "poller");
     this.replying = replying;
     this.comparing = comparing;
     this.timer = timer;
@@ -109,10 +114,29 @@ public final class SegmentThreads implements AutoCloseable {
     }
   }
 
+  /**
+   * Runs a periodic read, unless the previous one of the same subject is unfinished. It may wait for an unreachable replica, so it neither
+   * accumulates nor delays the opening of segments.
+   */
+  void poll(Object subject, Runnable read) {
+    if (pendingPolls.add(subject)) {
+      submit(polling, () -> {
+        try {
+          read.run();
+        } catch (RuntimeException unreachable) {
+          SegmentLog.LOG.debugf(unreachable, "poll of %s failed", subject);
+        } finally {
+          pendingPolls.remove(subject);
+        }
+      });
+    }
+  }
+
   /** What was to be decided before still is, since others may wait for that. */
   @Override
   public void close() {
     reading.shutdownNow();
+    polling.shutdownNow();
     deciding.shutdown();
   }
 }

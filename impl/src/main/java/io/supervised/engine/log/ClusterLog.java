@@ -110,6 +110,12 @@ public interface ClusterLog extends BasicLogger {
   StartupException otherData(
       String cluster, int segments, String registry, int segmentsThere, String registryThere);
 
+  @Message(
+      id = 217,
+      value = "No replica has answered a read within %s. If this persists, check the network"
+          + " between the nodes")
+  String readTimedOut(Duration timeout);
+
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noFrames(String reason, @Cause Throwable cause);
 }

@@ -128,9 +128,10 @@ public interface OperationLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 68,
-      value = "The cluster restarted while this node was partitioned, and this node could not read"
-          + " the states that it held. They may be discarded without a @StateDiscarded event. To"
-          + " wait longer for a partitioned node, raise supervised.quorum.wait-for-silent")
+      value =
+          "The cluster continued or restarted while this node was partitioned, and this node could not read"
+              + " the states that it held. They may be discarded without a @StateDiscarded event. To"
+              + " wait longer for a partitioned node, raise supervised.quorum.wait-for-silent")
   void statesNotRemembered();
 
   @LogMessage(level = Logger.Level.WARN)

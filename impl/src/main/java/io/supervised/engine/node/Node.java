@@ -207,7 +207,7 @@ public final class Node {
 
   /** Which groups there are is read again and again, for no change of data is told of for sure where parts of a grid meet. */
   private void lookAtGroups() {
-    parts.segments.read(RegistryKey.GROUPS, this::groups);
+    parts.segments.poll(RegistryKey.GROUPS, this::groups);
   }
 
   private void lookAtBeans() {

@@ -95,7 +95,7 @@ final class RegistryStartup {
 
   private ReplicatedMap start() {
     try {
-      ReplicatedMap data = parts.open.cluster().startData(events);
+      ReplicatedMap data = parts.open.cluster().startData(events, parts.formats);
       parts.events.release(); // before a child can start, so that its node is heard of first
       parts.registry.open(data, parts.segments.writes());
       return data;

@@ -17,7 +17,7 @@ final class RestoreMonitor {
   void start(NodeWiring parts) {
     parts.watchTimer.every(
         INTERVAL,
-        () -> parts.segments.read(
+        () -> parts.segments.poll(
             RegistryKey.stateOf(RestoreMarker.NAME),
             marker -> problems = ClusterRestore.problems(parts.registry)));
   }

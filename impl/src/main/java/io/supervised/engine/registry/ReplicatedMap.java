@@ -109,7 +109,7 @@ public interface ReplicatedMap {
   /** Who has the map at the moment. */
   GridView view();
 
-  /** Tells of each entry that is written anywhere from now on. */
+  /** Reports each entry that is written anywhere from now on. May omit the states of children. */
   void observe(Observer observer);
 
   /** Hears of entries; on a thread of the data grid, so it only hands over. */

@@ -58,7 +58,7 @@ class CacheMapTest {
     String key = ownedElsewhere(here);
     here.put(key, LAST);
     here.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).put(key, FORMER);
-    CacheMap map = new CacheMap(here, true, Optional.empty());
+    CacheMap map = TestGrid.map(here);
     assertThat(map.get(key)).isEqualTo(FORMER);
     assertThat(replace(map, key, FORMER))
         .hasValueSatisfying(found -> assertThat(found).isEqualTo(LAST));
@@ -72,9 +72,7 @@ class CacheMapTest {
     byte[] next = changed(last);
     grids.get(0).cache().put("child", last);
     long before = sent();
-    assertThat(replace(
-            new CacheMap(grids.get(0).cache(), true, Optional.empty()), "child", last, next))
-        .isEmpty();
+    assertThat(replace(TestGrid.map(grids.get(0).cache()), "child", last, next)).isEmpty();
     assertThat(sent() - before).isBetween(1L, LARGE / 10L);
     assertThat(grids).allSatisfy(grid -> assertThat(here(grid).get("child")).isEqualTo(next));
   }
@@ -89,7 +87,7 @@ class CacheMapTest {
         .findFirst()
         .orElseThrow();
     here(backup).put("child", FORMER);
-    CacheMap map = new CacheMap(grids.get(0).cache(), true, Optional.empty());
+    CacheMap map = TestGrid.map(grids.get(0).cache());
     byte[] found = replace(map, "child", last, next).orElse(next);
     assertThat(found).as("written, but not everywhere").isEqualTo(next);
     assertThat(replace(map, "child", found, next)).isEmpty();
@@ -103,7 +101,7 @@ class CacheMapTest {
     Map<String, byte[]> next = new HashMap<>();
     names.forEach(name -> next.put(name, TestFrames.running(2)));
     grids.get(1).cache().put("child-7", TestFrames.running(3));
-    assertThat(new CacheMap(grids.get(0).cache(), true, Optional.empty()).writeTogether(next))
+    assertThat(TestGrid.map(grids.get(0).cache()).writeTogether(next))
         .hasSize(49)
         .doesNotContain("child-7");
     next.put("child-7", TestFrames.running(3));
@@ -119,10 +117,9 @@ class CacheMapTest {
       next.put("child-" + number, TestFrames.running(1));
     }
     Set<String> heard = ConcurrentHashMap.newKeySet();
-    new CacheMap(grids.get(1).cache(), true, Optional.empty())
-        .observe((key, entry) -> heard.add(key));
+    TestGrid.map(grids.get(1).cache()).observe((key, entry) -> heard.add(key));
     long before = messages();
-    new CacheMap(grids.get(0).cache(), true, Optional.empty()).writeTogether(next);
+    TestGrid.map(grids.get(0).cache()).writeTogether(next);
     assertThat(messages() - before).isLessThan(next.size() / 2);
     await().atMost(SOON).until(() -> heard.equals(next.keySet()));
   }

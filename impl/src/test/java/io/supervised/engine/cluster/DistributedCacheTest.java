@@ -39,8 +39,7 @@ class DistributedCacheTest implements PartitionedCache.Observer {
     List<String> keys =
         IntStream.range(0, 100).mapToObj(number -> "key-" + number).toList();
     keys.forEach(key -> first.cache().put(key, new byte[1]));
-    DistributedCache cache =
-        new DistributedCache(first.cache(), new CacheMap(first.cache(), false, Optional.empty()));
+    DistributedCache cache = new DistributedCache(first.cache(), TestGrid.map(first.cache()));
     cache.observe(this);
 
     UUID west = start("west").member().data();

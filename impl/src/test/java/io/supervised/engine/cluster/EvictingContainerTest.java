@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.infinispan.conflict.ConflictManagerFactory;
 import org.infinispan.context.Flag;
@@ -66,7 +65,7 @@ class EvictingContainerTest {
 
   private void assertEvictedEverywhere(List<String> keys, byte[] expected) {
     for (TestGrid grid : grids) {
-      CacheMap map = new CacheMap(grid.cache(), true, Optional.empty());
+      CacheMap map = TestGrid.map(grid.cache());
       assertThat(map.listAll(false, (key, entry) -> {})).isEqualTo(keys.size());
       keys.forEach(key -> assertThat(map.getHere(key)).as(key).isEqualTo(expected));
     }

@@ -25,6 +25,12 @@ class FunctionNamesTest {
         .isEqualTo("io/supervised/engine/cluster/BatchedWrites lambda$keepingTheNewer$a3ffade1$1");
   }
 
+  @Test
+  void of_the_listener_filter() throws Exception {
+    assertThat(name(EntryListener.withoutStates()))
+        .isEqualTo("io/supervised/engine/cluster/EntryListener lambda$withoutStates$523982e5$1");
+  }
+
   private static String name(Serializable function) throws Exception {
     Method form = function.getClass().getDeclaredMethod("writeReplace");
     form.setAccessible(true);

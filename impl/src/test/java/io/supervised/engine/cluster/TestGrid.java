@@ -6,6 +6,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
@@ -94,6 +96,11 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         new Address(place.host(), place.port()),
         data,
         new ClusterSettings(SEGMENTS, "replicated", 1, 3_000, "any", "none", "safe", "all"));
+  }
+
+  static CacheMap map(Cache<String, byte[]> cache) {
+    boolean replicated = !cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
+    return new CacheMap(cache, replicated, Optional.empty(), () -> FormatGate.CURRENT);
   }
 
   Member member() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,25 @@ class SegmentThreadsTest {
     });
     threads.execute(() -> diary.add("next"));
     await().atMost(SOON).untilAsserted(() -> assertThat(diary).containsExactly("next"));
+  }
+
+  @Test
+  void a_blocked_poll_neither_accumulates_nor_delays_reads() {
+    CompletableFuture<Void> replica = new CompletableFuture<>();
+    threads.poll("groups", replica::join);
+    threads.poll("groups", () -> diary.add("accumulated"));
+    threads.poll("restore", () -> diary.add("other poll"));
+    threads.read(() -> "segment", diary::add, failed -> diary.add("failed"));
+    await().atMost(SOON).untilAsserted(() -> assertThat(diary).containsExactly("segment"));
+
+    replica.completeExceptionally(new IllegalStateException("unreachable"));
+    await().atMost(SOON).until(() -> diary.contains("other poll"));
+    threads.poll("groups", () -> diary.add("next poll"));
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(diary).containsExactly("segment", "other poll", "next poll"));
   }
 
   @Test
