@@ -79,12 +79,17 @@ final class AssignmentPass {
         anyDrains |= state.isDraining(member.id());
       }
     }
-    if (informed.size() == state.members().size() && !anyDrains) {
+    if ((informed.size() == state.members().size() || catchUpTogether()) && !anyDrains) {
       return;
     }
     Destinations now = Destinations.of(state, informed);
     now.wanted().forEach(this::grantIfFree);
     now.lastResort().forEach(this::grantIfFree); // against segments for nobody
+  }
+
+  /** If no member began the epoch in sync, all catch up with the same view of the data grid. The first one must not get every segment. */
+  private boolean catchUpTogether() {
+    return epoch.ids().stream().noneMatch(epoch::isInformed);
   }
 
   private void grantIfFree(int segment, NodeId to) {

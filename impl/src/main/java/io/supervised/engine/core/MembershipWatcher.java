@@ -70,15 +70,40 @@ final class MembershipWatcher {
         .then(now -> now.standing() == State.Standing.MEMBER ? tick(now) : Step.of(now));
   }
 
-  /** Whether a node that was excluded is proved dead by now: by what was found at its address since. */
+  /**
+   * Whether a node that was excluded is proved dead by now: by what was found at its address since. A process that has only begun a new life
+   * still has its data, so it counts until that life is a member.
+   */
   static boolean isGone(State state, NodeId ghost, Address address) {
     Contact contact = state.peers().contacts().get(address);
+    NodeId found = contact == null ? null : contact.node();
+    if (found != null && found.succeeds(ghost)) { // against ghosts that live on
+      EpochRecord epoch = state.epoch();
+      return (epoch != null && epoch.has(found) && !state.peers().isDead(found))
+          || isGone(state, found, address);
+    }
     return state.peers().isDead(ghost)
         || DatabaseArbitration.isUnregistered(state, ghost)
         || address.equals(state.self().address())
         || (contact != null
             && !ghost.equals(contact.node())
             && contact.since().mono() >= state.witness().installedAt());
+  }
+
+  /**
+   * When a member of the next epoch counts as last heard. A voter remembers silence across epochs, or successive epochs of a leader that hears
+   * everybody would prolong a partial partition. Every member gets two renewal intervals to respond.
+   */
+  static long heardIn(State state, NodeId member) {
+    EpochRecord before = state.epoch();
+    boolean expected = before != null && before.has(member) && state.isWitness(state.id());
+    if (!expected) { // against forgotten silence
+      return state.mono();
+    }
+    Timing timing = state.timing();
+    return Math.max(
+        state.peers().lastHeard(member),
+        state.mono() - timing.silentAfter() + 2 * timing.renewEvery());
   }
 
   /** Begins a ballot if there is need of one, and it is this node's turn. */
@@ -109,7 +134,7 @@ final class MembershipWatcher {
 
   /**
    * Since when somebody waits whom this leader can take in. Who can't be yet, as a new life of a node whose former one is a
-   * member still, must not make one epoch after the other begin: each gives all its members the benefit of the doubt anew.
+   * member still, must not make one epoch after the other begin: each gives its members new time to respond.
    */
   private static long isAwaitedSince(State state, EpochRecord epoch) {
     if (!state.leads() || state.peers().seekers().isEmpty() || !canTakeIn(state, epoch)) {
@@ -210,10 +235,14 @@ final class MembershipWatcher {
         .toList();
   }
 
-  /** Whether a newcomer can be taken in at once: a ballot that waits for somebody would hold up everything else. */
+  /**
+   * Whether a newcomer can be taken in at once: a ballot that waits for somebody would hold up everything else. An admission would also abort
+   * the ballot with which another voter resolves a partial partition.
+   */
   private static boolean canTakeIn(State state, EpochRecord epoch) {
     long earliest = state.mono() - 2 * state.timing().renewEvery();
     return state.isLeasedFor(0)
+        && !state.witness().isFencing(state.timing(), state.mono()) // against aborted evictions
         && epoch.ids().stream()
             .allMatch(id -> id.equals(state.id()) || state.peers().lastHeard(id) >= earliest);
   }

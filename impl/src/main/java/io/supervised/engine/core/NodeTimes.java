@@ -7,12 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable time for each node. Every message updates one, so an update shares the index and copies only an array. */
 final class NodeTimes {
 
-  static final NodeTimes NONE = of(List.of(), 0);
+  static final NodeTimes NONE = of(List.of(), node -> 0);
 
   private final Map<NodeId, Integer> index;
   private final long[] times;
@@ -22,12 +23,10 @@ final class NodeTimes {
     this.times = times;
   }
 
-  static NodeTimes of(Collection<NodeId> nodes, long time) {
+  static NodeTimes of(Collection<NodeId> nodes, ToLongFunction<NodeId> time) {
     Map<NodeId, Integer> index = new HashMap<>();
     nodes.forEach(node -> index.put(node, index.size()));
-    long[] times = new long[index.size()];
-    Arrays.fill(times, time);
-    return new NodeTimes(index, times);
+    return new NodeTimes(index, nodes.stream().mapToLong(time).toArray());
   }
 
   Set<NodeId> nodes() {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,9 +128,9 @@ record Peers(
         heard, lapsed, dead, leaving, informed, seekers, put(contacts, address, contact));
   }
 
-  /** A new epoch: its members have the benefit of the doubt, and whoever it does not name is forgotten. */
-  Peers enrolling(EpochRecord epoch, long now) {
-    NodeTimes fresh = NodeTimes.of(epoch.ids(), now);
+  /** A new epoch: its members count as heard at the given times, and whoever it does not name is forgotten. */
+  Peers enrolling(EpochRecord epoch, ToLongFunction<NodeId> heardAt) {
+    NodeTimes fresh = NodeTimes.of(epoch.ids(), heardAt);
     Map<NodeId, Long> remembered = new TreeMap<>(dead);
     remembered.keySet().removeIf(id -> !epoch.has(id) && !epoch.ghosts().containsKey(id));
     Map<NodeId, Long> stillLeaving = new TreeMap<>(leaving);

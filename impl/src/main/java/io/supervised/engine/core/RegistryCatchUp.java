@@ -1,5 +1,8 @@
 package io.supervised.engine.core;
 
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * Who knows everything that was acknowledged: a member is informed once its data grid holds every living member, and one of
  * them is informed. It stays so, since nothing is acknowledged that not all living members have. Founders know that there is
@@ -51,8 +54,12 @@ final class RegistryCatchUp {
 
   /** Whether nobody is left who could know more than the members do. */
   private static boolean areAllGone(State state, EpochRecord epoch) {
-    return epoch.ghosts().entrySet().stream()
-        .allMatch(ghost -> MembershipWatcher.isGone(state, ghost.getKey(), ghost.getValue()));
+    Map<NodeId, Address> former = new TreeMap<>(epoch.ghosts());
+    epoch.members().stream()
+        .filter(member -> state.peers().isDead(member.id()))
+        .forEach(member -> former.put(member.id(), member.address()));
+    return former.entrySet().stream()
+        .allMatch(node -> MembershipWatcher.isGone(state, node.getKey(), node.getValue()));
   }
 
   /**

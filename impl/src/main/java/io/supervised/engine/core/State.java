@@ -428,7 +428,7 @@ public final class State {
     copy.witnesses = HostLists.voters(next, setup.hosts());
     copy.claim = claim.generation().equals(next.generation()) ? claim : Claim.of(next.generation());
     copy.announced = next.members();
-    copy.peers = peers.enrolling(next, mono());
+    copy.peers = peers.enrolling(next, member -> MembershipWatcher.heardIn(this, member));
     copy.acceptingMembers = acceptingMembers.enrolling(next, mono());
     copy.proposer =
         proposer.withdrawing(proposer.quietUntil()).knowing(next.epoch().round());

@@ -41,6 +41,13 @@ record Witness(
         && !refused.contains(member); // against leases for suspects
   }
 
+  /** Whether a ballot may still be waiting for the end of a lease that this voter no longer renews. */
+  boolean isFencing(Timing timing, long now) {
+    long earliest = now - timing.granted() - 2 * timing.stagger();
+    return refused.stream()
+        .anyMatch(member -> granted.getOrDefault(member, installedAt) > earliest);
+  }
+
   Witness granting(NodeId member, long now) {
 
     return new Witness(

@@ -29,6 +29,7 @@ final class FoundingMutants {
       without("forgetting what the silent know", "S1 S3").foundBy(REFOUNDING),
       always("survivors that never caught up", "S1 S3").foundBy(CASCADE),
       instead("too few survivors", "$1 > 0", "S1 S3").foundBy(CASCADE),
+      never("ghosts that live on", "S1 S3").foundBy(CASCADE),
       always("forgetting what is on another disk", "S3 S4").foundBy(STORED),
       without("rounds that a disk tells of", "S3 S4").foundBy(STORED),
       without("beginning with nothing", "S1 S3").foundBy(REFOUNDING),
@@ -40,7 +41,10 @@ final class FoundingMutants {
       without("being refused for its own name", "AWAY"),
       never("founders in a former cluster", "S2 S4").foundBy(FOUNDING),
       without("going over to the dead", "L1").foundBy(AVAILABLE),
-      without("epochs for nobody", "L1").foundBy(JOINERS),
+      without("epochs for nobody", "L1")
+          .and(always("forgotten silence", "L1"))
+          .and(without("aborted evictions", "L1"))
+          .foundBy(JOINERS),
       never("parts that never meet", "L1").foundBy(AVAILABLE),
       instead("hidden lapses", "$1", "L1").foundBy(FOUNDING),
       instead("ballots in vain", "$1.of($2)", "L1").foundBy(FOUNDING));

@@ -59,7 +59,9 @@ class ProtocolSimulationTest {
         // the only one that knew everything left before the newcomer had heard of any of it
         Plan.of(2610926L, Family.REGISTRY),
         // the epoch listed no informed member, and a non-voter never learned of one
-        Plan.of(47029L, Family.UNLISTED));
+        Plan.of(47029L, Family.UNLISTED),
+        // newcomers took the only informed node for dead when it began a new life
+        Plan.of(52L, Family.CASCADE).keeping(0, 2));
   }
 
   @ParameterizedTest

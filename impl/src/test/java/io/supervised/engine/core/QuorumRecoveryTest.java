@@ -9,6 +9,7 @@ import io.supervised.engine.core.Plan.Weather;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,50 @@ class QuorumRecoveryTest {
     assertThat(leased(world)).containsExactly(0, 1, 3, 4);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {18, 138, 174})
+  void founders_that_catch_up_together_each_open_their_own_segments(long seed) {
+    List<String> trace = new ArrayList<>();
+    World world = cluster(seed, 3, trace::add);
+
+    for (int host = 1; host < 3; host++) {
+      world.kill(host, "it restarts");
+    }
+    pass(world, 2 * LEASE);
+    trace.clear();
+    world.boot(1);
+    world.boot(2);
+    pass(world, 10 * LEASE);
+
+    assertThat(world.invariants.whatIsMissing()).isNull();
+    assertThat(trace)
+        .anyMatch(line -> line.contains("Grant["))
+        .noneMatch(line -> line.contains("Move["));
+  }
+
+  @Test
+  void a_leader_that_reaches_both_sides_of_a_partition_does_not_prolong_it() {
+    World world = cluster(2, 5);
+    int leader = world.host(process(world, 0).state().base().leader());
+    List<Integer> others = new ArrayList<>(List.of(0, 1, 2, 3, 4));
+    others.remove(Integer.valueOf(leader));
+    List<Integer> left = others.subList(0, 2);
+    world.kill(others.get(3), "it joins during the partition");
+    pass(world, LEASE);
+
+    world.wire.cut(
+        (from, to) -> from != leader && to != leader && left.contains(from) != left.contains(to));
+    world.after(World.TIMING.silentAfter(), () -> world.boot(others.get(3)));
+    pass(world, 2 * LEASE);
+
+    assertThat(process(world, leader).state().members())
+        .extracting(member -> World.host(member.address()))
+        .filteredOn(host -> host != leader)
+        .satisfiesAnyOf(
+            hosts -> assertThat(hosts).allMatch(left::contains),
+            hosts -> assertThat(hosts).noneMatch(left::contains));
+  }
+
   /** Seven hosts have five voters and need four for a lease, so the loss of two voters costs all members their leases. */
   @ParameterizedTest
   @ValueSource(longs = {0, 2, 4, 8})
@@ -101,6 +146,10 @@ class QuorumRecoveryTest {
   }
 
   private static World cluster(long seed, int hosts) {
+    return cluster(seed, hosts, line -> {});
+  }
+
+  private static World cluster(long seed, int hosts, Consumer<String> trace) {
     World world = new World(
         new Plan(
             seed,
@@ -112,7 +161,7 @@ class QuorumRecoveryTest {
             Weather.FAIR,
             Adversary.NONE,
             List.of()),
-        null);
+        trace);
     assertThat(world.patience()).isEqualTo(Long.MAX_VALUE);
     for (int host = 0; host < hosts; host++) {
       world.boot(host);
