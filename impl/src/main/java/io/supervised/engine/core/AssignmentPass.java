@@ -135,14 +135,14 @@ final class AssignmentPass {
   }
 
   /**
-   * Whether the data grid has members alone. While it still waits for a node that was left out, children can't keep their state, and whoever
-   * moves is silent for as long.
+   * Whether the data grid consists of the members. While it has an evicted node or lacks a member, no state write is acknowledged, and a child
+   * that moves is down for as long.
    */
   private boolean isGridSettled() {
     return state.members().stream()
         .map(Member::data)
         .collect(Collectors.toSet())
-        .containsAll(state.grid().members());
+        .equals(state.grid().members());
   }
 
   /**

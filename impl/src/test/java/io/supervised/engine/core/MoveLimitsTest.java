@@ -107,6 +107,20 @@ class MoveLimitsTest {
     assertThat(arrived).hasSize(SHARE);
   }
 
+  @Test
+  void nothing_moves_for_balance_while_the_data_grid_lacks_a_member() {
+    comesBack(new MoveLimits(SHARE, 0, 1_000, LONG));
+    watch(500);
+    Placement placement = process(STAYS).state().placement();
+    Set<UUID> members = process(STAYS).state().grid().members();
+    see(placement, Set.of(process(STAYS).state().self().data()));
+    watch(1_500);
+    assertThat(asked).isEmpty();
+    see(placement, members);
+    watch(1_000);
+    assertThat(arrived).hasSize(SHARE);
+  }
+
   private void see(Placement placement, Set<UUID> members) {
     process(STAYS).take(new Input.GridChanged(placement, new GridView(1_000_000, members)));
   }
