@@ -32,7 +32,7 @@ final class FoundingMutants {
       never("ghosts that live on", "S1 S3").foundBy(CASCADE),
       always("forgetting what is on another disk", "S3 S4").foundBy(STORED),
       without("rounds that a disk tells of", "S3 S4").foundBy(STORED),
-      without("beginning with nothing", "S1 S3").foundBy(REFOUNDING),
+      without("beginning with nothing", "S1 S3").foundBy(CASCADE),
       instead("voters younger than the ballot", "0", "S4")
           .and(never("ballots on old news", "S4"))
           .foundBy(FOUNDING),
