@@ -256,6 +256,11 @@ final class ChildController {
     decision.writeAgain(fresh || transfer.isUnderWay());
   }
 
+  /** Repeats its last write if that may have missed a member. */
+  void completeWrite() {
+    decision.completeWrite();
+  }
+
   /** Writes anew what is known of it. */
   void report() {
     decision.reportAgain();

@@ -33,6 +33,9 @@ final class ReplicatedDecision {
 
   private boolean known;
 
+  /** Whether the last write may have missed a member. A merge of data grids does not always carry it over. */
+  private boolean partial;
+
   ReplicatedDecision(
       String name, ChildEntry entry, Grant grant, SegmentContext around, ChildRecord record) {
     this.name = name;
@@ -174,10 +177,14 @@ final class ReplicatedDecision {
    * @return whether all members know of the decision now, and did not before
    */
   boolean written(Version version, GridView before, GridView after, boolean needed) {
+    boolean reachedAll = around.mayAcknowledge(before, after);
+    if (version.equals(entry.written())) {
+      partial = !reachedAll;
+    }
     if (known || announced == null || version.compareTo(announced) < 0) {
       return false;
     }
-    known = around.mayAcknowledge(before, after);
+    known = reachedAll;
     if (known) {
       keepPromises();
     } else {
@@ -192,6 +199,13 @@ final class ReplicatedDecision {
   /** Some time has passed since a write that could not be acknowledged, or the segment is open again. */
   void writeAgain(boolean needed) {
     if (!known && (needed || isAwaited())) {
+      reportAgain();
+    }
+  }
+
+  /** The data grid has new members. */
+  void completeWrite() {
+    if (partial && isTold() && around.mayWrite()) {
       reportAgain();
     }
   }

@@ -218,6 +218,7 @@ public final class SegmentSupervisor {
       names.children().stream()
           .filter(ChildController::isGivenUp)
           .forEach(ChildController::takeBack);
+      names.children().forEach(ChildController::completeWrite);
       names.children().forEach(this::look);
     }
   }

@@ -6,9 +6,12 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.engine.child.Exit;
+import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +133,22 @@ class SegmentSupervisorTest {
     room.segment.superseded("x", SampleEntries.ended(5, 9));
     assertThat(room.diary).endsWith("stop x");
     assertThat(room.segment.lacks("x")).isTrue();
+  }
+
+  @Test
+  void a_report_that_missed_a_member_is_written_once_more_when_the_grid_grows() {
+    Room room = new Room(2, SampleEntries.FIXED).open();
+    ChildEntry report = Objects.requireNonNull(room.writes.remove("fixed"));
+    room.registry.put("fixed", report);
+    room.segment.written("fixed", report.written(), Room.GRID, GridView.NONE);
+
+    room.segment.refreshed(Map.copyOf(room.registry));
+    assertThat(room.writes).containsKey("fixed");
+    room.replicate();
+    room.segment.refreshed(Map.copyOf(room.registry));
+
+    assertThat(room.writes).isEmpty();
+    assertThat(room.entry("fixed").report()).isEqualTo(report.report());
   }
 
   @Test
