@@ -71,8 +71,8 @@ final class MembershipWatcher {
   }
 
   /**
-   * Whether a node that was excluded is proved dead by now: by what was found at its address since. A process that has only begun a new life
-   * still has its data, so it counts until that life is a member.
+   * Whether a node that was excluded is proved dead by now: by what was found at its address since. A process that has only begun a new incarnation
+   * still has its data, so it counts until that incarnation is a member.
    */
   static boolean isGone(State state, NodeId ghost, Address address) {
     Contact contact = state.peers().contacts().get(address);

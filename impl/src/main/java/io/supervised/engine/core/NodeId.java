@@ -20,7 +20,7 @@ public record NodeId(UUID incarnation) implements Comparable<NodeId> {
         new UUID(incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits() + 1));
   }
 
-  /** Whether this is a later life of the same process, by {@link #next}. */
+  /** Whether this is a later incarnation of the same process, by {@link #next}. */
   boolean succeeds(NodeId other) {
     return incarnation.getMostSignificantBits() == other.incarnation.getMostSignificantBits()
         && incarnation.getLeastSignificantBits() - other.incarnation.getLeastSignificantBits() > 0;

@@ -115,8 +115,8 @@ public final class SegmentThreads implements AutoCloseable {
   }
 
   /**
-   * Runs a periodic read, unless the previous one of the same subject is unfinished. It may wait for an unreachable replica, so it neither
-   * accumulates nor delays the opening of segments.
+   * Runs a periodic read, unless the previous one of the same subject is unfinished. It has its own thread, because it may wait for an
+   * unreachable replica and must not delay the opening of segments. A failure is logged at debug level, and the next poll retries.
    */
   void poll(Object subject, Runnable read) {
     if (pendingPolls.add(subject)) {

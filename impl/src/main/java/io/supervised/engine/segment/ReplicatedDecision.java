@@ -203,7 +203,7 @@ final class ReplicatedDecision {
     }
   }
 
-  /** The data grid has new members. */
+  /** Repeats the last write if it may have missed a member. Called when the data grid grows. */
   void completeWrite() {
     if (partial && isTold() && around.mayWrite()) {
       reportAgain();

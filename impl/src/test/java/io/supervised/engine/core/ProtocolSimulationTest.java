@@ -60,7 +60,7 @@ class ProtocolSimulationTest {
         Plan.of(2610926L, Family.REGISTRY),
         // the epoch listed no informed member, and a non-voter never learned of one
         Plan.of(47029L, Family.UNLISTED),
-        // newcomers took the only informed node for dead when it began a new life
+        // newcomers took the only informed node for dead when it began a new incarnation
         Plan.of(52L, Family.CASCADE).keeping(0, 2));
   }
 
