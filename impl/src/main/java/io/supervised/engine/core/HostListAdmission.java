@@ -29,6 +29,21 @@ record HostListAdmission(
         .flatMap(wanted -> new HostListAdmission(lists, members, candidate, wanted).objection());
   }
 
+  /**
+   * Whether the candidate would count towards a list change, although its process was not the last one found at its address. A delayed request
+   * must not speak for a host that has restarted with another list.
+   */
+  static boolean isOutdated(State state, Member candidate, List<Member> members) {
+    Contact contact = state.peers().contacts().get(candidate.address());
+    NodeId found = contact == null ? candidate.id() : contact.node();
+    boolean sameProcess =
+        found != null && (found.equals(candidate.id()) || candidate.id().succeeds(found));
+    return !sameProcess
+        && !HostLists.toRecord(
+                state, Stream.concat(members.stream(), Stream.of(candidate)).toList())
+            .isEmpty();
+  }
+
   private HostList current() {
     return lists.get(0);
   }

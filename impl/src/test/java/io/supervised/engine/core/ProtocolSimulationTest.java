@@ -61,7 +61,9 @@ class ProtocolSimulationTest {
         // the epoch listed no informed member, and a non-voter never learned of one
         Plan.of(47029L, Family.UNLISTED),
         // newcomers took the only informed node for dead when it began a new incarnation
-        Plan.of(52L, Family.CASCADE).keeping(0, 2));
+        Plan.of(52L, Family.CASCADE).keeping(0, 2),
+        // a delayed request of a refused node retired the list that two hosts still had
+        Plan.of(1039320L, Family.RELISTING).keeping(4));
   }
 
   @ParameterizedTest
