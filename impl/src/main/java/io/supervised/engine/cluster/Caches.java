@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.store.Store;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
@@ -51,11 +52,13 @@ final class Caches {
 
   private final DefaultCacheManager manager;
   private final ClusterOptions options;
+  private final Optional<RetriedResolution> resolution;
   private volatile @Nullable Cache<String, byte[]> started;
 
   Caches(ClusterOptions options, String node, JChannel channel, ClassLoader loader) {
     this.options = options;
     this.manager = new DefaultCacheManager(global(options, node, channel, loader), false);
+    this.resolution = MergeStrategy.install(GlobalComponentRegistry.of(manager));
   }
 
   /** Connects the channel; no cache of ours runs yet. */
@@ -79,6 +82,7 @@ final class Caches {
   Cache<String, byte[]> start() {
     manager.defineConfiguration(CHILDREN, children(options));
     Cache<String, byte[]> cache = receive();
+    resolution.ifPresent(retried -> retried.attach(cache.getAdvancedCache()));
     started = cache;
     return cache;
   }

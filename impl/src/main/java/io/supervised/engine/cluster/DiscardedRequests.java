@@ -23,8 +23,7 @@ record DiscardedRequests(RequestRepository requests, Executor executor) {
     GridMembership membership =
         transport.getChannel().getProtocolStack().findProtocol(GridMembership.class);
     try {
-      Field requests = JGroupsTransport.class.getDeclaredField("requests");
-      requests.setAccessible(true);
+      Field requests = Reflection.field(JGroupsTransport.class, "requests");
       membership.afterExclusion(new DiscardedRequests(
           (RequestRepository) requests.get(transport),
           membership.getTransport().getTimer()::execute)::fail);

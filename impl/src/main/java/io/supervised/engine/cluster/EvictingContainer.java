@@ -1,5 +1,7 @@
 package io.supervised.engine.cluster;
 
+import static io.supervised.engine.cluster.Reflection.field;
+
 import io.supervised.engine.spill.Eviction;
 import io.supervised.engine.spill.SpillMap;
 import java.lang.reflect.Field;
@@ -69,12 +71,6 @@ public final class EvictingContainer {
       EvictionLog.LOG.unsupported(other.toString());
       return Optional.empty();
     }
-  }
-
-  private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-    Field field = type.getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
   }
 
   /** Empty if the cache evicts nothing. */

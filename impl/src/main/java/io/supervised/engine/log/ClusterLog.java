@@ -116,6 +116,21 @@ public interface ClusterLog extends BasicLogger {
           + " between the nodes")
   String readTimedOut(Duration timeout);
 
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 218,
+      value = "Merging the replicas of %s failed and is being retried; writes wait until it"
+          + " succeeds. If this persists, check these nodes and the network between them")
+  void mergeFailed(List<?> members, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 219,
+      value =
+          "This version of Infinispan cannot resume an interrupted merge, so a node may keep"
+              + " stale state after a network partition: %s. Use the version that Supervised depends on")
+  void mergesUnprotected(String reason);
+
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noFrames(String reason, @Cause Throwable cause);
 }

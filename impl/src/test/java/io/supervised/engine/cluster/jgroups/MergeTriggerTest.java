@@ -1,6 +1,11 @@
 package io.supervised.engine.cluster.jgroups;
 
 import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.cluster.GridPartitions.heal;
+import static io.supervised.engine.cluster.GridPartitions.isolate;
+import static io.supervised.engine.cluster.GridPartitions.split;
+import static io.supervised.engine.cluster.GridPartitions.stack;
+import static io.supervised.engine.cluster.GridPartitions.together;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -17,18 +22,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.infinispan.distribution.LocalizedCacheTopology;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.View;
-import org.jgroups.ViewId;
 import org.jgroups.protocols.DISCARD;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TP;
-import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.Tuple;
@@ -60,16 +62,16 @@ class MergeTriggerTest {
       throws Exception {
     TestGrid left = start(places.get(0), distributed);
     TestGrid right = start(places.get(1), distributed);
-    together();
+    together(grids);
     left.cache().put("both", TestFrames.running(1));
-    split();
+    split(grids);
     left.cache().put("both", TestFrames.running(2));
     right.cache().put("both", TestFrames.running(3));
     left.cache().put("ended on the left", TestFrames.stopped(5));
     right.cache().put("ended on the left", TestFrames.running(5));
     right.cache().put("only on the right", TestFrames.running(4));
-    heal();
-    together();
+    heal(grids);
+    together(grids);
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(grids).allSatisfy(grid -> {
@@ -84,14 +86,14 @@ class MergeTriggerTest {
   void they_survive_also_when_a_node_without_data_meets_both_parts() throws Exception {
     TestGrid left = start(places.get(0), false);
     TestGrid right = start(places.get(1), false);
-    together();
-    split();
+    together(grids);
+    split(grids);
     left.cache().put("on the left", TestFrames.running(2));
     right.cache().put("on the right", TestFrames.running(2));
     Grid newcomer = TestGrid.alone(places.get(2));
     newcomer.connect();
     try {
-      heal();
+      heal(grids);
       await().atMost(SOON).until(() -> newcomer.channel().members().size() == 3);
       await()
           .atMost(SOON)
@@ -111,19 +113,19 @@ class MergeTriggerTest {
       MERGE3 views = stack(grid).findProtocol(MERGE3.class);
       views.setMaxInterval(NEVER).setMinInterval(NEVER - 1); // from the next view on
     }
-    together();
-    split();
-    heal();
+    together(grids);
+    split(grids);
+    heal(grids);
     grids.get(0).channel().reached(places.get(1));
 
-    together();
+    together(grids);
   }
 
   @Test
   void a_write_of_a_node_that_was_excluded_unawares_is_retried_after_the_merge() throws Exception {
     TestGrid left = start(places.get(0), false);
     TestGrid right = start(places.get(1), false);
-    together();
+    together(grids);
     stack(right).removeProtocol(FD_ALL3.class);
     stack(right).removeProtocol(FD_SOCK2.class);
     right.cache().getCacheConfiguration().clustering().remoteTimeout(NEVER);
@@ -139,7 +141,7 @@ class MergeTriggerTest {
 
     assertThat(CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)))
         .succeedsWithin(SOON);
-    together();
+    together(grids);
   }
 
   @Test
@@ -166,46 +168,5 @@ class MergeTriggerTest {
     TestGrid grid = new TestGrid(place, places, distributed);
     grids.add(grid);
     return grid;
-  }
-
-  private void split() throws Exception {
-    for (TestGrid grid : grids) {
-      stack(grid)
-          .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
-    }
-    grids.forEach(MergeTriggerTest::isolate);
-    await()
-        .atMost(SOON)
-        .untilAsserted(() -> assertThat(grids)
-            .allSatisfy(grid -> assertThat(grid.newest().view().members()).hasSize(1)));
-  }
-
-  private static void isolate(TestGrid grid) {
-    JChannel channel = grid.channel().raw();
-    ViewId next = new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
-    GMS membership = stack(grid).findProtocol(GMS.class);
-    membership.installView(new View(next, List.of(channel.getAddress())));
-  }
-
-  private void heal() {
-    grids.forEach(grid -> stack(grid).removeProtocol(DISCARD.class));
-  }
-
-  /** Until both have the same topology, and nothing is under way to another. */
-  private void together() {
-    await().atMost(SOON).untilAsserted(() -> {
-      assertThat(grids).allSatisfy(grid -> {
-        LocalizedCacheTopology topology =
-            grid.cache().getAdvancedCache().getDistributionManager().getCacheTopology();
-        assertThat(topology.getActualMembers()).hasSize(2);
-        assertThat(topology.getPendingCH()).isNull();
-      });
-      assertThat(grids.stream().map(grid -> grid.newest().view().topology()).distinct())
-          .hasSize(1);
-    });
-  }
-
-  private static ProtocolStack stack(TestGrid grid) {
-    return grid.channel().raw().getProtocolStack();
   }
 }

@@ -1,0 +1,129 @@
+package io.supervised.engine.cluster;
+
+import io.supervised.engine.log.ClusterLog;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.infinispan.AdvancedCache;
+import org.infinispan.conflict.impl.InternalConflictManager;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.factories.KnownComponentNames;
+import org.infinispan.factories.impl.BasicComponentRegistry;
+import org.infinispan.remoting.transport.Address;
+import org.infinispan.remoting.transport.Transport;
+import org.infinispan.topology.CacheTopology;
+import org.infinispan.topology.ClusterTopologyManager;
+import org.infinispan.topology.ClusterTopologyManager.ClusterManagerStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * On the coordinator, repeats a conflict resolution until it has succeeded within one view. Infinispan 16.1 treats one that has failed, or was
+ * cancelled by a shutdown, as complete. Thread-safe.
+ */
+final class RetriedResolution {
+
+  private static final long RETRY_MILLIS = 500;
+
+  private final ClusterTopologyManager topologies;
+  private final AtomicReference<@Nullable Resolution> current = new AtomicReference<>();
+
+  RetriedResolution(ClusterTopologyManager topologies) {
+    this.topologies = topologies;
+  }
+
+  /** Applies to the resolutions of a running cache from now on. */
+  @SuppressWarnings("unchecked") // the declared parameters
+  void attach(AdvancedCache<?, ?> cache) {
+    InternalConflictManager<?, ?> conflicts =
+        ComponentRegistry.componentOf(cache, InternalConflictManager.class);
+    Object retrying = Reflection.override(
+        InternalConflictManager.class,
+        conflicts,
+        "resolveConflicts",
+        arguments -> start(new Resolution(
+            cache, conflicts, (CacheTopology) arguments[0], (Set<Address>) arguments[1])));
+    ComponentRegistry.componentOf(cache, BasicComponentRegistry.class)
+        .replaceComponent(InternalConflictManager.class.getName(), retrying, false);
+  }
+
+  private CompletionStage<Void> start(Resolution resolution) {
+    abandon();
+    current.set(resolution);
+    resolution.attempt();
+    return resolution.done;
+  }
+
+  /** An abandoned resolution never completes, because Infinispan would then end the phase of its successor. */
+  void abandon() {
+    Resolution abandoned = current.getAndSet(null);
+    if (abandoned != null) {
+      // It may be waiting for a node that has left, and the next one queues behind it.
+      abandoned.conflicts.getStateReceiver().cancelRequests();
+    }
+  }
+
+  private final class Resolution {
+
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final AdvancedCache<?, ?> cache;
+    private final InternalConflictManager<?, ?> conflicts;
+    private final CacheTopology topology;
+    private final Set<Address> preferred;
+    private final Transport transport;
+
+    Resolution(
+        AdvancedCache<?, ?> cache,
+        InternalConflictManager<?, ?> conflicts,
+        CacheTopology topology,
+        Set<Address> preferred) {
+      this.cache = cache;
+      this.conflicts = conflicts;
+      this.topology = topology;
+      this.preferred = preferred;
+      this.transport = cache.getRpcManager().getTransport();
+    }
+
+    private boolean isWanted() {
+      return equals(current.get())
+          && transport.isCoordinator()
+          && cache.getStatus().allowInvocations();
+    }
+
+    void attempt() {
+      if (isWanted()) {
+        int view = transport.getViewId();
+        var unused = conflicts
+            .resolveConflicts(topology, preferred)
+            .whenComplete((nothing, failure) -> ended(view, failure));
+      }
+    }
+
+    private void ended(int view, @Nullable Throwable failure) {
+      if (!isWanted()) {
+        return;
+      }
+      boolean undisturbed = view == transport.getViewId()
+          && topologies.getStatus() == ClusterManagerStatus.COORDINATOR
+          && transport.getMembers().containsAll(topology.getMembers());
+      if (!undisturbed) {
+        retry();
+      } else if (failure != null) {
+        ClusterLog.LOG.mergeFailed(topology.getMembers(), failure);
+        retry();
+      } else if (current.compareAndSet(this, null)) {
+        done.complete(null);
+      }
+    }
+
+    private void retry() {
+      Future<?> unused = ComponentRegistry.of(cache)
+          .getComponent(
+              ScheduledExecutorService.class, KnownComponentNames.TIMEOUT_SCHEDULE_EXECUTOR)
+          .schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.supervised.engine.cluster;
+
+import static io.supervised.engine.Patience.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import org.infinispan.distribution.LocalizedCacheTopology;
+import org.jgroups.JChannel;
+import org.jgroups.View;
+import org.jgroups.ViewId;
+import org.jgroups.protocols.DISCARD;
+import org.jgroups.protocols.TP;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.ProtocolStack;
+
+/** Network partitions between test grids, without the wait for a failure detector. */
+public final class GridPartitions {
+
+  private GridPartitions() {}
+
+  /** Puts each grid into a partition of its own. */
+  public static void split(List<TestGrid> grids) throws Exception {
+    for (TestGrid grid : grids) {
+      stack(grid)
+          .insertProtocol(new DISCARD().discardAll(true), ProtocolStack.Position.ABOVE, TP.class);
+    }
+    grids.forEach(GridPartitions::isolate);
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(grids)
+            .allSatisfy(grid -> assertThat(grid.newest().view().members()).hasSize(1)));
+  }
+
+  /** Installs a view without the other members. */
+  public static void isolate(TestGrid grid) {
+    JChannel channel = grid.channel().raw();
+    ViewId next = new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
+    GMS membership = stack(grid).findProtocol(GMS.class);
+    membership.installView(new View(next, List.of(channel.getAddress())));
+  }
+
+  public static void heal(List<TestGrid> grids) {
+    grids.forEach(grid -> stack(grid).removeProtocol(DISCARD.class));
+  }
+
+  /** Waits until all have the same topology, without a rebalance in progress. */
+  public static void together(List<TestGrid> grids) {
+    await().atMost(SOON).untilAsserted(() -> {
+      assertThat(grids).allSatisfy(grid -> {
+        LocalizedCacheTopology topology =
+            grid.cache().getAdvancedCache().getDistributionManager().getCacheTopology();
+        assertThat(topology.getActualMembers()).hasSameSizeAs(grids);
+        assertThat(topology.getPendingCH()).isNull();
+      });
+      assertThat(grids.stream().map(grid -> grid.newest().view().topology()).distinct())
+          .hasSize(1);
+    });
+  }
+
+  public static ProtocolStack stack(TestGrid grid) {
+    return grid.channel().raw().getProtocolStack();
+  }
+}

@@ -1,0 +1,168 @@
+package io.supervised.engine.cluster;
+
+import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.cluster.GridPartitions.heal;
+import static io.supervised.engine.cluster.GridPartitions.split;
+import static io.supervised.engine.cluster.GridPartitions.together;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.registry.TestFrames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import org.infinispan.commons.CacheException;
+import org.infinispan.conflict.impl.DefaultConflictManager;
+import org.infinispan.conflict.impl.InternalConflictManager;
+import org.infinispan.conflict.impl.StateReceiver;
+import org.infinispan.distribution.LocalizedCacheTopology;
+import org.infinispan.factories.ComponentRegistry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Three partitions have written different entries, and their merge is interrupted before it has compared any. */
+@Tag("nodes")
+class MergeStrategyTest {
+
+  private final List<NodePorts> places = FreePlaces.draw(4);
+  private final List<TestGrid> started = new ArrayList<>();
+  private final List<TestGrid> grids = new ArrayList<>();
+  private final Queue<CompletableFuture<?>> held = new ConcurrentLinkedQueue<>();
+  private volatile boolean holding = true;
+
+  @BeforeEach
+  void mergeUntilTheComparison() throws Exception {
+    for (NodePorts place : places.subList(0, 3)) {
+      started.add(new TestGrid(place, places, false));
+    }
+    grids.addAll(started);
+    together(grids);
+    split(grids);
+    for (TestGrid grid : grids) {
+      grid.cache().put(key(grid), TestFrames.running(2));
+      holdComparisons(grid);
+    }
+    heal(grids);
+    await().atMost(SOON).until(() -> !held.isEmpty() && isResolving());
+  }
+
+  @AfterEach
+  void close() {
+    failComparisons();
+    started.forEach(TestGrid::close);
+  }
+
+  @Test
+  void a_comparison_that_fails_is_repeated() {
+    failComparisons();
+
+    assertEachHasAllEntries();
+  }
+
+  @Test
+  void the_next_coordinator_repeats_the_comparison_of_one_that_was_killed() {
+    holding = false;
+    remove(true).cut();
+
+    assertEachHasAllEntries();
+  }
+
+  @Test
+  void the_next_coordinator_repeats_the_comparison_of_one_that_has_shut_down() {
+    holding = false;
+    remove(true).close();
+
+    assertEachHasAllEntries();
+  }
+
+  @Test
+  void the_comparison_is_repeated_after_another_merge() throws Exception {
+    Grid newcomer = TestGrid.alone(places.get(3));
+    newcomer.connect();
+    try {
+      grids.get(0).channel().reached(places.get(3));
+      await().atMost(SOON).until(() -> newcomer.channel().members().size() == 4);
+      failComparisons();
+
+      assertEachHasAllEntries();
+    } finally {
+      newcomer.stop();
+      newcomer.close();
+    }
+  }
+
+  @Test
+  void no_replica_counts_as_current_when_a_member_leaves_during_the_comparison() {
+    grids.forEach(grid -> grid.told.clear());
+
+    remove(false).close();
+    await().atMost(SOON).until(this::isResolving);
+
+    assertThat(grids)
+        .flatMap(grid -> grid.told)
+        .allSatisfy(news -> assertThat(news.view().members()).isEmpty());
+    failComparisons();
+    assertEachHasAllEntries();
+  }
+
+  private TestGrid remove(boolean coordinator) {
+    TestGrid removed = grids.stream()
+        .filter(grid -> grid.cache().getCacheManager().isCoordinator() == coordinator)
+        .findFirst()
+        .orElseThrow();
+    grids.remove(removed);
+    return removed;
+  }
+
+  private boolean isResolving() {
+    return grids.stream()
+        .map(grid -> grid.cache().getAdvancedCache().getDistributionManager().getCacheTopology())
+        .allMatch(topology -> topology.getActualMembers().size() == grids.size()
+            && GridViews.of(topology).members().isEmpty());
+  }
+
+  private void assertEachHasAllEntries() {
+    List<String> keys = grids.stream().map(MergeStrategyTest::key).toList();
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(grids).allSatisfy(grid -> {
+          assertThat(grid.newest().view().members()).hasSameSizeAs(grids);
+          assertThat(grid.cache().keySet()).containsAll(keys);
+        }));
+  }
+
+  private static String key(TestGrid grid) {
+    return grid.member().name();
+  }
+
+  private void failComparisons() {
+    holding = false;
+    held.forEach(request -> request.completeExceptionally(new CacheException("no replicas")));
+  }
+
+  private void holdComparisons(TestGrid grid) throws ReflectiveOperationException {
+    InternalConflictManager<?, ?> conflicts =
+        ComponentRegistry.of(grid.cache()).getConflictManager().running();
+    StateReceiver<?, ?> receiver = conflicts.getStateReceiver();
+    Function<Object[], Object> request = arguments -> {
+      CompletableFuture<?> unanswered = new CompletableFuture<>();
+      held.add(unanswered);
+      return holding
+          ? unanswered
+          : receiver.getAllReplicasForSegment(
+              (int) arguments[0], (LocalizedCacheTopology) arguments[1], (long) arguments[2]);
+    };
+    Reflection.field(DefaultConflictManager.class, "stateReceiver")
+        .set(
+            conflicts,
+            Reflection.override(
+                StateReceiver.class, receiver, "getAllReplicasForSegment", request));
+  }
+}
