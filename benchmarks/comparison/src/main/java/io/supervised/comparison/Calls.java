@@ -9,7 +9,9 @@ import java.util.List;
 final class Calls implements Row {
 
   private static final int COUNTERS = 2_000;
-  private static final int COUNTERS_OF_A_NODE = 100;
+
+  /** Nearly a third, because a counter that moves to the caller afterwards would count as remote. */
+  private static final int COUNTERS_OF_A_NODE = COUNTERS * 31 / 100;
 
   @Override
   public String name() {

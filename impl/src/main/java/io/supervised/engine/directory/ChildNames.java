@@ -33,13 +33,20 @@ public record ChildNames(
    * @throws IllegalArgumentException if no child can have it
    */
   static String checkedName(@Nullable String name) {
-    if (name == null
-        || name.isEmpty()
-        || name.length() > LONGEST_NAME
-        || name.codePoints().anyMatch(ChildNames::isNoText)) {
+    if (name == null || name.isEmpty() || name.length() > LONGEST_NAME || !isText(name)) {
       throw EngineLog.LOG.noName(name, LONGEST_NAME);
     }
     return name;
+  }
+
+  /** Every call checks its name, so this uses no stream. */
+  private static boolean isText(String name) {
+    for (int at = 0; at < name.length(); at = name.offsetByCodePoints(at, 1)) {
+      if (isNoText(name.codePointAt(at))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Half of a character that takes two {@code char}s becomes another one on its way to another node. */
