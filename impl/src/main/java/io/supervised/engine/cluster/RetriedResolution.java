@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.log.ClusterLog;
+import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.infinispan.AdvancedCache;
+import org.infinispan.conflict.impl.DefaultConflictManager;
 import org.infinispan.conflict.impl.InternalConflictManager;
 import org.infinispan.factories.ComponentRegistry;
 import org.infinispan.factories.KnownComponentNames;
@@ -96,13 +98,14 @@ final class RetriedResolution {
     void attempt() {
       if (isWanted()) {
         int view = transport.getViewId();
+        long begun = System.nanoTime();
         var unused = conflicts
             .resolveConflicts(topology, preferred)
-            .whenComplete((nothing, failure) -> ended(view, failure));
+            .whenComplete((nothing, failure) -> ended(view, begun, failure));
       }
     }
 
-    private void ended(int view, @Nullable Throwable failure) {
+    private void ended(int view, long begun, @Nullable Throwable failure) {
       if (!isWanted()) {
         return;
       }
@@ -113,9 +116,20 @@ final class RetriedResolution {
         retry();
       } else if (failure != null) {
         ClusterLog.LOG.mergeFailed(topology.getMembers(), failure);
+        allowAtLeast(2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
         retry();
       } else if (current.compareAndSet(this, null)) {
         done.complete(null);
+      }
+    }
+
+    /** One time limit covers all entries, so a large registry would exceed it in every attempt. */
+    private void allowAtLeast(long millis) {
+      try {
+        Field limit = Reflection.field(DefaultConflictManager.class, "conflictTimeout");
+        limit.setLong(conflicts, Math.max(limit.getLong(conflicts), millis));
+      } catch (ReflectiveOperationException | RuntimeException otherVersion) {
+        ClusterLog.LOG.debug("the time limit of a merge is not raised", otherVersion);
       }
     }
 

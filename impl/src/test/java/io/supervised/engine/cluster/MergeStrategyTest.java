@@ -67,6 +67,16 @@ class MergeStrategyTest {
   }
 
   @Test
+  void a_comparison_that_exceeds_its_time_limit_gets_a_longer_one() throws Exception {
+    for (TestGrid grid : grids) {
+      Reflection.field(DefaultConflictManager.class, "conflictTimeout").setLong(conflicts(grid), 1);
+    }
+    failComparisons();
+
+    assertEachHasAllEntries();
+  }
+
+  @Test
   void the_next_coordinator_repeats_the_comparison_of_one_that_was_killed() {
     holding = false;
     remove(true).cut();
@@ -147,9 +157,12 @@ class MergeStrategyTest {
     held.forEach(request -> request.completeExceptionally(new CacheException("no replicas")));
   }
 
+  private static InternalConflictManager<?, ?> conflicts(TestGrid grid) {
+    return ComponentRegistry.of(grid.cache()).getConflictManager().running();
+  }
+
   private void holdComparisons(TestGrid grid) throws ReflectiveOperationException {
-    InternalConflictManager<?, ?> conflicts =
-        ComponentRegistry.of(grid.cache()).getConflictManager().running();
+    InternalConflictManager<?, ?> conflicts = conflicts(grid);
     StateReceiver<?, ?> receiver = conflicts.getStateReceiver();
     Function<Object[], Object> request = arguments -> {
       CompletableFuture<?> unanswered = new CompletableFuture<>();
