@@ -101,7 +101,7 @@ final class MergeStrategy extends PreferAvailabilityStrategy {
   /** An update of the members resets the phase. The resolution updates them itself, when it restarts or ends. */
   private static AvailabilityStrategyContext keepingPhase(AvailabilityStrategyContext context) {
     return Reflection.override(
-        AvailabilityStrategyContext.class, context, "updateCurrentTopology", arguments -> {
+        AvailabilityStrategyContext.class, context, "updateCurrentTopology", 1, arguments -> {
           @SuppressWarnings("unchecked") // the declared parameter
           List<Address> members = (List<Address>) arguments[0];
           if (members.size() <= 1 || !isResolving(context.getCurrentTopology())) {

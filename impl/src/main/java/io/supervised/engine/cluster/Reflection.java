@@ -17,12 +17,16 @@ final class Reflection {
     return field;
   }
 
-  /** Returns a proxy that passes the arguments of the named method to {@code body}, and every other call to {@code target}. */
+  /** Returns a proxy that passes the arguments of the method with this name and number of parameters to {@code body}, and every other call to {@code target}. */
   static <T> T override(
-      Class<T> type, T target, String name, Function<Object[], @Nullable Object> body) {
+      Class<T> type,
+      T target,
+      String name,
+      int parameters,
+      Function<Object[], @Nullable Object> body) {
     return type.cast(Proxy.newProxyInstance(
         type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-          if (method.getName().equals(name)) {
+          if (method.getName().equals(name) && method.getParameterCount() == parameters) {
             return body.apply(arguments);
           }
           try {

@@ -46,6 +46,7 @@ final class RetriedResolution {
         InternalConflictManager.class,
         conflicts,
         "resolveConflicts",
+        2,
         arguments -> start(new Resolution(
             cache, conflicts, (CacheTopology) arguments[0], (Set<Address>) arguments[1])));
     ComponentRegistry.componentOf(cache, BasicComponentRegistry.class)

@@ -176,6 +176,6 @@ class MergeStrategyTest {
         .set(
             conflicts,
             Reflection.override(
-                StateReceiver.class, receiver, "getAllReplicasForSegment", request));
+                StateReceiver.class, receiver, "getAllReplicasForSegment", 3, request));
   }
 }
