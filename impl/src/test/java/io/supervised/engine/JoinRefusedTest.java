@@ -9,6 +9,7 @@ import io.supervised.StartupException;
 import io.supervised.engine.TestNodes.Diary;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.LocalDiscovery;
@@ -111,7 +112,7 @@ class JoinRefusedTest {
   void a_peer_below_the_format_level_of_the_cluster_is_refused() {
     Configuration older = nodes
         .configuration()
-        .with(OwnershipOptions.defaults().withFormatLevel(1))
+        .with(OwnershipOptions.defaults().withFormatLevel(FormatGate.CURRENT - 1))
         .named("second");
     assertThatThrownBy(() -> nodes.start(older))
         .isInstanceOf(StartupException.class)

@@ -41,6 +41,6 @@ public final class FormatLevels {
       return Optional.empty();
     }
     return Optional.of("supervised.cluster.format-level is " + of(candidate) + " here and "
-        + of(epoch) + " there (a release without this key has level 1 and must be upgraded)");
+        + of(epoch) + " there (upgrade this node, or remove the key from its configuration)");
   }
 }

@@ -12,8 +12,8 @@ public interface FormatGate {
   /** The level of release d8b219a, which announces none. */
   int BASELINE = 1;
 
-  /** The level of this release. */
-  int CURRENT = 2;
+  /** The level of this release. Release 95a146de has level 2. A format names its own level, never this constant. */
+  int CURRENT = 3;
 
   int level();
 
