@@ -29,6 +29,8 @@ public record RestartLimit(int maxRestarts, Duration window) {
 
   @Override
   public String toString() {
-    return isUnlimited() ? "any number of restarts" : maxRestarts + " restarts in " + window;
+    return isUnlimited()
+        ? "any number of restarts"
+        : maxRestarts + " restarts in " + SpecRules.text(window);
   }
 }

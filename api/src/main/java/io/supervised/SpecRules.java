@@ -1,6 +1,7 @@
 package io.supervised;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +57,8 @@ final class SpecRules {
         || limit.isZero()
         || limit.isNegative()
         || limit.compareTo(LONGEST_STOP) > 0) {
-      throw new IllegalArgumentException("SUPV00403: Invalid shutdown timeout " + limit
-          + ". Use a positive duration of at most " + LONGEST_STOP);
+      throw new IllegalArgumentException("SUPV00403: Invalid shutdown timeout " + text(limit)
+          + ". Use a positive duration of at most " + LONGEST_STOP.toDays() + "d");
     }
     return limit;
   }
@@ -70,9 +71,17 @@ final class SpecRules {
     if (window == null
         || window.compareTo(SHORTEST_WINDOW) < 0
         || window.compareTo(LONGEST_WINDOW) > 0) {
-      throw new IllegalArgumentException("SUPV00409: Invalid restart window " + window + ". Use "
-          + SHORTEST_WINDOW + " to " + LONGEST_WINDOW);
+      throw new IllegalArgumentException("SUPV00409: Invalid restart window " + text(window)
+          + ". Use " + SHORTEST_WINDOW.toMillis() + "ms to " + text(LONGEST_WINDOW));
     }
+  }
+
+  /** Prints {@code PT1M6S} as {@code 1m 6s}. */
+  static String text(@Nullable Duration time) {
+    return String.valueOf(time)
+        .replace("PT", "")
+        .replaceAll("([HM])(?=.)", "$1 ")
+        .toLowerCase(Locale.ROOT);
   }
 
   static String node(@Nullable String name) {

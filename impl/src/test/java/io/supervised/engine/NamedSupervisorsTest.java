@@ -170,6 +170,6 @@ class NamedSupervisorsTest {
     Child<Desk> child = responsible.child(Desk.class, "waiting"); // no call is on its way elsewhere
     assertThatThrownBy(() -> child.call(Desk::name))
         .isInstanceOf(NotExecutedException.class)
-        .hasMessageContaining("PT0.3S");
+        .hasMessageContaining("300ms");
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,7 +17,7 @@ final class ClusterClock implements InstantSource {
   void advance(Duration time) {
     if (time.isNegative() || time.compareTo(LONGEST_JUMP) > 0) {
       throw new IllegalArgumentException(
-          "Cannot advance the time by " + time + ". Pass 0 to 1,000 years");
+          "Cannot advance the time by " + Durations.format(time) + ". Pass 0 to 1,000 years");
     }
     offset.accumulateAndGet(time, Duration::plus);
   }

@@ -3,6 +3,7 @@ package io.supervised.junit;
 import io.supervised.ClusterNode;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeDeliveryProbe.Progress;
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,8 +69,8 @@ public final class TestCluster {
    */
   public TestNode nodeOf(String child) {
     return await(PATIENCE, () -> members().findFirst().flatMap(asked -> nodeOf(asked, child)))
-        .orElseThrow(
-            () -> new AssertionError("No node runs child '" + child + "' after " + PATIENCE));
+        .orElseThrow(() -> new AssertionError(
+            "No node runs child '" + child + "' after " + Durations.format(PATIENCE)));
   }
 
   private Optional<TestNode> nodeOf(TestNode asked, String child) {
@@ -105,10 +106,10 @@ public final class TestCluster {
    */
   public void awaitDeliveries() {
     if (await(PATIENCE, () -> once(hasNoDeliveries())).isEmpty()) {
-      throw new AssertionError(
-          "Deliveries are still in progress after " + PATIENCE + ". Check the children "
-              + scan().stream().flatMap(node -> node.due().stream()).distinct().toList()
-              + ", and any that are starting or stopping");
+      throw new AssertionError("Deliveries are still in progress after "
+          + Durations.format(PATIENCE) + ". Check the children "
+          + scan().stream().flatMap(node -> node.due().stream()).distinct().toList()
+          + ", and any that are starting or stopping");
     }
   }
 
@@ -136,8 +137,8 @@ public final class TestCluster {
   /** Waits until no member lists the node, because until then a call could still be routed to it. */
   void awaitEndOf(TestNode dead) {
     var unused = await(PATIENCE, () -> once(members().noneMatch(node -> node.knows(dead))))
-        .orElseThrow(() -> new AssertionError(
-            "Some nodes take '" + dead.name() + "' for a member " + PATIENCE + " after its end"));
+        .orElseThrow(() -> new AssertionError("Some nodes take '" + dead.name() + "' for a member "
+            + Durations.format(PATIENCE) + " after its end"));
   }
 
   /** Waits for rebalancing, so that no child moves during a test. The wait is bounded, because some children never move. */

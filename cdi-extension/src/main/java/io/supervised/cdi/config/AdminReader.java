@@ -42,7 +42,7 @@ final class AdminReader {
             "supervised.health.certificate-warning",
             Duration.ZERO,
             Duration.ofDays(365),
-            "an ISO-8601 duration of up to 365 days",
+            "a duration of up to 365d",
             defaults.certificateWarning()));
   }
 

@@ -1,10 +1,12 @@
 package io.supervised.cdi.config;
 
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -54,7 +56,7 @@ interface ConfigLog extends BasicLogger {
       id = 306,
       value = "Cannot resolve the hosts %s, one of which may be this machine. The node retries for"
           + " up to %s. Check the host names if it does not start")
-  void unknownHosts(List<String> hosts, Duration patience);
+  void unknownHosts(List<String> hosts, @FormatWith(DurationText.class) Duration patience);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -94,7 +94,7 @@ final class Keys {
         key,
         Duration.ofNanos(1),
         Duration.ofDays(1),
-        "a positive ISO-8601 duration of at most one day, such as PT10S",
+        "a positive duration of at most 24h",
         fallback);
   }
 
@@ -111,7 +111,7 @@ final class Keys {
     } catch (DateTimeParseException notADuration) {
       // told below
     }
-    problem(key, value.get(), form + "; the units ms, s, m, h and d are also accepted, as in 5s");
+    problem(key, value.get(), form + "; use the units ms, s, m, h and d, as in 5s, or ISO-8601");
     return fallback;
   }
 

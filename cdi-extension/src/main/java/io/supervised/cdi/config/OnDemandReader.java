@@ -22,8 +22,7 @@ final class OnDemandReader {
     String after = prefix + (annotated.sleeps() ? "passivate-after" : "expire-after");
     Optional<Duration> unused = annotated
         .unused()
-        .map(usual ->
-            keys.duration(after, SECOND, YEAR, "an ISO-8601 duration from PT1S to P365D", usual));
+        .map(usual -> keys.duration(after, SECOND, YEAR, "a duration from 1s to 365d", usual));
     int mostAwake = annotated.sleeps()
         ? keys.number(prefix + "max-active", 1, Integer.MAX_VALUE, annotated.mostAwake())
         : annotated.mostAwake();

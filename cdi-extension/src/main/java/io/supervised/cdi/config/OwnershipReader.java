@@ -6,6 +6,7 @@ import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.LocalDiscovery;
+import io.supervised.engine.text.Durations;
 import io.supervised.engine.tiebreak.JdbcTieBreaker;
 import io.supervised.engine.tiebreak.TieBreaker;
 import java.time.Duration;
@@ -35,7 +36,7 @@ final class OwnershipReader {
         "supervised.lease.duration",
         SHORTEST_LEASE,
         LONGEST_LEASE,
-        "an ISO-8601 duration from PT0.5S to PT5M",
+        "a duration from 500ms to 5m",
         defaults.lease());
     OptionalInt quorum = quorum(discovery);
     boolean strict = keys.choice("supervised.takeover", "fast", "strict").equals("strict");
@@ -52,8 +53,8 @@ final class OwnershipReader {
         "supervised.quorum.wait-for-silent",
         Duration.ZERO,
         startTimeout,
-        "an ISO-8601 duration from PT0S up to supervised.node.start-timeout, which is "
-            + startTimeout,
+        "a duration from 0s up to supervised.node.start-timeout, which is "
+            + Durations.format(startTimeout),
         startTimeout.dividedBy(2));
     OwnershipOptions options = new OwnershipOptions(
         lease,
@@ -68,8 +69,8 @@ final class OwnershipReader {
       if (database.outageTolerance().compareTo(lease.multipliedBy(3)) < 0) {
         keys.problem(
             TransportReader.TOLERANCE,
-            database.outageTolerance().toString(),
-            "at least three times supervised.lease.duration, which is " + lease);
+            Durations.format(database.outageTolerance()),
+            "at least three times supervised.lease.duration, which is " + Durations.format(lease));
       }
     } else if (discovery instanceof HostsDiscovery hosts
         && hosts.isUnlisted()

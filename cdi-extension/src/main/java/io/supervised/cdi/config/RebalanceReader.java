@@ -8,7 +8,7 @@ final class RebalanceReader {
 
   private static final int MOST = 65_536;
   private static final Duration DAY = Duration.ofDays(1);
-  private static final String FORM = "an ISO-8601 duration from PT0S to PT24H, such as PT0.5S";
+  private static final String FORM = "a duration from 0s to 24h";
 
   private final Keys keys;
 

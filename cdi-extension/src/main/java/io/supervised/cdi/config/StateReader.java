@@ -13,8 +13,7 @@ final class StateReader {
   private static final int LARGEST = 256 << 20;
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
-  private static final String INTERVALS =
-      "an ISO-8601 duration from PT0.01S to PT24H, such as PT5S";
+  private static final String INTERVALS = "a duration from 10ms to 24h";
   private static final Map<String, Durability> WORDS = Map.of(
       "handoff", Durability.HANDOFF, "each-call", Durability.EACH_CALL, "every", Durability.EVERY);
 

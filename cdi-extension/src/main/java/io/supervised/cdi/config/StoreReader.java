@@ -51,7 +51,7 @@ final class StoreReader {
         "supervised.store.timeout",
         Duration.ofMillis(100),
         Duration.ofMinutes(10),
-        "a duration from PT0.1S to PT10M",
+        "a duration from 100ms to 10m",
         FailurePolicy.DEFAULT.timeout());
     return new FailurePolicy(refuses, timeout);
   }

@@ -11,6 +11,7 @@ import io.supervised.engine.executor.ThreadKind;
 import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,10 +23,8 @@ final class SupervisionReader {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration YEAR = Duration.ofDays(365);
-  private static final String UP_TO_A_DAY =
-      "an ISO-8601 duration from PT0.001S to PT24H, such as PT10S";
-  private static final String UP_TO_A_YEAR =
-      "a positive ISO-8601 duration of at most 365 days, such as PT10S";
+  private static final String UP_TO_A_DAY = "a duration from 1ms to 24h";
+  private static final String UP_TO_A_YEAR = "a positive duration of at most 365d";
   private static final String EXECUTOR = "supervised.executor";
   private static final String OFF = "off";
   private static final String UNLIMITED = "unlimited";
@@ -61,7 +60,7 @@ final class SupervisionReader {
             "supervised.names.remember-ended",
             SECOND,
             YEAR,
-            "an ISO-8601 duration from PT1S to P365D, such as PT1H",
+            "a duration from 1s to 365d",
             defaults.rememberEnded()));
   }
 
@@ -100,7 +99,10 @@ final class SupervisionReader {
     Duration longest = keys.duration(
         "supervised.restart.backoff-max", SHORTEST, DAY, UP_TO_A_DAY, usual.longest());
     if (first.compareTo(longest) > 0) {
-      keys.problem(key, first.toString(), "at most supervised.restart.backoff-max, " + longest);
+      keys.problem(
+          key,
+          Durations.format(first),
+          "at most supervised.restart.backoff-max, " + Durations.format(longest));
       return usual;
     }
     return new Backoff(first, longest);

@@ -103,7 +103,7 @@ final class TransportReader {
             TOLERANCE,
             Duration.ofSeconds(1),
             Duration.ofDays(1),
-            "a duration from PT1S to PT24H",
+            "a duration from 1s to 24h",
             DEFAULT_TOLERANCE));
   }
 

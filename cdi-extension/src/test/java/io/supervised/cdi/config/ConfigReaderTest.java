@@ -115,7 +115,7 @@ class ConfigReaderTest {
     assertThat(reader.node().rebalance()).isEqualTo(RebalanceOptions.defaults());
     assertThat(reader.problems()).hasSize(4);
     assertThat(String.join("|", reader.problems()))
-        .contains("from 1 to 65536", "PT0S to PT24H", "P2D", "'soon'");
+        .contains("from 1 to 65536", "0s to 24h", "P2D", "'soon'");
   }
 
   @Test
@@ -235,7 +235,7 @@ class ConfigReaderTest {
     reader.node();
     assertThat(reader.problems()).hasSize(5);
     assertThat(String.join("|", reader.problems()))
-        .contains("PT0.5S to PT5M", "from 1 to 20", "'none' or 'jdbc'", "'safe' or 'available'");
+        .contains("500ms to 5m", "from 1 to 20", "'none' or 'jdbc'", "'safe' or 'available'");
   }
 
   @Test

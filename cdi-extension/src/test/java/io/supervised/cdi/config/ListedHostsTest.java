@@ -35,7 +35,7 @@ class ListedHostsTest {
     ListedHosts hosts = new ListedHosts(List.of(ours, theirs), this::find);
     List<String> warnings =
         ConfigReaderTest.warnings(() -> assertThat(hosts.here(LONG)).containsExactly(ours));
-    assertThat(warnings).singleElement().asString().contains("SUPV00306", "[shop-0]", "PT1M");
+    assertThat(warnings).singleElement().asString().contains("SUPV00306", "[shop-0]", "1m");
   }
 
   @Test

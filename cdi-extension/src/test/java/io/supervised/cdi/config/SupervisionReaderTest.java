@@ -145,7 +145,7 @@ class SupervisionReaderTest {
     "supervised.defaults.restart, never",
     "supervised.defaults.shutdown-timeout, soon",
     "supervised.restart.backoff-min, PT0S",
-    "supervised.restart.backoff-min, PT20S",
+    "supervised.restart.backoff-min, 20s",
     "supervised.restart.backoff-max, P2D",
     "supervised.call.stuck-after, never",
     "supervised.call.abandon-after, PT-1S",

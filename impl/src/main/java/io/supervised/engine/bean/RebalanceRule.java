@@ -15,7 +15,7 @@ public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
 
   /** What can be said, for messages. */
   public static final String FORMS =
-      "'when-idle', 'never', or a duration from PT0S to 365 days, such as 10m or PT10M";
+      "'when-idle', 'never', or a duration from 0s to 365d, such as 10m or PT10M";
 
   /** They are moved once no work is interrupted by it. */
   public static final RebalanceRule WHEN_IDLE = new RebalanceRule(true, Optional.empty());

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class TimerRules {
 
   /** The valid periods, for messages. */
-  public static final String PERIOD_FORM =
-      "a duration from PT0.001S to 365 days, such as 10s or PT10S";
+  public static final String PERIOD_FORM = "a duration from 1ms to 365d, such as 10s or PT10S";
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
   private static final Duration LONGEST = Duration.ofDays(365);

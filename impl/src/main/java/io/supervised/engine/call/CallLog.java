@@ -11,11 +11,13 @@ import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.WrongTypeException;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -37,19 +39,21 @@ interface CallLog extends BasicLogger {
       id = 174,
       value = "The call to child '%s' did not run: no node accepted it within %s. The child may be"
           + " starting, moving or stopped. Retry, or use a longer deadline")
-  NotExecutedException notTaken(String child, Duration deadline);
+  NotExecutedException notTaken(String child, @FormatWith(DurationText.class) Duration deadline);
 
   @Message(
       id = 175,
       value = "The call to child '%s' did not run: it was still queued on node '%s' when its"
           + " deadline of %s expired. Retry, or use a longer deadline")
-  NotExecutedException notBegun(String child, String node, Duration deadline);
+  NotExecutedException notBegun(
+      String child, String node, @FormatWith(DurationText.class) Duration deadline);
 
   @Message(
       id = 176,
       value = "The call to child '%s' on node '%s' timed out after %s; it may have run or may still"
           + " be running. Retry only if it is idempotent")
-  OutcomeUnknownException noAnswer(String child, String node, Duration deadline);
+  OutcomeUnknownException noAnswer(
+      String child, String node, @FormatWith(DurationText.class) Duration deadline);
 
   @Message(
       id = 177,
@@ -144,7 +148,7 @@ interface CallLog extends BasicLogger {
   OutcomeUnknownException leftWaiting(String child);
 
   @Message(id = 191, value = "A deadline must be positive, but is %s")
-  IllegalArgumentException deadlineNotPositive(Duration deadline);
+  IllegalArgumentException deadlineNotPositive(@FormatWith(DurationText.class) Duration deadline);
 
   @Message(
       id = 192,

@@ -13,6 +13,7 @@ import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.replica.CatchUpGuard;
 import io.supervised.engine.replica.ReplicaContext;
 import io.supervised.engine.replica.Replicas;
+import io.supervised.engine.text.Durations;
 import io.supervised.engine.tls.Sockets;
 import java.time.Duration;
 import java.util.List;
@@ -100,7 +101,10 @@ public final class Cluster {
     if (connection == null) {
       close();
       throw ClusterLog.LOG.notConnected(
-          options.name(), place, "no answer within " + options.startTimeout(), null);
+          options.name(),
+          place,
+          "no answer within " + Durations.format(options.startTimeout()),
+          null);
     }
   }
 

@@ -15,6 +15,7 @@ import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.placement.BeanLabels;
 import io.supervised.engine.placement.ConstraintText;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -184,7 +185,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
   public String text(StoredSpec spec) {
     String stop = spec.stopMillis() == StoredSpec.DEFAULT_STOP
         ? ""
-        : ", stops within " + spec.stopMillis() + " ms";
+        : ", stops within " + Durations.format(Duration.ofMillis(spec.stopMillis()));
     String where = spec.constraint().equals(StoredSpec.ANYWHERE) ? "" : ", " + where(spec);
     return "a '" + spec.bean() + "', " + spec.restart() + ", " + spec.limit() + stop + where
         + ", arguments " + values().text(spec.arguments());

@@ -1,5 +1,6 @@
 package io.supervised.engine.jdbc;
 
+import io.supervised.engine.text.Durations;
 import io.supervised.engine.thread.DaemonThreads;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -48,7 +49,8 @@ final class TimeLimit {
       }
       throw failed;
     } catch (TimeoutException late) {
-      throw new SQLTimeoutException("the database has not answered within " + limit);
+      throw new SQLTimeoutException(
+          "the database has not answered within " + Durations.format(limit));
     } finally {
       if (!task.isDone()) {
         lastGivenUp = System.nanoTime();

@@ -5,6 +5,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -202,7 +204,7 @@ public interface LedgerLog extends BasicLogger {
       value =
           "Children of bean '%s' expire after %s, which deletes their idempotency keys before the end of"
               + " their retention. Use passivateAfter, or lower @DeliveryPolicy(keyRetention)")
-  void keysExpireEarly(String bean, Duration expireAfter);
+  void keysExpireEarly(String bean, @FormatWith(DurationText.class) Duration expireAfter);
 
   @Message(
       id = 3525,

@@ -3,11 +3,13 @@ package io.supervised.engine.log;
 import io.supervised.ClusterNode;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Token;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -44,7 +46,11 @@ public interface ChildLog extends BasicLogger {
           + " abandoned, and the child may start elsewhere. Make its code respond to interrupts,"
           + " or raise its shutdownTimeout or supervised.node.child-stop-timeout")
   void abandoned(
-      String child, ClusterNode node, Token token, Duration limit, @Cause Throwable stack);
+      String child,
+      ClusterNode node,
+      Token token,
+      @FormatWith(DurationText.class) Duration limit,
+      @Cause Throwable stack);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -65,7 +71,12 @@ public interface ChildLog extends BasicLogger {
       id = 156,
       value = "A call to child '%s' on node '%s' (%s) has been running for %s and may be blocking"
           + " other calls. Check the stack trace below")
-  void stuck(String child, ClusterNode node, Token token, Duration time, @Cause Throwable stack);
+  void stuck(
+      String child,
+      ClusterNode node,
+      Token token,
+      @FormatWith(DurationText.class) Duration time,
+      @Cause Throwable stack);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -121,12 +132,17 @@ public interface ChildLog extends BasicLogger {
   void repeated(String child, int times);
 
   @Message(id = 159, value = "Cannot schedule a task with a delay of %s. The maximum is %s")
-  IllegalArgumentException noDelay(@Nullable Duration delay, Duration longest);
+  IllegalArgumentException noDelay(
+      @FormatWith(DurationText.class) @Nullable Duration delay,
+      @FormatWith(DurationText.class) Duration longest);
 
   @Message(
       id = 160,
       value = "Cannot schedule a task with a period of %s. Use a period from %s to %s")
-  IllegalArgumentException noPeriod(@Nullable Duration period, Duration shortest, Duration longest);
+  IllegalArgumentException noPeriod(
+      @FormatWith(DurationText.class) @Nullable Duration period,
+      @FormatWith(DurationText.class) Duration shortest,
+      @FormatWith(DurationText.class) Duration longest);
 
   @Message(id = 161, value = "The task to schedule must not be null")
   IllegalArgumentException noTask();
@@ -137,7 +153,12 @@ public interface ChildLog extends BasicLogger {
       value = "Child '%s' on node '%s' (%s) is being replaced, because a call has been running for"
           + " %s, which exceeds supervised.call.abandon-after. Its thread is interrupted and then"
           + " abandoned")
-  void replaced(String child, ClusterNode node, Token token, Duration time, @Cause Throwable stack);
+  void replaced(
+      String child,
+      ClusterNode node,
+      Token token,
+      @FormatWith(DurationText.class) Duration time,
+      @Cause Throwable stack);
 
   @Message(
       id = 1650,

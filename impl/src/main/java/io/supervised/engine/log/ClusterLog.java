@@ -2,6 +2,7 @@ package io.supervised.engine.log;
 
 import io.supervised.StartupException;
 import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -37,7 +39,12 @@ public interface ClusterLog extends BasicLogger {
       value = "Connecting to cluster '%s' from %s timed out after %s (attempt %d of %d); a member"
           + " may have failed during the join. If all attempts fail, raise"
           + " supervised.node.start-timeout")
-  void connectingHangs(String cluster, NodePorts place, Duration patience, int attempt, int of);
+  void connectingHangs(
+      String cluster,
+      NodePorts place,
+      @FormatWith(DurationText.class) Duration patience,
+      int attempt,
+      int of);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 205, value = "The node did not stop cleanly: %s")
@@ -94,7 +101,10 @@ public interface ClusterLog extends BasicLogger {
           + " cache managers with the same cluster name and with JGroups stacks that discover"
           + " each other")
   StartupException gridsApart(
-      Set<String> members, Duration timeout, String cluster, List<?> present);
+      Set<String> members,
+      @FormatWith(DurationText.class) Duration timeout,
+      String cluster,
+      List<?> present);
 
   @Message(
       id = 215,
@@ -114,7 +124,7 @@ public interface ClusterLog extends BasicLogger {
       id = 217,
       value = "No replica has answered a read within %s. If this persists, check the network"
           + " between the nodes")
-  String readTimedOut(Duration timeout);
+  String readTimedOut(@FormatWith(DurationText.class) Duration timeout);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -13,6 +13,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -54,7 +56,7 @@ public interface EngineLog extends BasicLogger {
       id = 4,
       value = "Node '%s' is leaving although some of its children did not stop within %s; they are"
           + " abandoned")
-  void leavesUntidily(String node, Duration limit);
+  void leavesUntidily(String node, @FormatWith(DurationText.class) Duration limit);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -101,7 +103,7 @@ public interface EngineLog extends BasicLogger {
       id = 8,
       value = "A cluster event observer did not return within %s during shutdown; %d events were"
           + " not delivered")
-  void listenerStuck(Duration patience, int dropped);
+  void listenerStuck(@FormatWith(DurationText.class) Duration patience, int dropped);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -157,7 +159,8 @@ public interface EngineLog extends BasicLogger {
   @Message(
       id = 21,
       value = "Node '%s' could not join cluster '%s' within %s and cannot bootstrap a new one: %s")
-  StartupException notTakenIn(String node, String cluster, Duration timeout, String why);
+  StartupException notTakenIn(
+      String node, String cluster, @FormatWith(DurationText.class) Duration timeout, String why);
 
   @Message(id = 22, value = "Node startup was interrupted")
   StartupException interrupted();
@@ -202,7 +205,9 @@ public interface EngineLog extends BasicLogger {
       id = 31,
       value = "%s was not confirmed within %s; it may have taken effect. It is safe to retry")
   OutcomeUnknownException orderUnknown(
-      String what, Duration deadline, @Cause @Nullable Throwable last);
+      String what,
+      @FormatWith(DurationText.class) Duration deadline,
+      @Cause @Nullable Throwable last);
 
   @Message(
       id = 32,
@@ -214,7 +219,8 @@ public interface EngineLog extends BasicLogger {
       id = 33,
       value = "%s was not executed: no node accepted the request within %s. The child's segment may"
           + " be moving to another node. It is safe to retry")
-  NotExecutedException orderNotTaken(String what, Duration deadline, @Cause Throwable last);
+  NotExecutedException orderNotTaken(
+      String what, @FormatWith(DurationText.class) Duration deadline, @Cause Throwable last);
 
   @Message(
       id = 34,

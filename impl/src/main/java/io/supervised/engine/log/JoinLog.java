@@ -1,12 +1,14 @@
 package io.supervised.engine.log;
 
 import io.supervised.StartupException;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -22,7 +24,11 @@ public interface JoinLog extends BasicLogger {
       id = 290,
       value = "Node '%s' cannot bootstrap cluster '%s' yet and is waiting for the nodes at %s;"
           + " startup fails after %s")
-  void waitsForOthers(String node, String cluster, List<String> places, Duration timeout);
+  void waitsForOthers(
+      String node,
+      String cluster,
+      List<String> places,
+      @FormatWith(DurationText.class) Duration timeout);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
@@ -30,7 +36,11 @@ public interface JoinLog extends BasicLogger {
       value = "Node '%s' is waiting for the nodes at %s, which do not respond and may hold children"
           + " of cluster '%s'. It bootstraps a new cluster without them after %s"
           + " (supervised.quorum.wait-for-silent)")
-  void waitsForSilent(String node, List<String> places, String cluster, Duration patience);
+  void waitsForSilent(
+      String node,
+      List<String> places,
+      String cluster,
+      @FormatWith(DurationText.class) Duration patience);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
@@ -44,14 +54,15 @@ public interface JoinLog extends BasicLogger {
       id = 294,
       value = "The state transfer from cluster '%s' did not complete within %s. The node reconnects"
           + " once")
-  void connectsAnew(String cluster, Duration timeout);
+  void connectsAnew(String cluster, @FormatWith(DurationText.class) Duration timeout);
 
   @Message(
       id = 293,
       value = "Node '%s' could not restore %d entries from its store within %s, because the data"
           + " grid did not accept them. The store is unchanged. Restart the node, or raise"
           + " supervised.node.start-timeout")
-  StartupException notRestored(String node, int entries, Duration timeout);
+  StartupException notRestored(
+      String node, int entries, @FormatWith(DurationText.class) Duration timeout);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -2,12 +2,14 @@ package io.supervised.engine.log;
 
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -44,7 +46,7 @@ public interface OperationLog extends BasicLogger {
       id = 53,
       value = "A cluster event observer has been blocked for %s, and %d events are queued. Make it"
           + " asynchronous, or move slow work to another thread. Stack trace:%s")
-  void observerBlocked(Duration time, int waiting, String stack);
+  void observerBlocked(@FormatWith(DurationText.class) Duration time, int waiting, String stack);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -52,7 +54,7 @@ public interface OperationLog extends BasicLogger {
       value = "Node '%s' is stopping the children whose handoff did not complete within %s; they"
           + " then start on other nodes. If handoffs need more time, raise"
           + " supervised.shutdown.drain-timeout")
-  void notTakenOver(String node, Duration timeout);
+  void notTakenOver(String node, @FormatWith(DurationText.class) Duration timeout);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(

@@ -2,11 +2,13 @@ package io.supervised.engine.peer;
 
 import io.supervised.StartupException;
 import io.supervised.engine.core.HostList;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -22,14 +24,16 @@ public interface MembershipLog extends BasicLogger {
       id = 3100,
       value = "This node could not register in the database within %s: %s. Check"
           + " supervised.transport.data-source and the database")
-  StartupException notRegistered(Duration timeout, String reason, @Cause Throwable cause);
+  StartupException notRegistered(
+      @FormatWith(DurationText.class) Duration timeout, String reason, @Cause Throwable cause);
 
   @Message(
       id = 3101,
       value = "The node at %s cannot update its registration in the database: %s. Children stop"
           + " when no voter has reached the database for %s. Check the database and the connection"
           + " pool of supervised.transport.data-source")
-  String databaseFails(NodePorts node, String reason, Duration tolerance);
+  String databaseFails(
+      NodePorts node, String reason, @FormatWith(DurationText.class) Duration tolerance);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 3102, value = "This node has updated its registration in the database again")

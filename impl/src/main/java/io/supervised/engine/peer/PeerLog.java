@@ -2,12 +2,14 @@ package io.supervised.engine.peer;
 
 import io.supervised.StartupException;
 import io.supervised.engine.core.Address;
+import io.supervised.engine.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.net.SocketAddress;
 import java.time.Duration;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
@@ -25,7 +27,7 @@ interface PeerLog extends BasicLogger {
       value = "Port %d, which starting nodes use as a lock, has been in use for %s; this node"
           + " starts without the lock. If another program listens there, change"
           + " supervised.transport.port")
-  void gateShut(int port, Duration patience);
+  void gateShut(int port, @FormatWith(DurationText.class) Duration patience);
 
   @Message(
       id = 274,

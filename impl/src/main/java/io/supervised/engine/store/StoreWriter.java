@@ -4,6 +4,7 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.store.DirtyEntry.Waiter;
 import io.supervised.engine.store.Store.Entries;
+import io.supervised.engine.text.Durations;
 import io.supervised.engine.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
@@ -229,7 +230,7 @@ final class StoreWriter {
 
   private synchronized void watch() {
     int limit = (int) (policy.timeout().toMillis() / TICK_MILLIS);
-    String reason = "no write has succeeded within " + policy.timeout();
+    String reason = "no write has succeeded within " + Durations.format(policy.timeout());
     if (!failing && batchTicks >= 0 && ++batchTicks > limit) {
       fail(reason);
     }

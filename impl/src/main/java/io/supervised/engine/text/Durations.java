@@ -4,13 +4,15 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the durations of configuration keys, annotations and command-line options. */
+/** Parses the durations of configuration keys, annotations and command-line options, and prints durations in the same form. */
 public final class Durations {
 
   private static final Pattern PART =
@@ -52,6 +54,33 @@ public final class Durations {
       }
     }
     return Duration.parse(text);
+  }
+
+  /** Prints a duration without rounding, such as {@code 500ms}, {@code 1.5s} or {@code 1m 6s}. */
+  public static String format(Duration duration) {
+    BigDecimal signed =
+        BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9));
+    BigDecimal seconds = signed.abs();
+    StringJoiner parts =
+        new StringJoiner(" ", signed.signum() < 0 ? "-" : "", "").setEmptyValue("0s");
+    if (seconds.compareTo(BigDecimal.ONE) < 0) {
+      addPart(parts, seconds.movePointRight(3), "ms");
+      return parts.toString();
+    }
+    for (String unit : List.of("d", "h", "m")) {
+      long length = Objects.requireNonNull(UNITS.get(unit)).getDuration().toSeconds();
+      BigDecimal[] wholeAndRest = seconds.divideAndRemainder(BigDecimal.valueOf(length));
+      addPart(parts, wholeAndRest[0], unit);
+      seconds = wholeAndRest[1];
+    }
+    addPart(parts, seconds, "s");
+    return parts.toString();
+  }
+
+  private static void addPart(StringJoiner parts, BigDecimal amount, String unit) {
+    if (amount.signum() != 0) {
+      parts.add(amount.stripTrailingZeros().toPlainString() + unit);
+    }
   }
 
   private static Duration exactly(BigDecimal nanos, String text) {

@@ -1,4 +1,4 @@
-/** Parsers for text that operators and developers write. Every package may use them. */
+/** Parsers and formatters for text that operators and developers write and read. Every package may use them. */
 @NullMarked
 package io.supervised.engine.text;
 

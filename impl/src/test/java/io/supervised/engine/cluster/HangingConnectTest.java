@@ -67,7 +67,7 @@ class HangingConnectTest {
     assertThatThrownBy(() -> joiner.connect(PLACES.get(1), PLACES, "joiner", Sockets.PLAIN))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("SUPV00202")
-        .hasMessageContaining("no answer within PT4S");
+        .hasMessageContaining("no answer within 4s");
   }
 
   @Test

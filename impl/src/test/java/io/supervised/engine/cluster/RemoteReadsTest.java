@@ -35,7 +35,7 @@ class RemoteReadsTest {
           return new CompletableFuture<>();
         }))
         .isInstanceOf(CacheException.class)
-        .hasMessageContaining("PT0.15S");
+        .hasMessageContaining("150ms");
     assertThat(requests).hasValue(1);
   }
 

@@ -101,7 +101,7 @@ class EventDispatcherTest {
     dispatcher.look();
     assertThat(log.with("SUPV00053"))
         .singleElement(as(STRING))
-        .contains("WARN", "PT10S", "1 events", EventDispatcherTest.class.getName() + ".");
+        .contains("WARN", "10s", "1 events", EventDispatcherTest.class.getName() + ".");
     release.countDown();
     await().atMost(SOON).untilAsserted(() -> assertThat(diary.entries()).containsExactly("up a"));
     now.addAndGet(EventDispatcher.PATIENCE.toNanos());

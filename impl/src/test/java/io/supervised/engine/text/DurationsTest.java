@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,5 +52,28 @@ class DurationsTest {
       })
   void ambiguous_or_malformed_text_is_refused(String text) {
     assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(DateTimeParseException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PT0S, 0s",
+    "PT0.0005S, 0.5ms",
+    "PT0.5S, 500ms",
+    "PT1.5S, 1.5s",
+    "PT10S, 10s",
+    "PT66S, 1m 6s",
+    "PT1H5S, 1h 5s",
+    "P365D, 365d"
+  })
+  void a_printed_duration_can_be_parsed(Duration duration, String text) {
+    assertThat(Durations.format(duration)).isEqualTo(text);
+    assertThat(Durations.parse(text)).isEqualTo(duration);
+  }
+
+  @Test
+  void invalid_arguments_can_be_printed() {
+    assertThat(new DurationText(Duration.ofMillis(-1500))).hasToString("-1.5s");
+    assertThat(new DurationText(Duration.ofSeconds(Long.MIN_VALUE)).toString()).startsWith("-1067");
+    assertThat(new DurationText(null)).hasToString("null");
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -32,6 +33,19 @@ class MessagesTest {
   @Test
   void ids_are_unique_across_modules() {
     assertThat(ids).isNotEmpty().doesNotHaveDuplicates();
+  }
+
+  @Test
+  void durations_are_printed_with_units() throws IOException {
+    Pattern bare = Pattern.compile("[(,]\\s*(@Nullable\\s+)?Duration \\w+[,)]");
+    for (Path source : sourcesWithMessages()) {
+      String text = Files.readString(source);
+      if (text.contains("@Message(")) {
+        assertThat(bare.matcher(text).results().map(MatchResult::group))
+            .as("parameters without @FormatWith(DurationText.class) in %s", source)
+            .isEmpty();
+      }
+    }
   }
 
   @Test
