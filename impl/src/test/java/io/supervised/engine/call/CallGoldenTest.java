@@ -1,0 +1,85 @@
+package io.supervised.engine.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.engine.call.CallFrame.Bytes;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.format.GoldenFile;
+import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.MessageId;
+import io.supervised.engine.stub.MethodTable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The frames of calls, and the numbers and texts that identify methods and duplicates in them. */
+@Tag("proves:rolling-upgrade")
+class CallGoldenTest {
+
+  private static final NodeId FROM = new NodeId(new UUID(1, 2));
+  private static final NodeId TO = new NodeId(new UUID(3, 4));
+  private static final CallId CALL = new CallId(5, 6);
+  private static final Bytes CONTENT = Bytes.of(new byte[] {7, 8});
+
+  private static Stream<CallFrame> frames() {
+    return Stream.concat(
+        Stream.of(
+            request(List.of()),
+            request(CallIdentity.Keyed.of("key").addTo(List.of("name", "välue"))),
+            request(new CallIdentity.Sequenced(new MessageId(new UUID(9, 10), 11), 12).header()),
+            new CallFrame.Returned(CALL, CONTENT),
+            new CallFrame.Threw(CALL, CONTENT),
+            new CallFrame.Unsendable(CALL, "message", "type", "path"),
+            new CallFrame.Abandoned(CALL),
+            new CallFrame.Settled(9),
+            new CallFrame.Beacon(true),
+            new CallFrame.Leaving(),
+            new CallFrame.LeavingNoted(),
+            new CallFrame.Probe(TO, 9, List.of("left", "right"), CALL),
+            new CallFrame.Deadlocked(CALL, "left -> left"),
+            new CallFrame.TakesContext(),
+            new CallFrame.Past(false, true, List.of("event"))),
+        Arrays.stream(RefusalReason.values())
+            .map(reason -> new CallFrame.Refused(CALL, reason, "70")));
+  }
+
+  private static CallFrame request(List<String> context) {
+    return new CallFrame.Request(CALL, "cart", 9, 10, 11, List.of("caller"), CONTENT, context);
+  }
+
+  private static byte[] encoded(CallFrame frame) {
+    return FrameCodec.encode(new Envelope(FROM, TO, 13, 14, frame));
+  }
+
+  private static String label(CallFrame frame) {
+    return frame instanceof CallFrame.Refused refused
+        ? refused.reason().name()
+        : frame.getClass().getSimpleName();
+  }
+
+  @Test
+  void frames_have_the_released_bytes() {
+    new GoldenFile("call-frames")
+        .assertProducedBy(frames().map(frame -> GoldenFile.line(label(frame), encoded(frame))));
+  }
+
+  @Test
+  void frames_are_read_as_they_were_written() {
+    assertThat(frames().map(CallGoldenTest::encoded))
+        .allSatisfy(
+            bytes -> assertThat(FrameCodec.encode(FrameCodec.decode(bytes, 0, bytes.length)))
+                .isEqualTo(bytes));
+  }
+
+  @Test
+  void types_and_methods_have_the_released_keys() throws NoSuchMethodException {
+    new GoldenFile("call-keys")
+        .assertProducedBy(Stream.of(
+            "type " + MethodTable.key(List.class),
+            "method " + MethodTable.key(List.class.getMethod("add", int.class, Object.class)),
+            "message " + BeanMethods.MESSAGE));
+  }
+}

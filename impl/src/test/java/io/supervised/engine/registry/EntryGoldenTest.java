@@ -1,0 +1,90 @@
+package io.supervised.engine.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.Token;
+import io.supervised.engine.format.GoldenFile;
+import io.supervised.engine.state.PendingWork;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Registry entries, which nodes replicate and stores keep. */
+@Tag("proves:rolling-upgrade")
+class EntryGoldenTest {
+
+  private static final GoldenFile ENTRIES = new GoldenFile("entries");
+
+  private static Map<String, ChildEntry> entries() {
+    ChildEntry started = TestEntries.started(1, 2);
+    StoredSpec spec = started.storedSpec().orElseThrow();
+    UUID life = new UUID(3, 4);
+    Token token = new Token(5, "p", 6, 7);
+    History history = new History(
+        List.of(Instant.ofEpochMilli(8)),
+        Map.of("tick", Instant.ofEpochMilli(9)),
+        new GroupStatus(token, 10, true),
+        new MoveHistory(11, life, token));
+    ChildEntry active = TestEntries.active("cart", 1);
+    return Map.of(
+        "declared",
+            new ChildEntry(
+                active.desired(),
+                TestEntries.written(1, 1),
+                TestEntries.written(2, 3),
+                active.report(),
+                history),
+        "started", started,
+        "ended", TestEntries.ended(1, 2),
+        "passing", entry(new DesiredState.Ended(life, true)),
+        "passivated", entry(new DesiredState.Passivated(life, spec)),
+        "passivated-with-work",
+            entry(new DesiredState.Passivated(life, spec, new PendingWork(12, 13, 14))),
+        "placed", TestEntries.placed(1, 15),
+        "moved", TestEntries.moved(1, 16),
+        "groups", entry(new DesiredState.Groups(List.of("gpu", "rack"))),
+        "kept", TestEntries.keptIn(17, 18));
+  }
+
+  private static ChildEntry entry(DesiredState desired) {
+    return new ChildEntry(desired, TestEntries.written(1, 2), TestEntries.written(3, 4), null);
+  }
+
+  @Test
+  void entries_have_the_released_bytes() {
+    ENTRIES.assertProducedBy(entries().keySet().stream()
+        .sorted()
+        .map(label -> GoldenFile.line(label, EntryCodec.of(entries().get(label)))));
+  }
+
+  @Test
+  void the_released_entries_are_read() {
+    entries()
+        .forEach((label, entry) ->
+            assertThat(EntryCodec.read("cart", ENTRIES.bytes(label))).as(label).contains(entry));
+  }
+
+  @Test
+  void keys_versions_and_listings_have_the_released_form() {
+    byte[] entry = EntryCodec.of(TestEntries.started(1, 2));
+    new GoldenFile("entry-keys")
+        .assertProducedBy(Stream.of(
+            key("state", RegistryKey.stateOf("cart")),
+            key("placed", RegistryKey.placed(70, "cart")),
+            key("groups", RegistryKey.GROUPS),
+            key("restore", RestoreMarker.NAME),
+            "passivation " + DesiredState.Passivated.marker(new UUID(3, 4)),
+            "newness " + EntryCodec.newness(entry),
+            "token " + new Token(5, "p", 6, 7),
+            GoldenFile.line("listing", new SegmentListing(Map.of("cart", entry), 8).toBytes())));
+  }
+
+  private static String key(String label, String key) {
+    return GoldenFile.line(label, key.getBytes(UTF_8));
+  }
+}
