@@ -65,8 +65,11 @@ class EntryGoldenTest {
   @Test
   void the_released_entries_are_read() {
     entries()
-        .forEach((label, entry) ->
-            assertThat(EntryCodec.read("cart", ENTRIES.bytes(label))).as(label).contains(entry));
+        .forEach((label, entry) -> assertThat(EntryCodec.read("cart", ENTRIES.bytes(label)))
+            .as(label)
+            .get()
+            .usingRecursiveComparison()
+            .isEqualTo(entry));
   }
 
   @Test
