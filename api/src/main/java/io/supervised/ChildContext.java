@@ -120,15 +120,16 @@ public interface ChildContext {
    * An overdue reminder fires once. Its effect on the kept state happens exactly once, and other effects at least once. A failed
    * delivery is rolled back, retried and finally parked, according to the {@link DeliveryPolicy}.
    *
-   * <p>A reminder of the same name is replaced. In {@code @PostConstruct} and {@link AfterRestore}, which run on every activation, an
-   * existing reminder is replaced only if its period differs.
+   * <p>A reminder of the same name is replaced. In {@code @PostConstruct} and {@link AfterRestore}, which run on every activation, and
+   * after a rollback, an existing reminder with the same period takes the new message but retains its failed attempts. It also retains
+   * its due time, unless that is given as an {@code Instant}.
    *
    * @param name identifies the reminder within this child; not blank, and at most 1,024 characters
    * @param due at most 1,000 years ahead; a past time fires as soon as possible
    * @param message copied now; its class may evolve like a class of the state
    * @throws IllegalArgumentException if an argument is null or out of range, or no {@link Receive} method accepts the message
    * @throws SerializationException if the message cannot be serialized
-   * @throws OutboxFullException if pending reminders and messages would exceed {@code supervised.state.max-size}
+   * @throws OutboxFullException if pending reminders and messages would exceed four times {@code supervised.state.max-size}
    * @throws SupervisedException if the cluster is below format level 2, or this activation has taken its last snapshot
    */
   default void remind(String name, Instant due, Object message) {
@@ -137,7 +138,7 @@ public interface ChildContext {
 
   /**
    * Sets a reminder that fires after one period and then at a fixed rate, until it is cancelled. After several missed periods it fires once.
-   * Otherwise the rules of {@link #remind(String, Instant, Object)} apply.
+   * If it is parked, it resumes with its next occurrence. Otherwise the rules of {@link #remind(String, Instant, Object)} apply.
    *
    * @param name identifies the reminder within this child
    * @param period 1 ms to 1,000 years
@@ -170,13 +171,18 @@ public interface ChildContext {
    * once. Messages from one sender to one receiver are applied in order. A failed delivery is rolled back, retried and finally parked,
    * according to the sender's {@link DeliveryPolicy}; later messages to that receiver wait.
    *
-   * <p>If this child is terminated, its node makes a last attempt for each message, and reports those that it drops.
+   * <p>An {@link Undeliverable} method runs in place of parking. A child that terminates itself delivers its outbox first. If another
+   * caller terminates it, its node makes a last attempt if the child is active, and reports the messages that it drops.
+   *
+   * <p>If the outbox is full for a receiver that does not exist, and the first message to it is parked, a further message is dropped and
+   * reported as the problem {@code messages-dropped}, so that the child can continue to serve its other receivers.
    *
    * @param receiver a reference from a {@link Supervisor}, without an idempotency key
    * @param message copied now; its class may evolve like a class of the state
-   * @throws IllegalArgumentException if an argument is null, or no {@link Receive} method accepts the message
+   * @throws IllegalArgumentException if an argument is null, no {@link Receive} method accepts the message, or the receiver does not
+   *     exist and its name violates {@link Supervised#names()}
    * @throws SerializationException if the message cannot be serialized
-   * @throws OutboxFullException if the outbox is full
+   * @throws OutboxFullException if the outbox is full for this receiver, or has reached its size limit
    * @throws SupervisedException if the cluster is below format level 2, or this activation has taken its last snapshot
    */
   default void sendReliably(Child<?> receiver, Object message) {

@@ -26,7 +26,7 @@ public @interface DeliveryPolicy {
   /** {@return the limit up to which the backoff doubles} */
   String maxBackoff() default "5m";
 
-  /** {@return the number of undelivered messages that a child may have, at least 1} */
+  /** {@return the number of undelivered messages that a child may have for one receiver, at least 1} */
   int outboxCapacity() default 1_000;
 
   /** {@return how long the outcome of a keyed call is retained after the call has completed} */

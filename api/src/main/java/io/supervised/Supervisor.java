@@ -119,8 +119,16 @@ public interface Supervisor {
    * calls are not executed by it. The name can be reused.
    *
    * <p>This method returns once the termination is replicated and the child has stopped or exceeded
-   * its shutdown timeout. If invoked by the child itself, or in a call for which the child is
-   * waiting, it returns after replication, and the child stops when its current call returns.
+   * its shutdown timeout. If invoked in a call for which the child is waiting, it returns after
+   * replication, and the child stops when its current call returns. Reliable messages that the child
+   * has not delivered are reported as the problem {@code messages-dropped}.
+   *
+   * <p>If a child terminates itself, this method returns true at once, and the termination is
+   * committed or rolled back with the running call. It survives failover and restart, and takes
+   * effect once the child's outbox is empty. Until then the child runs only its {@link Undeliverable}
+   * methods. Calls and messages wait for the termination, or fail with {@link NoSuchChildException}
+   * while a delivery of the child is failing. Below format level 3, a child's own termination takes
+   * effect at once.
    *
    * @param name the child's name
    * @return false if the child did not exist
