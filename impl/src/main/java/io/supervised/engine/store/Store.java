@@ -204,6 +204,11 @@ public final class Store {
         : Optional.empty();
   }
 
+  /** The policy, write latency and backlog of this node; empty unless the store is started. Never blocks. */
+  public Optional<StoreFigures> figures() {
+    return Optional.ofNullable(writer).map(StoreWriter::figures);
+  }
+
   /** The current problems of the store, as this node sees them. Never blocks. */
   public List<Problem> problems() {
     StoreWriter open = writer;

@@ -30,6 +30,7 @@ final class StoreWriter {
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
+  private static final int AVERAGED_BATCHES = 8;
 
   private final StoreBackend medium;
   private final FailurePolicy policy;
@@ -51,6 +52,7 @@ final class StoreWriter {
   /** The progress of the last synchronization. */
   private final AtomicLong compared = new AtomicLong();
 
+  private volatile long latencyNanos;
   private volatile boolean failing;
   private volatile boolean closing;
   private volatile boolean abandoned;
@@ -142,6 +144,15 @@ final class StoreWriter {
     return failing;
   }
 
+  StoreFigures figures() {
+    return new StoreFigures(
+        medium.toString(),
+        policy.refuses(),
+        failing,
+        Duration.ofNanos(latencyNanos),
+        backlog.size());
+  }
+
   List<Problem> problems() {
     return status.problems(backlog.size());
   }
@@ -179,7 +190,7 @@ final class StoreWriter {
       batch = backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
       if (!batch.isEmpty() || !closing) {
         batchBegins();
-        written(batch, medium.write(batch).keySet());
+        written(batch, timedWrite(batch));
       }
     } catch (InterruptedException byClose) {
       retries.reset();
@@ -192,6 +203,17 @@ final class StoreWriter {
         fail(FailureText.of(failure));
       }
     }
+  }
+
+  private Set<String> timedWrite(List<Change> batch) throws Exception {
+    long start = System.nanoTime();
+    Set<String> notReplaced = medium.write(batch).keySet();
+    if (!batch.isEmpty()) {
+      long took = System.nanoTime() - start;
+      long average = latencyNanos;
+      latencyNanos = average == 0 ? took : average + (took - average) / AVERAGED_BATCHES;
+    }
+    return notReplaced;
   }
 
   private void written(List<Change> batch, Set<String> notReplaced) {

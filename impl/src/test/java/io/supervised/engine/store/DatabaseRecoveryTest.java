@@ -66,8 +66,11 @@ class DatabaseRecoveryTest {
       assertThat(problem.message()).contains("SUPV00424", "08001");
       assertThat(problem.count()).isEqualTo(2);
     });
+    assertThat(store.figures())
+        .contains(new StoreFigures("table supervised_entry", true, true, Duration.ZERO, 2));
     down.set(false);
     await().atMost(SOON).until(() -> store.problems().isEmpty());
+    assertThat(store.figures().orElseThrow().writeLatency()).isPositive();
     assertThat(stored()).containsOnlyKeys("cart", "bill");
     assertThat(log.with("SUPV00424", "SUPV00425")).hasSize(2);
   }
