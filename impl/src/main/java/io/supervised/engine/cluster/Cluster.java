@@ -223,6 +223,11 @@ public final class Cluster {
     return given != null;
   }
 
+  /** The number of nodes in the grid, including this one. */
+  public int size() {
+    return grid().channel().members().size();
+  }
+
   /** Whether a node is in the grid, by its address there. */
   public boolean reaches(UUID node) {
     return grid().channel().members().contains(node);

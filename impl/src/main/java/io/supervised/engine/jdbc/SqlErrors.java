@@ -36,7 +36,15 @@ public final class SqlErrors {
         .lines()
         .findFirst()
         .orElse("");
-    return BINARY.matcher(line).replaceAll("...") + state(failure);
+    return BINARY.matcher(line).replaceAll("...")
+        + state(failure)
+        + (isLostStatement(failure) ? DatabaseLog.LOG.pgBouncerAdvice() : "");
+  }
+
+  /** Whether PostgreSQL's prepared statements differ from the driver's, because a proxy has exchanged the session. */
+  static boolean isLostStatement(Throwable failure) {
+    return failure instanceof SQLException sql
+        && ("42P05".equals(sql.getSQLState()) || "26000".equals(sql.getSQLState()));
   }
 
   private static String state(Throwable failure) {

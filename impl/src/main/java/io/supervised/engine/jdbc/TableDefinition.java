@@ -4,28 +4,28 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.List;
+import java.util.function.Function;
 
 /**
- * A table of ours.
+ * One of the {@link Tables}.
  *
  * @param probe a query that finds nothing, and fails if the table or a column is missing
- * @param definition the statement that makes the table, by the name of the database product
+ * @param elements the columns and constraints of the table
  */
-public record TableDefinition(String probe, UnaryOperator<String> definition) {
-
-  /** How databases that take {@code Prod} for {@code prod} are told to compare names as they are. */
-  private static final Map<String, String> COLLATIONS = Map.of(
-      "MariaDB", " CHARACTER SET ascii COLLATE ascii_bin",
-      "MySQL", " CHARACTER SET ascii COLLATE ascii_bin",
-      "Microsoft SQL Server", " COLLATE Latin1_General_100_BIN2");
+public record TableDefinition(String name, String probe, Function<Dialect, List<String>> elements) {
 
   private static final String CONSTRAINT = "23";
 
-  /** A column for the name of a cluster. */
-  public static String clusterName(String product) {
-    return "cluster_name VARCHAR(200)" + COLLATIONS.getOrDefault(product, "") + " NOT NULL";
+  /** The statement that creates the table, on one line. */
+  public String create(Dialect dialect) {
+    return "CREATE TABLE " + name + " (" + String.join(", ", elements.apply(dialect)) + ")";
+  }
+
+  /** The same statement, formatted for a script. */
+  public String script(Dialect dialect) {
+    return "CREATE TABLE " + name + " (\n  " + String.join(",\n  ", elements.apply(dialect))
+        + "\n);\n";
   }
 
   /** Whether a row is refused since there is one with its key. */
@@ -40,6 +40,9 @@ public record TableDefinition(String probe, UnaryOperator<String> definition) {
       look(connection);
       return false;
     } catch (SQLException missing) {
+      if (SqlErrors.isLostStatement(missing)) {
+        throw missing;
+      }
       connection.rollback();
       make(connection, missing);
       return true;
@@ -55,9 +58,9 @@ public record TableDefinition(String probe, UnaryOperator<String> definition) {
 
   /** Another node may do the same at this moment: then the table is there. */
   private void make(Connection connection, SQLException missing) throws SQLException {
-    String making = definition.apply(connection.getMetaData().getDatabaseProductName());
+    Dialect dialect = Dialect.of(connection);
     try (Statement statement = connection.createStatement()) {
-      statement.executeUpdate(making);
+      statement.executeUpdate(create(dialect));
       connection.commit();
     } catch (SQLException refused) {
       connection.rollback();
@@ -66,11 +69,7 @@ public record TableDefinition(String probe, UnaryOperator<String> definition) {
       } catch (SQLException stillMissing) {
         connection.rollback();
         refused.addSuppressed(missing);
-        throw new SQLException(
-            "the table cannot be read: " + SqlErrors.describe(stillMissing) + "; nor created: "
-                + SqlErrors.describe(refused)
-                + "; if it is missing, or has other columns, create it with: " + making,
-            refused);
+        throw new UnusableTableException(this, dialect, stillMissing, refused);
       }
     }
   }

@@ -6,6 +6,8 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
+import io.supervised.engine.jdbc.SchemaCheck;
+import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.peer.DatabaseDiscovery;
@@ -14,6 +16,7 @@ import io.supervised.engine.peer.MembershipLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.peer.PeerNetwork;
 import io.supervised.engine.peer.PeerOptions;
+import io.supervised.engine.tiebreak.DatabaseProof;
 import io.supervised.engine.tiebreak.NodeRegistration;
 import io.supervised.engine.tls.Sockets;
 import io.supervised.engine.tls.TlsSockets;
@@ -36,17 +39,20 @@ record Connections(
     Cluster cluster,
     Member self,
     DepartureTracker departures,
-    Optional<NodeRegistration> registration) {
+    Optional<NodeRegistration> registration,
+    DatabaseProof proof) {
 
   /** Opens all of it; when it throws, nothing is left open. */
   static Connections open(NodePlan plan, EventLoop loop, Supplier<Time> clock) {
     ClusterOptions options = plan.configuration().cluster();
     Discovery discovery = options.discovery();
+    List<SharedDatabase> databases = ProtocolSetup.databases(plan.configuration());
+    SchemaCheck.run(databases, "supervised-schema");
     // before a place is taken: nodes that start together must find each other at once
     Cluster cluster = new Cluster(options, plan.loader(), plan.applicationLoaders());
     try {
       return discovery.settle(
-          options.startTimeout(), place -> at(place, plan, cluster, loop, clock));
+          options.startTimeout(), place -> at(place, plan, cluster, databases, loop, clock));
     } catch (StartupException clear) {
       throw clear;
     } catch (Exception failed) {
@@ -55,7 +61,12 @@ record Connections(
   }
 
   private static Connections at(
-      NodePorts place, NodePlan plan, Cluster cluster, EventLoop loop, Supplier<Time> clock) {
+      NodePorts place,
+      NodePlan plan,
+      Cluster cluster,
+      List<SharedDatabase> databases,
+      EventLoop loop,
+      Supplier<Time> clock) {
     Configuration configuration = plan.configuration();
     ClusterOptions options = configuration.cluster();
     String name = configuration.nodeName().orElse(options.discovery().nameAt(place));
@@ -82,6 +93,8 @@ record Connections(
     }
     DepartureTracker departures = new DepartureTracker();
     PeerNetwork network = listen(peers, place, id, new InputFeed(loop, cluster, departures));
+    DatabaseProof proof = new DatabaseProof(name, databases, network, peers.lease());
+    network.answerInquiries(proof);
     Optional<NodeRegistration> registration =
         options.discovery() instanceof DatabaseDiscovery database
             ? Optional.of(
@@ -102,7 +115,7 @@ record Connections(
         cluster.data(),
         ProtocolSetup.settings(configuration, cluster.registry()),
         ProtocolSetup.labels(plan));
-    return new Connections(place, network, cluster, self, departures, registration);
+    return new Connections(place, network, cluster, self, departures, registration, proof);
   }
 
   /** Data grids that know different parts of each other would begin as several, and take long to become one. */
@@ -122,6 +135,7 @@ record Connections(
 
   /** Closes the data grid, then the network, and so the life socket last. */
   void close() {
+    proof.close();
     cluster.close();
     registration.ifPresent(NodeRegistration::close);
     network.close();

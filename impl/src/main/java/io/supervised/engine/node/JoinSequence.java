@@ -10,6 +10,7 @@ import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.tiebreak.DatabaseProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,29 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
 
   /** After this time a user wants to know what the start waits for. */
   private static final Duration SILENCE = Duration.ofSeconds(2);
+
+  /** Refuses a node with another database before it can import its stored entries. */
+  void proveDatabases(DatabaseProof proof) {
+    try {
+      proof.beforeJoin(configuration.cluster().startTimeout(), grid::size);
+    } catch (InterruptedException stop) {
+      throw interrupted();
+    }
+  }
+
+  void proveDatabasesToMembers(DatabaseProof proof) {
+    try {
+      proof.afterJoin(configuration.cluster().startTimeout(), otherMembers(loop.state()));
+    } catch (InterruptedException stop) {
+      throw interrupted();
+    }
+  }
+
+  static List<Member> otherMembers(State state) {
+    return state.members().stream()
+        .filter(member -> !member.id().equals(state.self().id()))
+        .toList();
+  }
 
   /** Waits until the members have taken this node in, or it has begun a cluster. */
   void await(CompletableFuture<Void> joined) {

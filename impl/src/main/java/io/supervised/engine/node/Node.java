@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 /**
  * Everything a node has open between joining and leaving.
  *
- * <p>Start: its place with the life socket, then the data grid, then to be taken in by the members, then the data, so that a
+ * <p>Start: its place with the life socket, then the data grid, then the proof of shared databases, then to be taken in by the members, then the data, so that a
  * node the cluster refuses never touches it. End: the children, then the membership, then the data, and the life socket last.
  */
 public final class Node {
@@ -136,6 +136,9 @@ public final class Node {
 
   /** Becomes a member; when it throws, {@link #giveUp} is to be called. */
   public void join() {
+    JoinSequence joining =
+        new JoinSequence(parts.name, parts.configuration, parts.loop, parts.open.cluster());
+    joining.proveDatabases(parts.open.proof());
     RegistryStartup data = new RegistryStartup(parts, this::gridChanged);
     data.restore();
     CompletableFuture<Void> joined = new CompletableFuture<>();
@@ -147,9 +150,8 @@ public final class Node {
         parts.configuration.ownership().lease().dividedBy(TICKS_IN_A_LEASE), this::tick);
     parts.open.network().open();
     parts.tieBreaker.begin();
-    JoinSequence joining =
-        new JoinSequence(parts.name, parts.configuration, parts.loop, parts.open.cluster());
     joining.await(joined);
+    joining.proveDatabasesToMembers(parts.open.proof());
     joining.meetMembers();
     try {
       data.open();

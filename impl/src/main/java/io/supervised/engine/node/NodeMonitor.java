@@ -33,12 +33,14 @@ public final class NodeMonitor {
 
   private static final Duration TURN = Duration.ofSeconds(5);
   private static final Duration CHECK_CERTIFICATES = Duration.ofSeconds(10);
+  private static final Duration COMPARE_DATABASES = Duration.ofSeconds(5);
 
   final MembershipProblems membership;
 
   private final NodeWiring parts;
   private final NodeSurvey survey;
   private final RestoreMonitor restores = new RestoreMonitor();
+  private final StoreComparison stores = new StoreComparison();
   private final ClusterProblems problems;
   private final UnclaimedStates unclaimed;
   private final Optional<ReloadingContext> adminTls;
@@ -65,6 +67,11 @@ public final class NodeMonitor {
 
   void start() {
     restores.start(parts);
+    parts.watchTimer.every(COMPARE_DATABASES, () -> {
+      State state = parts.loop.state();
+      stores.compare(state.members());
+      parts.open.proof().review(JoinSequence.otherMembers(state));
+    });
     parts.watchTimer.every(
         UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.endings()));
     if (parts.host.countsCalls()) {
@@ -86,6 +93,8 @@ public final class NodeMonitor {
   private List<Problem> localProblems() {
     List<Problem> all = new ArrayList<>(membership.problems());
     parts.open.registration().flatMap(NodeRegistration::problem).ifPresent(all::add);
+    parts.open.proof().problem().ifPresent(all::add);
+    stores.compare(parts.loop.state().members()).ifPresent(all::add);
     parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
     parts.open.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
     all.addAll(parts.segments.problems());

@@ -9,6 +9,7 @@ import io.supervised.engine.core.MoveLimits;
 import io.supervised.engine.core.Setup;
 import io.supervised.engine.core.Timing;
 import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.options.RebalanceOptions;
@@ -16,8 +17,13 @@ import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.MessageCodec;
+import io.supervised.engine.store.Store;
+import io.supervised.engine.tiebreak.JdbcNodeTable;
+import io.supervised.engine.tiebreak.JdbcTieBreaker;
 import io.supervised.engine.tiebreak.TieBreaker;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -88,7 +94,22 @@ final class ProtocolSetup {
     if (hasElasticList(plan.configuration())) {
       labels.add(HostLists.ELASTIC);
     }
+    labels.add(StoreComparison.label(plan.configuration().cluster().store()));
     return FormatLevels.announce(labels, plan.configuration().ownership().formatLevel());
+  }
+
+  /** The databases that all members must share. */
+  static List<SharedDatabase> databases(Configuration configuration) {
+    List<SharedDatabase> databases = new ArrayList<>();
+    configuration.cluster().store().flatMap(Store::database).ifPresent(databases::add);
+    if (configuration.cluster().discovery() instanceof DatabaseDiscovery discovery
+        && discovery.table() instanceof JdbcNodeTable table) {
+      databases.add(table.database());
+    }
+    if (configuration.ownership().tieBreaker().orElse(null) instanceof JdbcTieBreaker jdbc) {
+      databases.add(jdbc.database());
+    }
+    return databases;
   }
 
   /** How long a bootstrap may have to wait for the claims and leases of a previous cluster. */

@@ -15,11 +15,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The socket by which others know that this process lives: opened before anything else, and closed after everything else.
@@ -49,6 +51,8 @@ final class LifeSocket {
   private final RejectedConnectionLog strangers = new RejectedConnectionLog();
   private final Semaphore unknown;
   private final Thread door;
+  private final CountDownLatch opened = new CountDownLatch(1);
+  private volatile Inquiry.@Nullable Responder responder;
 
   /** Who is told of what comes in. */
   interface Visitors {
@@ -89,7 +93,20 @@ final class LifeSocket {
   }
 
   void open() {
-    door.start();
+    opened.countDown();
+    startAccepting();
+  }
+
+  /** Answers inquiries from now on. Other connections still wait until the socket is opened. */
+  void answerInquiries(Inquiry.Responder answering) {
+    responder = answering;
+    startAccepting();
+  }
+
+  private synchronized void startAccepting() {
+    if (door.getState() == Thread.State.NEW) {
+      door.start();
+    }
   }
 
   private void acceptAll() {
@@ -155,6 +172,27 @@ final class LifeSocket {
     } finally {
       unknown.release();
     }
+    Inquiry.Responder answering = responder;
+    if (answering != null
+        && visitor.wire() == Inquiry.WIRE
+        && visitor.cluster().equals(options.cluster())) {
+      Inquiry.answer(visitor, self.get(), socket, in, answering);
+    } else if (awaitOpening()) {
+      greet(visitor, socket, in);
+    }
+  }
+
+  /** Waits as long as the visitor does, which therefore takes this node for silent and not for gone. */
+  private boolean awaitOpening() {
+    try {
+      return opened.await(options.patienceMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private void greet(Hello visitor, Socket socket, DataInputStream in) throws IOException {
     Hello ours = self.get();
     if (visitor.cluster().equals(ours.cluster()) && visitor.wire() == ours.wire()) {
       receive(visitor, ours, socket, in);

@@ -113,6 +113,21 @@ public final class PeerNetwork implements AutoCloseable {
     }
   }
 
+  /** Answers inquiries from now on, even before {@link #open}. */
+  public void answerInquiries(Inquiry.Responder responder) {
+    life.answerInquiries(responder);
+  }
+
+  /** Asks the node at an address, and waits for its answer. Works before {@link #open}. */
+  public Inquiry.Reply inquire(Address address, Supplier<Map<String, String>> question) {
+    return Inquiry.ask(address, hello(), options, question);
+  }
+
+  /** The addresses at which other nodes may be. */
+  public List<Address> others() {
+    return List.copyOf(peers.keySet());
+  }
+
   private void every(long millis, Runnable task) {
     Future<?> unused = pace.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }

@@ -1,6 +1,8 @@
 package io.supervised.engine.store;
 
 import io.supervised.StartupException;
+import io.supervised.engine.jdbc.DatabaseRole;
+import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.jdbc.Transactions;
 import io.supervised.engine.spill.EntryBatches;
 import io.supervised.engine.spill.SpillFile;
@@ -35,6 +37,10 @@ final class Database implements Place {
     this.dataSource = dataSource;
     this.table = new EntryTable(origin);
     this.transactions = new Transactions(dataSource, EntryTable.DEFINITION);
+  }
+
+  SharedDatabase shared() {
+    return new SharedDatabase(DatabaseRole.STORE, dataSource);
   }
 
   TransactionalRows transactionalRows(FailurePolicy policy) {

@@ -3,6 +3,7 @@ package io.supervised.engine.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.jdbc.TableDefinition;
+import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.nio.ByteBuffer;
@@ -34,11 +35,7 @@ record EntryTable(Origin origin) {
 
   static final int NUMBER = 1;
 
-  static final TableDefinition DEFINITION = new TableDefinition(
-      "SELECT id, cluster_name, newness, content FROM supervised_entry WHERE id = ''",
-      product -> "CREATE TABLE supervised_entry (id VARCHAR(64) NOT NULL PRIMARY KEY, "
-          + TableDefinition.clusterName(product) + ", newness VARCHAR(200) NOT NULL, content "
-          + bytes(product) + " NOT NULL)");
+  static final TableDefinition DEFINITION = Tables.ENTRY;
 
   private static final String UPDATE =
       "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND newness = ?";
@@ -47,15 +44,6 @@ record EntryTable(Origin origin) {
 
   /** A power of two below Oracle's limit of 1,000 values in a list. */
   private static final int IDS_PER_QUERY = 512;
-
-  private static String bytes(String product) {
-    return Map.of(
-            "PostgreSQL", "BYTEA",
-            "MariaDB", "LONGBLOB",
-            "MySQL", "LONGBLOB",
-            "Microsoft SQL Server", "VARBINARY(MAX)")
-        .getOrDefault(product, "BLOB");
-  }
 
   /**
    * Tells all entries.

@@ -3,6 +3,7 @@ package io.supervised.engine.store;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.StartupException;
+import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.spill.Eviction;
 import io.supervised.engine.spill.SpillFile;
@@ -195,6 +196,11 @@ public final class Store {
         StoreLog.LOG.debug("entries not read before shutdown", gridStopped);
       }
     }
+  }
+
+  /** The database that all members must share; empty for a directory. */
+  public Optional<SharedDatabase> database() {
+    return place instanceof Database database ? Optional.of(database.shared()) : Optional.empty();
   }
 
   /** Direct access to the rows of a database store; empty for a directory. */

@@ -6,7 +6,9 @@ import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Input.TableRead;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.NodeRow;
-import io.supervised.engine.jdbc.TableDefinition;
+import io.supervised.engine.jdbc.DatabaseRole;
+import io.supervised.engine.jdbc.SharedDatabase;
+import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.Transactions;
 import io.supervised.engine.peer.NodeTable;
 import java.sql.Connection;
@@ -33,28 +35,21 @@ public final class JdbcNodeTable implements NodeTable {
   private static final String OF_CLUSTER = " WHERE cluster_name = ?";
   private static final String OF_NODE = OF_CLUSTER + " AND node_id = ?";
 
-  private static final TableDefinition NODES = new TableDefinition(
-      SELECT_NODES + " WHERE cluster_name IS NULL",
-      product -> "CREATE TABLE supervised_nodes (" + TableDefinition.clusterName(product)
-          + ", node_id VARCHAR(36) NOT NULL, host VARCHAR(255) NOT NULL, port INTEGER NOT NULL,"
-          + " beat NUMERIC(19) NOT NULL, claims INTEGER NOT NULL, ttl_millis NUMERIC(19) NOT NULL,"
-          + " PRIMARY KEY (cluster_name, node_id))");
-
-  private static final TableDefinition GENERATION = new TableDefinition(
-      SELECT_GENERATION + " WHERE cluster_name IS NULL",
-      product -> "CREATE TABLE supervised_generation (" + TableDefinition.clusterName(product)
-          + ", generation NUMERIC(19) NOT NULL, founder VARCHAR(36) NOT NULL,"
-          + " PRIMARY KEY (cluster_name))");
-
   private final Transactions transactions;
+  private final SharedDatabase database;
   private final String cluster;
   private volatile boolean tablesExist;
   private volatile List<Address> addresses = List.of();
 
   /** The supplier is asked for each connection. */
   public JdbcNodeTable(Supplier<DataSource> dataSource, String cluster) {
-    this.transactions = new Transactions(dataSource, NODES);
+    this.transactions = new Transactions(dataSource, Tables.NODES);
+    this.database = new SharedDatabase(DatabaseRole.DISCOVERY, dataSource);
     this.cluster = cluster;
+  }
+
+  public SharedDatabase database() {
+    return database;
   }
 
   @Override
@@ -63,8 +58,8 @@ public final class JdbcNodeTable implements NodeTable {
     tablesExist = false;
     TableRead read = transactions.withoutSetup(limit, connection -> {
       if (check) {
-        NODES.makeIfMissing(connection);
-        GENERATION.makeIfMissing(connection);
+        Tables.NODES.makeIfMissing(connection);
+        Tables.GENERATION.makeIfMissing(connection);
         connection.commit();
       }
       connection.setAutoCommit(true);

@@ -3,6 +3,9 @@ package io.supervised.engine.tiebreak;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.jdbc.DatabaseRole;
+import io.supervised.engine.jdbc.SharedDatabase;
+import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.jdbc.Transactions;
 import io.supervised.engine.peer.MessageCodec;
 import java.io.IOException;
@@ -17,7 +20,7 @@ import javax.sql.DataSource;
  *
  * <p>Its memory is one row for each cluster, changed by compare-and-set in a transaction of its own, so any database with
  * JDBC will do that has atomic updates and does not lose a commit. What does not fit into the row goes on in further ones. The
- * table is made if it is missing and the database allows it; see {@link TieBreakerTable#DEFINITION}.
+ * table is made if it is missing and the database allows it; see {@link Tables#TIE_BREAKER}.
  */
 public final class JdbcTieBreaker implements TieBreaker {
 
@@ -27,6 +30,7 @@ public final class JdbcTieBreaker implements TieBreaker {
   private static final Duration AT_THE_START = Duration.ofSeconds(30);
 
   private final Transactions transactions;
+  private final SharedDatabase database;
   private final TieBreakerTable table;
   private final Duration limit;
 
@@ -37,9 +41,14 @@ public final class JdbcTieBreaker implements TieBreaker {
    * @param limit how long an answer may take, from the connection on
    */
   public JdbcTieBreaker(Supplier<DataSource> dataSource, String cluster, Duration limit) {
-    this.transactions = new Transactions(dataSource, TieBreakerTable.DEFINITION);
+    this.transactions = new Transactions(dataSource, Tables.TIE_BREAKER);
+    this.database = new SharedDatabase(DatabaseRole.TIE_BREAKER, dataSource);
     this.table = new TieBreakerTable(cluster);
     this.limit = limit;
+  }
+
+  public SharedDatabase database() {
+    return database;
   }
 
   @Override

@@ -10,13 +10,6 @@ import java.util.Optional;
 /** The rows of one cluster in the table of tie-breakers. Part 0 has the version that everybody compares and sets. */
 final class TieBreakerTable {
 
-  /** The table, also for databases in which the application may make none. */
-  static final TableDefinition DEFINITION = new TableDefinition(
-      "SELECT cluster_name, part, version, content FROM supervised_tie_breaker WHERE part < 0",
-      product -> "CREATE TABLE supervised_tie_breaker (" + TableDefinition.clusterName(product)
-          + ", part INTEGER NOT NULL, version NUMERIC(19) NOT NULL, content VARCHAR(2000) NOT NULL,"
-          + " PRIMARY KEY (cluster_name, part))");
-
   private static final int LONGEST_PART = 2_000;
   private static final String END = ".";
 

@@ -13,6 +13,8 @@ import io.supervised.engine.core.Message.Promise;
 import io.supervised.engine.core.Message.Reject;
 import io.supervised.engine.core.Proposal;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.jdbc.Tables;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -147,7 +149,7 @@ class JdbcTieBreakerTest {
     assertThatThrownBy(() -> ask(LEFT.prepare(7)))
         .isInstanceOf(SQLException.class)
         .hasMessageContaining("missing, or has other columns")
-        .hasMessageContaining(TieBreakerTable.DEFINITION.definition().apply("H2"));
+        .hasMessageContaining(Tables.TIE_BREAKER.create(Dialect.H2));
   }
 
   @Test

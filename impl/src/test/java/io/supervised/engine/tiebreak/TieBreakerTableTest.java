@@ -3,6 +3,7 @@ package io.supervised.engine.tiebreak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.jdbc.Tables;
 import io.supervised.engine.tiebreak.TieBreakerTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,7 +36,7 @@ class TieBreakerTableTest {
 
   @BeforeEach
   void make() throws SQLException {
-    TieBreakerTable.DEFINITION.makeIfMissing(here);
+    Tables.TIE_BREAKER.makeIfMissing(here);
   }
 
   @AfterEach
@@ -158,7 +159,7 @@ class TieBreakerTableTest {
 
   private Row makeAndRead(Connection connection, CyclicBarrier together) throws Exception {
     together.await();
-    TieBreakerTable.DEFINITION.makeIfMissing(connection);
+    Tables.TIE_BREAKER.makeIfMissing(connection);
     Row row = table.read(connection);
     connection.rollback();
     return row;

@@ -35,6 +35,7 @@ public final class CommandRunner {
         .setPosixClusteredShortOptionsAllowed(false)
         .setOverwrittenOptionsAllowed(true) // an alias may have set --url already
         .setAllowSubcommandsAsOptionParameters(true)
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Duration.class, CommandRunner::duration)
         .setParameterExceptionHandler((invalid, all) -> reportUsage(invalid, err))
         .setExecutionExceptionHandler((failed, command, parsed) -> reportFailure(failed, err))

@@ -47,6 +47,7 @@ import picocli.CommandLine.ScopeType;
       BackupCommand.class,
       VerifyCommand.class,
       RestoreCommand.class,
+      SchemaCommand.class,
       CompletionCommand.class,
     })
 final class RootCommand {
