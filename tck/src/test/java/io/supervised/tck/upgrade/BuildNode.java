@@ -16,6 +16,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -42,7 +43,8 @@ public final class BuildNode {
     try (SeContainer container = SeContainerInitializer.newInstance()
             .disableDiscovery()
             .addExtensions(extensions())
-            .addBeanClasses(Tally.class, Basket.class, FencedLocks.class, LockChild.class)
+            .addBeanClasses(
+                Tally.class, Basket.class, Wallet.class, FencedLocks.class, LockChild.class)
             .initialize();
         BufferedReader orders =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
@@ -81,6 +83,20 @@ public final class BuildNode {
         case "children" -> Long.toString(supervisor.countChildren());
         case "put" -> Integer.toString(supervisor.child(Basket.class, order[1]).call(Basket::put));
         case "owner" -> supervisor.nodeFor(order[1]).map(ClusterNode::name).orElse("nobody");
+        case "open" ->
+          supervisor
+              .startChild(ChildSpec.of(Wallet.class).named(order[1]).build())
+              .name();
+        case "pay" -> pay(order[1], order[2]);
+        case "note" -> {
+          wallet(order[2]).note(order[1]);
+          yield "sent";
+        }
+        case "block", "unblock" -> {
+          wallet(order[1]).block(order[0].equals("block"));
+          yield "done";
+        }
+        case "book" -> wallet(order[1]).book();
         case "lock" -> lock(order[1]);
         case "unlock" -> {
           holds.remove(order[1]).close();
@@ -91,6 +107,18 @@ public final class BuildNode {
     } catch (RuntimeException failed) {
       return failed.toString().replace('\n', ' ');
     }
+  }
+
+  private Wallet wallet(String name) {
+    return supervisor.child(Wallet.class, name).proxy();
+  }
+
+  /** Each of the 20 wallets pays the next one. Answers with the number of the payment. */
+  private String pay(String purpose, String number) {
+    String receiver = "wallet-" + (Integer.parseInt(number) + 1) % 20;
+    Wallet.Payment payment = new Wallet.Payment(purpose, List.of(1, 2));
+    return Integer.toString(
+        wallet("wallet-" + number).pay(purpose, payment, receiver).number());
   }
 
   /** Answers with the fence, or with "held". */

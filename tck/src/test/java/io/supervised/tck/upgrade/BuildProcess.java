@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 final class BuildProcess implements AutoCloseable {
 
   private static final Path PREVIOUS = Path.of("src", "test", "previous-build");
+  static final int PREVIOUS_LEVEL = 2;
+
   private static final int PORT = TestPorts.draw();
 
   private final Process process;
@@ -59,7 +61,7 @@ final class BuildProcess implements AutoCloseable {
 
   /** A node of the previous build. */
   static BuildProcess ofThePreviousBuild(String node, Path log) throws IOException {
-    return joined(new BuildProcess(node, previousClassPath(), log, 1), log);
+    return joined(new BuildProcess(node, previousClassPath(), log, PREVIOUS_LEVEL), log);
   }
 
   private static BuildProcess joined(BuildProcess started, Path log) throws IOException {

@@ -57,6 +57,7 @@ class RollingUpgradeTest {
     areSpreadOver(Set.of("third"), third);
     addsUpTo(6, third);
 
+    // The level has risen with the departure of the last old node.
     assertThatThrownBy(() -> previous("late")).isInstanceOf(IllegalStateException.class);
     assertThat(logs.resolve("late.log"))
         .content()
@@ -137,6 +138,55 @@ class RollingUpgradeTest {
     allAnswer(rolledBack, "lock stock-", "4");
   }
 
+  @Test
+  void reminders_messages_and_keys_pass_between_the_builds_until_the_level_rises()
+      throws IOException {
+    BuildProcess old = previous("old");
+    BuildProcess present = present("new");
+    answers(old, "open wallet-");
+    walletsAreOn(Set.of("old", "new"), present);
+    paysOnce("a", 1, old, present);
+    paysOnce("b", 2, present, old);
+    allAnswer(old, "note x wallet-", "sent");
+    booksBecome("[a, b] [a, b] [x]", old);
+    allAnswer(present, "note y wallet-", "sent");
+    booksBecome("[a, b] [a, b] [x, y]", present);
+
+    // The old node holds the level down, so it can read the pending deliveries of the new one.
+    allAnswer(present, "block wallet-", "done");
+    paysOnce("c", 3, present, old);
+    present.close();
+    allAnswer(old, "unblock wallet-", "done");
+    booksBecome("[a, b, c] [a, b, c] [x, y]", old);
+    allAnswer(old, "pay b ", "2");
+
+    allAnswer(old, "block wallet-", "done");
+    allAnswer(old, "pay d ", "4");
+    BuildProcess next = present("next");
+    old.close();
+    await().atMost(SOON).until(() -> next.ask("nodes").equals("next"));
+    paysOnce("e", 5, next, next);
+    allAnswer(next, "unblock wallet-", "done");
+    booksBecome("[a, b, c, d, e] [a, b, c, d, e] [x, y]", next);
+    allAnswer(next, "pay a ", "1");
+    allAnswer(next, "pay d ", "4");
+  }
+
+  private static void paysOnce(String key, int number, BuildProcess first, BuildProcess retry) {
+    allAnswer(first, "pay " + key + " ", Integer.toString(number));
+    allAnswer(retry, "pay " + key + " ", Integer.toString(number));
+  }
+
+  private static void booksBecome(String book, BuildProcess asked) {
+    await().atMost(SOON).untilAsserted(() -> allAnswer(asked, "book wallet-", book));
+  }
+
+  private static void walletsAreOn(Set<String> nodes, BuildProcess asked) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(answers(asked, "where wallet-")).hasSameElementsAs(nodes));
+  }
+
   /** Gives an order 20 times, each with another number at its end. */
   private static List<String> answers(BuildProcess process, String order) {
     return IntStream.range(0, 20)
@@ -162,7 +212,7 @@ class RollingUpgradeTest {
 
   /** A node of this release that keeps the cluster open to the previous one. */
   private BuildProcess reversible(String name) throws IOException {
-    return kept(BuildProcess.ofThisBuild(name, logs, FormatGate.BASELINE));
+    return kept(BuildProcess.ofThisBuild(name, logs, BuildProcess.PREVIOUS_LEVEL));
   }
 
   private BuildProcess kept(BuildProcess process) {

@@ -1,0 +1,90 @@
+package io.supervised.tck.upgrade;
+
+import io.supervised.ChildContext;
+import io.supervised.DeliveryPolicy;
+import io.supervised.Durability;
+import io.supervised.IdempotencyKey;
+import io.supervised.Keep;
+import io.supervised.OneWay;
+import io.supervised.Receive;
+import io.supervised.Supervised;
+import io.supervised.Supervisor;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A child with reminders, reliable messages, idempotency keys and a plain class as state. It uses nothing that the previous build lacks. */
+@Supervised(autoStart = false, durability = Durability.EACH_CALL)
+@DeliveryPolicy(maxAttempts = 10_000, backoff = "500ms", maxBackoff = "500ms")
+public class Wallet {
+
+  /** The argument of a keyed call. */
+  public record Payment(String purpose, List<Integer> parts) {}
+
+  /** Its result. */
+  public record Receipt(int number) {}
+
+  /** A reliable message. */
+  public record Credit(String purpose) {}
+
+  /** A reminder. */
+  public record Due(String purpose) {}
+
+  static class Book {
+    final List<String> credits = new ArrayList<>();
+    final List<String> dues = new ArrayList<>();
+    final List<String> notes = new ArrayList<>();
+    int payments;
+  }
+
+  @Inject
+  ChildContext self;
+
+  @Inject
+  Supervisor supervisor;
+
+  @Keep
+  private Book book = new Book();
+
+  /** While it is set, deliveries fail and stay pending. */
+  @Keep
+  private boolean blocked;
+
+  public Receipt pay(@IdempotencyKey String key, Payment payment, String receiver) {
+    self.sendReliably(supervisor.child(Wallet.class, receiver), new Credit(payment.purpose()));
+    self.remind(key, Duration.ofMillis(1), new Due(payment.purpose()));
+    return new Receipt(++book.payments);
+  }
+
+  @OneWay
+  public void note(String text) {
+    book.notes.add(text);
+  }
+
+  public void block(boolean block) {
+    blocked = block;
+  }
+
+  @Receive
+  public void on(Credit credit) {
+    record(book.credits, credit.purpose());
+  }
+
+  @Receive
+  public void on(Due due) {
+    record(book.dues, due.purpose());
+  }
+
+  private void record(List<String> entries, String purpose) {
+    if (blocked) {
+      throw new IllegalStateException("blocked");
+    }
+    entries.add(purpose);
+  }
+
+  /** Credits and notes are in their order of arrival. Reminders that were retried have no order. */
+  public String book() {
+    return book.credits + " " + book.dues.stream().sorted().toList() + " " + book.notes;
+  }
+}
