@@ -6,22 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ActivationFailedException;
-import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.OverloadedException;
+import io.supervised.Stateful;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.peer.LocalDiscovery;
+import io.supervised.engine.state.StateRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,36 +37,35 @@ class MemoryLimitTest {
   @TempDir
   private Path folder;
 
-  static class Ballast {
+  static class Ballast implements Stateful<byte[]> {
 
-    private final List<byte[]> held = new ArrayList<>();
+    private byte[] held = {};
 
-    /** Fills the old generation of the serial collector, which is two thirds of the heap. */
     void fill() {
-      Runtime runtime = Runtime.getRuntime();
-      System.gc();
-      long missing = runtime.maxMemory() * 7 / 10 - (runtime.totalMemory() - runtime.freeMemory());
-      for (; missing > 0; missing -= 10_000) {
-        held.add(new byte[10_000]);
-      }
-      System.gc();
+      held = new byte[100_000];
+      new Random(1).nextBytes(held);
     }
 
-    int release() {
-      int size = held.size();
-      held.clear();
-      return size;
+    @Override
+    public byte[] snapshot() {
+      return held;
+    }
+
+    @Override
+    public void restore(byte[] saved) {
+      held = saved;
     }
   }
 
   @Test
-  void all_nodes_refuse_new_children_until_it_has_room_again() throws IOException {
+  void all_nodes_refuse_new_children_while_their_replicas_fill_it() throws IOException {
     int port = TestPorts.draw();
     try (ClusterSupervisor large = start("large", port)) {
       Process small = new ProcessBuilder(
               ProcessHandle.current().info().command().orElse("java"),
               "-Xmx96m",
               "-XX:+UseSerialGC",
+              "-XX:+ExitOnOutOfMemoryError",
               "-XX:TieredStopAtLevel=1",
               "-cp",
               System.getProperty("java.class.path"),
@@ -76,28 +76,30 @@ class MemoryLimitTest {
           .start();
       try {
         await().atMost(Patience.START).until(() -> large.nodes().size() == 2);
-        Child<Ballast> ballast = large.startChild(
-            ChildSpec.of(Ballast.class).named("ballast").onlyOn("small").build());
-        ballast.run(Ballast::fill);
+        List<String> started = new ArrayList<>();
+        assertThatThrownBy(() -> {
+              while (started.size() < 1_000) {
+                String name = "ballast-" + started.size();
+                large
+                    .startChild(
+                        ChildSpec.of(Ballast.class).named(name).onlyOn("large").build())
+                    .within(SOON)
+                    .run(Ballast::fill);
+                started.add(name);
+              }
+            })
+            .isInstanceOf(OverloadedException.class)
+            .hasMessageContainingAll("SUPV03330", "small");
+        assertThatThrownBy(() -> StoredCounter.add(large, "c-first", 1))
+            .isInstanceOf(ActivationFailedException.class)
+            .hasMessageContaining("SUPV03330");
 
-        await().atMost(SOON).untilAsserted(() -> {
-          assertThatThrownBy(() -> large.startChild(ChildSpec.of(Ballast.class)
-                  .named("new-" + UUID.randomUUID())
-                  .onlyOn("large")
-                  .build()))
-              .isInstanceOf(OverloadedException.class)
-              .hasMessageContainingAll("SUPV03330", "small");
-          assertThatThrownBy(() -> StoredCounter.add(large, "c-" + UUID.randomUUID(), 1))
-              .isInstanceOf(ActivationFailedException.class)
-              .hasMessageContaining("SUPV03330");
-        });
-
-        int released = ballast.call(Ballast::release);
-        assertThat(released).isPositive();
+        started.subList(0, started.size() / 2).forEach(large::terminateChild);
         await()
-            .atMost(Duration.ofMinutes(2))
+            .atMost(SOON)
             .ignoreException(ActivationFailedException.class)
             .until(() -> StoredCounter.add(large, "c-last", 1) == 1);
+        assertThat(small.isAlive()).isTrue();
       } finally {
         small.destroyForcibly();
       }
@@ -111,7 +113,10 @@ class MemoryLimitTest {
         Configuration.defaults().in(options).with(Patience.PATIENT).named(name),
         List.of(
             new SupervisedBean(
-                "ballast", Ballast.class, 0, false, false, InstanceFactory.of(Ballast::new)),
+                    "ballast", Ballast.class, 0, false, false, InstanceFactory.of(Ballast::new))
+                .keeping(
+                    StateRules.of(Ballast.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+                        .orElseThrow()),
             StoredCounter.bean(Durability.EACH_CALL)),
         SupervisorListener.NONE,
         MemoryLimitTest.class.getClassLoader());

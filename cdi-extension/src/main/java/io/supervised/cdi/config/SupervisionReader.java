@@ -61,7 +61,19 @@ final class SupervisionReader {
             SECOND,
             YEAR,
             "a duration from 1s to 365d",
-            defaults.rememberEnded()));
+            defaults.rememberEnded()),
+        memoryLimit(defaults.memoryLimit()));
+  }
+
+  private int memoryLimit(int usual) {
+    return keys.word(
+            "supervised.memory.limit",
+            "a percentage of the heap from 10% to 99%, or '" + OFF + "'",
+            given -> given.equals(OFF) || given.matches("[1-9]\\d ?%?"))
+        .map(given -> given.equals(OFF)
+            ? SupervisionOptions.NO_MEMORY_LIMIT
+            : Integer.parseInt(given.substring(0, 2)))
+        .orElse(usual);
   }
 
   private ThreadKind threads(ThreadKind usual) {

@@ -51,6 +51,7 @@ class SupervisionReaderTest {
     values.put("supervised.call.abandon-after", "PT2M");
     values.put("supervised.threads", "platform");
     values.put("supervised.names.remember-ended", "PT1H");
+    values.put("supervised.memory.limit", "90%");
     assertThat(reader.node().supervision())
         .isEqualTo(new SupervisionOptions(
             new Backoff(Duration.ofMillis(50), Duration.ofMinutes(1)),
@@ -58,8 +59,16 @@ class SupervisionReaderTest {
             ThreadKind.PLATFORM,
             Optional.empty(),
             SupervisionOptions.USUAL_STATE,
-            Duration.ofHours(1)));
+            Duration.ofHours(1),
+            90));
     assertThat(reader.problems()).isEmpty();
+  }
+
+  @Test
+  void the_memory_guard_can_be_switched_off() {
+    values.put("supervised.memory.limit", "off");
+    assertThat(reader.node().supervision().memoryLimit())
+        .isEqualTo(SupervisionOptions.NO_MEMORY_LIMIT);
   }
 
   @Test
@@ -146,6 +155,8 @@ class SupervisionReaderTest {
     "supervised.defaults.shutdown-timeout, soon",
     "supervised.restart.backoff-min, PT0S",
     "supervised.restart.backoff-min, 20s",
+    "supervised.memory.limit, 0.9",
+    "supervised.memory.limit, 100%",
     "supervised.restart.backoff-max, P2D",
     "supervised.call.stuck-after, never",
     "supervised.call.abandon-after, PT-1S",

@@ -1,97 +1,104 @@
 package io.supervised.engine.memory;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
-import java.lang.ref.SoftReference;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.lang.ref.Reference;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that live objects nearly fill the heap. A collector's figures include garbage and soft caches, so the gauge reclaims both to
- * confirm a high one, which it repeats with exponential backoff. Not thread-safe.
+ * Detects from periodic readings that the heap stays above a limit although the JVM collects it. Usage includes garbage, so a single reading
+ * below the limit disproves a shortage, and only collections can confirm one. Not thread-safe.
  */
 final class HeapGauge {
 
-  private static final double HEAP_LIMIT = 0.75;
-
-  /** For collectors whose old generation is only a part of the heap. */
-  private static final double GENERATION_LIMIT = 0.9;
-
-  /** Collectors do not let garbage accumulate this far in normal operation. */
-  private static final double SUSPICIOUS = 0.85;
-
-  private static final int BALLAST_BYTES = 64 << 10;
-  private static final int PAUSES_BETWEEN_COLLECTIONS = 10;
-  private static final long MIN_BACKOFF = TimeUnit.SECONDS.toNanos(2);
-  private static final long MAX_BACKOFF = TimeUnit.MINUTES.toNanos(1);
-
-  /** While memory stays low. Clearing soft references takes several full collections. */
-  private static final long CLEARING_INTERVAL = TimeUnit.MINUTES.toNanos(10);
-
-  /** Only the old generation supports a usage threshold. */
-  private final Optional<MemoryPoolMXBean> old = ManagementFactory.getMemoryPoolMXBeans().stream()
-      .filter(pool -> pool.getType() == MemoryType.HEAP
-          && pool.isUsageThresholdSupported()
-          && !pool.getName().contains("Young"))
-      .findFirst();
-
-  private long collectedAt = System.nanoTime();
-  private long clearedAt;
-  private long pause;
-  private long backoff;
-  private boolean low;
-
-  boolean isLow() {
-    old.ifPresent(this::measure);
-    return low;
+  enum Level {
+    NORMAL,
+    /** Collections do not bring the heap below the limit, but it may hold soft caches that the JVM has yet to clear. */
+    HIGH,
+    /** The same after the JVM has cleared idle soft references. */
+    FULL
   }
 
-  private void measure(MemoryPoolMXBean pool) {
-    long heap = Runtime.getRuntime().maxMemory();
-    MemoryUsage usage = pool.getUsage();
-    MemoryUsage collected = pool.getCollectionUsage();
-    double limit = Math.min(
-        HEAP_LIMIT * heap, GENERATION_LIMIT * (usage.getMax() < 0 ? heap : usage.getMax()));
-    boolean suspicious = low
-        || usage.getUsed() > SUSPICIOUS * heap
-        || (collected != null && collected.getUsed() > limit);
-    long begun = System.nanoTime();
-    if (usage.getUsed() <= limit) {
-      low = false;
-      backoff = 0;
-    } else if (suspicious
-        && begun - collectedAt >= Math.max(backoff, PAUSES_BETWEEN_COLLECTIONS * pause)) {
-      boolean mayClear = !low || begun - clearedAt >= CLEARING_INTERVAL;
-      low = exceedsAfterCollection(pool, limit);
-      if (low && mayClear) {
-        clearedAt = begun;
-        clearSoftReferences(heap);
-        low = exceedsAfterCollection(pool, limit);
-      }
-      backoff = low ? Math.min(MAX_BACKOFF, Math.max(MIN_BACKOFF, 2 * backoff)) : 0;
-      collectedAt = System.nanoTime();
-      pause = collectedAt - begun;
+  /** For collectors whose old generation is only a part of the heap: beyond this, every collection is a full one. */
+  private static final double OLD_GENERATION_LIMIT = 0.95;
+
+  /** Incremental and concurrent collectors need several collections, and time for marking, to reclaim the old generation. */
+  private static final int COLLECTIONS_TO_CONFIRM = 5;
+
+  private static final long NANOS_TO_CONFIRM = TimeUnit.SECONDS.toNanos(2);
+  private static final long FIRST_EXPIRY = TimeUnit.MINUTES.toNanos(1);
+
+  private final int limitPercent;
+  private final Supplier<Reference<?>> softReferences;
+  private @Nullable HeapReading previous;
+  private @Nullable Excess excess;
+
+  /** {@code softReferences} creates a soft reference to a new object. */
+  HeapGauge(int limitPercent, Supplier<Reference<?>> softReferences) {
+    this.limitPercent = limitPercent;
+    this.softReferences = softReferences;
+  }
+
+  /** {@code now} is monotonic, in nanoseconds. */
+  Level measure(HeapReading heap, long now) {
+    HeapReading before = previous == null ? heap : previous;
+    previous = heap;
+    if (heap.oldUsed()
+        <= Math.min(limitPercent / 100.0 * heap.heapMax(), OLD_GENERATION_LIMIT * heap.oldMax())) {
+      excess = null;
+      return Level.NORMAL;
+    }
+    if (excess == null) {
+      excess = new Excess(new Mark(before, now), softReferences.get());
+    }
+    return excess.level(before, heap, now);
+  }
+
+  private record Mark(HeapReading heap, long time) {
+
+    boolean isCollectedBy(HeapReading later, long now) {
+      return later.fullCollections() > heap.fullCollections()
+          || (later.collections() - heap.collections() >= COLLECTIONS_TO_CONFIRM
+              && now - time >= NANOS_TO_CONFIRM);
     }
   }
 
-  private static boolean exceedsAfterCollection(MemoryPoolMXBean pool, double limit) {
-    ManagementFactory.getMemoryMXBean().gc();
-    return pool.getUsage().getUsed() > limit;
-  }
+  /** A period in which all readings exceed the limit. */
+  private static final class Excess {
 
-  /**
-   * An explicit collection keeps recently used soft references, and may be disabled. Filling the heap with soft ballast forces one that
-   * clears them, because the JVM must do so before it throws {@link OutOfMemoryError}.
-   */
-  private static void clearSoftReferences(long heap) {
-    List<SoftReference<byte[]>> ballast = new ArrayList<>();
-    do {
-      ballast.add(new SoftReference<>(new byte[BALLAST_BYTES]));
-    } while (!ballast.get(0).refersTo(null) && ballast.size() < heap / BALLAST_BYTES);
-    ballast.forEach(SoftReference::clear);
+    private final Mark start;
+
+    /** The JVM clears soft references in the order of their last use, so this one outlasts those that were idle at the start. */
+    private final Reference<?> sentinel;
+
+    private @Nullable Mark sentinelCleared;
+    private long collectedAt;
+    private long expiry = FIRST_EXPIRY;
+
+    Excess(Mark start, Reference<?> sentinel) {
+      this.start = start;
+      this.sentinel = sentinel;
+      this.collectedAt = start.time();
+    }
+
+    /**
+     * An idle node does not collect, so it cannot show that memory was released. Its result therefore expires until the next collection, each
+     * time after twice as long, so that a heap that is really full does not keep growing.
+     */
+    Level level(HeapReading before, HeapReading heap, long now) {
+      if (heap.collections() > before.collections()) {
+        expiry *= now - collectedAt > expiry ? 2 : 1;
+        collectedAt = now;
+      }
+      if (sentinelCleared == null && sentinel.refersTo(null)) {
+        sentinelCleared = new Mark(before, now);
+      }
+      if (now - collectedAt > expiry || !start.isCollectedBy(heap, now)) {
+        return Level.NORMAL;
+      }
+      return sentinelCleared != null && sentinelCleared.isCollectedBy(heap, now)
+          ? Level.FULL
+          : Level.HIGH;
+    }
   }
 }

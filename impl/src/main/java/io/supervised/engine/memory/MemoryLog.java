@@ -18,9 +18,9 @@ interface MemoryLog extends BasicLogger {
   @Message(
       id = 3330,
       value =
-          "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so the cluster refuses new children."
-              + " Terminate children, raise -Xmx, or provide a working store so that passivated children leave the heap")
-  String low(String node, long usedMegabytes, long maxMegabytes);
+          "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so %s refuses new children."
+              + " Terminate children, raise -Xmx or supervised.memory.limit, or provide a working store so that passivated children leave the heap")
+  String low(String node, long usedMegabytes, long maxMegabytes, String scope);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 3331, value = "Node '%s' accepts new children again")

@@ -2,32 +2,31 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.hosting.PassivatedSegments;
 import io.supervised.engine.memory.MemoryGuard;
+import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.passivation.DueWakeup;
 import io.supervised.engine.registry.SharedSignal;
-import io.supervised.engine.store.Store;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Set;
 
 /** Connects and schedules eviction, the activation of due children, and the memory guard. */
 final class HeapWiring {
 
   private static final Duration EVICT = Duration.ofMillis(500);
+  private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
 
   private final MemoryGuard memory;
   private final DueWakeup wakeup;
   private final NodeWiring parts;
 
-  /** The guard waits for collections and for the data grid, which must not delay other timers. */
+  /** The guard scans the registry and waits for the data grid, which must not delay other timers. */
   private final Timer memoryTimer;
 
   HeapWiring(NodeWiring parts) {
     this.parts = parts;
     this.memoryTimer = new Timer("supervised-" + parts.name + "-memory");
-    Optional<Store> store = parts.configuration.cluster().store();
+    int limit = parts.configuration.supervision().memoryLimit();
     this.memory = new MemoryGuard(
-        parts.name,
-        () -> parts.registry.evicts()
-            && store.stream().allMatch(present -> present.problems().isEmpty()));
+        parts.name, limit, this::evicts, parts.registry::bytesHere, System::nanoTime);
     PassivatedSegments passivated = parts.segments.passivated();
     this.wakeup = new DueWakeup(
         parts.onDemand,
@@ -41,10 +40,19 @@ final class HeapWiring {
     parts.segments.guardWith(memory);
   }
 
+  private boolean evicts() {
+    return parts.registry.evicts()
+        && parts.configuration.cluster().store().stream()
+            .flatMap(store -> store.problems().stream())
+            .noneMatch(problem -> PREVENT_EVICTION.contains(problem.kind()));
+  }
+
   /** To be called once the registry is open. */
   void start() {
-    SharedSignal signal = parts.registry.signal("memory");
-    memoryTimer.every(MemoryGuard.INTERVAL, () -> memory.check(signal));
+    if (parts.configuration.supervision().memoryLimit() != SupervisionOptions.NO_MEMORY_LIMIT) {
+      SharedSignal signal = parts.registry.signal("memory");
+      memoryTimer.every(MemoryGuard.INTERVAL, () -> memory.check(signal));
+    }
     parts.timer.every(DueWakeup.INTERVAL, wakeup::check);
     if (parts.registry.evicts()) {
       parts.timer.every(EVICT, parts.segments.maintenance()::evict);

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param serverExecutor whose threads their code runs on if it can
  * @param maxState how many bytes the state of a child may have
  * @param rememberEnded how long the name of a child that is over is remembered at least
+ * @param memoryLimit the percentage of the heap above which new children are refused
  */
 public record SupervisionOptions(
     Backoff backoff,
@@ -23,7 +24,14 @@ public record SupervisionOptions(
     ThreadKind threads,
     Optional<ServerExecutor> serverExecutor,
     int maxState,
-    Duration rememberEnded) {
+    Duration rememberEnded,
+    int memoryLimit) {
+
+  /** The default of {@link #memoryLimit}. */
+  public static final int USUAL_MEMORY_LIMIT = 85;
+
+  /** The {@link #memoryLimit} that switches the memory guard off. */
+  public static final int NO_MEMORY_LIMIT = 0;
 
   /** How many bytes the state of a child may have unless somebody says otherwise. */
   public static final int USUAL_STATE = 1 << 20;
@@ -33,12 +41,20 @@ public record SupervisionOptions(
 
   /** Threads of the node alone, and states of the usual size. */
   public SupervisionOptions(Backoff backoff, StuckCallLimits patience, ThreadKind threads) {
-    this(backoff, patience, threads, Optional.empty(), USUAL_STATE, USUAL_MEMORY);
+    this(
+        backoff,
+        patience,
+        threads,
+        Optional.empty(),
+        USUAL_STATE,
+        USUAL_MEMORY,
+        USUAL_MEMORY_LIMIT);
   }
 
   /** These options for a node that remembers names of children that are over for so long. */
   public SupervisionOptions remembering(Duration ended) {
-    return new SupervisionOptions(backoff, patience, threads, serverExecutor, maxState, ended);
+    return new SupervisionOptions(
+        backoff, patience, threads, serverExecutor, maxState, ended, memoryLimit);
   }
 
   /** The usual: a call that has been running for 30 s is reported, and goes on. */

@@ -9,12 +9,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps what is known of children in the data grid, and answers from it. Thread-safe. */
 public final class ChildRegistry implements AutoCloseable {
+
+  private static final long ENTRY_OVERHEAD = 150;
 
   private final RegistryWriter writer;
   private volatile @Nullable ReplicatedMap map;
@@ -176,6 +179,14 @@ public final class ChildRegistry implements AutoCloseable {
     return replicated == null
         ? new SegmentListing(Map.of(), 0)
         : replicated.list(segment, withEvicted);
+  }
+
+  /** Estimates the memory that this node's own copies of entries take, by scanning them. */
+  public long bytesHere() {
+    LongAdder bytes = new LongAdder();
+    requireNonNull(map, "not open")
+        .forEachHere((key, frame) -> bytes.add(ENTRY_OVERHEAD + key.length() + frame.length));
+    return bytes.sum();
   }
 
   /** As {@link ReplicatedMap#evicts}. */

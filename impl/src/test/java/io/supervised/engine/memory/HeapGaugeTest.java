@@ -2,80 +2,91 @@ package io.supervised.engine.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.Forks;
-import java.io.IOException;
+import io.supervised.engine.memory.HeapGauge.Level;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
-/** Each case fills the heap of a JVM that exits at its first {@link OutOfMemoryError}. */
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
-@Tag("processes")
+/** The heap has 100 bytes, so usages are percentages. */
 class HeapGaugeTest {
 
-  private static final int CHUNK = 10_000;
+  private final Reference<Object> sentinel = new SoftReference<>(this);
+  private final HeapGauge gauge = new HeapGauge(85, () -> sentinel);
+  private long oldMax = 100;
+  private long collections;
+  private long fullCollections;
+  private long seconds;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Serial", "Parallel", "G1"})
-  void live_objects_count(String collector) throws IOException {
-    assertThat(isLow("live", collector, "-XX:-DisableExplicitGC")).isEqualTo("true");
+  private Level read(int used) {
+    return gauge.measure(
+        new HeapReading(used, oldMax, 100L - used, 100, collections, fullCollections),
+        TimeUnit.SECONDS.toNanos(++seconds));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Serial", "Parallel", "G1"})
-  void a_soft_cache_does_not_count(String collector) throws IOException {
-    assertThat(isLow("soft", collector, "-XX:-DisableExplicitGC")).isEqualTo("false");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"Serial", "Parallel", "G1"})
-  void garbage_does_not_count_where_explicit_collections_are_disabled(String collector)
-      throws IOException {
-    assertThat(isLow("garbage", collector, "-XX:+DisableExplicitGC")).isEqualTo("false");
-  }
-
-  private static String isLow(String content, String collector, String option) throws IOException {
-    Process process = new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
-            "-Xms128m",
-            "-Xmx128m",
-            "-XX:+Use" + collector + "GC",
-            "-XX:+ExitOnOutOfMemoryError",
-            option,
-            "-cp",
-            System.getProperty("java.class.path"),
-            HeapGaugeTest.class.getName(),
-            content)
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
-    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-  }
-
-  /** Fills the heap beyond the limit of every collector, and prints the gauge's result. */
-  public static void main(String[] arguments) {
-    HeapGauge gauge = new HeapGauge();
-    List<byte[]> live = new ArrayList<>();
-    while (live.size() < 0.85 * Runtime.getRuntime().maxMemory() / CHUNK) {
-      live.add(new byte[CHUNK]);
+  private Level afterCollections(int count, int used) {
+    for (int i = 1; i < count; i++) {
+      collections++;
+      read(used);
     }
-    System.gc();
-    SoftReference<Object> cache =
-        new SoftReference<>(arguments[0].equals("soft") ? live.toArray() : null);
-    if (!arguments[0].equals("live")) {
-      live.clear();
+    collections++;
+    return read(used);
+  }
+
+  private Level afterFullCollection(int used) {
+    fullCollections++;
+    return afterCollections(1, used);
+  }
+
+  @Test
+  void uncollected_garbage_does_not_count() {
+    read(99);
+    sentinel.clear();
+    seconds += 30;
+    assertThat(read(99)).isEqualTo(Level.NORMAL);
+  }
+
+  @Test
+  void a_heap_that_collections_sometimes_bring_below_the_limit_is_normal() {
+    sentinel.clear();
+    for (int cycle = 0; cycle < 3; cycle++) {
+      assertThat(afterCollections(4, 95)).isEqualTo(Level.NORMAL);
+      assertThat(afterCollections(1, 80)).isEqualTo(Level.NORMAL);
     }
-    try {
-      System.out.print(gauge.isLow());
-    } finally {
-      Reference.reachabilityFence(live);
-      Reference.reachabilityFence(cache);
-    }
+  }
+
+  @Test
+  void a_soft_cache_never_makes_the_heap_full() {
+    assertThat(afterCollections(50, 95)).isEqualTo(Level.HIGH);
+    sentinel.clear();
+    assertThat(afterCollections(2, 95)).isEqualTo(Level.HIGH);
+    assertThat(afterCollections(1, 30)).isEqualTo(Level.NORMAL);
+  }
+
+  @Test
+  void what_survives_the_clearing_of_soft_references_makes_the_heap_full() {
+    afterCollections(6, 90);
+    sentinel.clear();
+    assertThat(afterCollections(5, 90)).isEqualTo(Level.FULL);
+    assertThat(read(84)).isEqualTo(Level.NORMAL);
+  }
+
+  @Test
+  void one_full_collection_confirms_a_full_old_generation() {
+    oldMax = 66;
+    assertThat(afterFullCollection(60)).isEqualTo(Level.NORMAL);
+    assertThat(afterFullCollection(66)).isEqualTo(Level.HIGH);
+  }
+
+  @Test
+  void a_result_expires_without_collections_and_lasts_longer_once_it_is_confirmed_again() {
+    read(10);
+    sentinel.clear();
+    assertThat(afterFullCollection(90)).isEqualTo(Level.FULL);
+    seconds += 90;
+    assertThat(read(90)).isEqualTo(Level.NORMAL);
+    assertThat(afterCollections(1, 90)).isEqualTo(Level.FULL);
+    seconds += 90;
+    assertThat(read(90)).isEqualTo(Level.FULL);
   }
 }
