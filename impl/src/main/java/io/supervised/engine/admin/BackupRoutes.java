@@ -1,7 +1,6 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.Permission;
-import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.backup.BackupContext;
@@ -26,17 +25,9 @@ public final class BackupRoutes {
             Response.stream("application/octet-stream", ClusterBackup.prepare(node)::writeTo));
     routes.post(
         "/api/restore",
-        request -> result(restores.restore(request.body(), replaces(request))),
+        request -> result(restores.restore(request.body(), Flags.isSet(request, "replace"))),
         "replace");
     routes.get("/api/restore", Permission.READ, request -> progress(restores.progress()));
-  }
-
-  private static boolean replaces(Request request) {
-    String value = request.optional("replace").orElse("false");
-    if (!value.matches("true|false")) {
-      throw MaintenanceMessages.MESSAGES.invalidParameter("replace", value, "true or false");
-    }
-    return Boolean.parseBoolean(value);
   }
 
   private static Response result(RestoreResult result) {

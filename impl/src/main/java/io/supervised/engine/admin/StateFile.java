@@ -10,14 +10,20 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import io.supervised.engine.operator.JsonState;
+import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
 import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,34 +33,48 @@ final class StateFile {
   /** Above the depth of any state, so that the limits of the state format apply. */
   private static final int MAX_DEPTH = 10_000;
 
-  private static final JsonFactory JSON = JsonFactory.builder()
-      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-      .streamReadConstraints(StreamReadConstraints.builder()
-          .maxNestingDepth(MAX_DEPTH)
-          .maxStringLength(Integer.MAX_VALUE)
-          .maxNameLength(Integer.MAX_VALUE)
-          .maxNumberLength(Integer.MAX_VALUE)
-          .build())
-      .streamWriteConstraints(
-          StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-      .build();
+  /** Field names and indentation make a file much larger than its state. */
+  private static final long FILE_EXPANSION = 64;
+
+  /** Bounds the tokens and the compressed JSON for each byte of a state. */
+  private static final long CONTENT_EXPANSION = 4;
 
   /** Valid in a JSON string, but invisible, a command to a terminal, or not encodable. */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x9f\\p{Cf}\\p{Cs}]");
 
   private StateFile() {}
 
+  private static JsonFactory factory(int maxStateBytes) {
+    int maxText = (int) Math.min(2L * maxStateBytes, Integer.MAX_VALUE);
+    return JsonFactory.builder()
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+        .streamReadConstraints(StreamReadConstraints.builder()
+            .maxNestingDepth(MAX_DEPTH)
+            .maxDocumentLength(FILE_EXPANSION * maxStateBytes)
+            .maxTokenCount(CONTENT_EXPANSION * maxStateBytes)
+            .maxStringLength(maxText)
+            .maxNameLength(maxText)
+            .maxNumberLength(maxText)
+            .build())
+        .streamWriteConstraints(
+            StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+        .build();
+  }
+
   static String write(String child, JsonState document) throws IOException {
+    JsonFactory json = factory(Integer.MAX_VALUE);
     StringWriter text = new StringWriter();
-    try (JsonGenerator out = JSON.createGenerator(text);
-        JsonParser state = JSON.createParser(document.json())) {
+    try (JsonGenerator out = json.createGenerator(text);
+        Reader source = document.json();
+        JsonParser state = json.createParser(source)) {
       out.setPrettyPrinter(new DefaultPrettyPrinter(Separators.createDefaultInstance()
           .withObjectFieldValueSpacing(Separators.Spacing.AFTER)));
       out.writeStartObject();
       out.writeStringField("child", child);
       out.writeStringField("revision", document.revision());
       out.writeFieldName("state");
-      copyNextValue(state, out);
+      copyNextValue(state, out, names -> true);
       out.writeEndObject();
     }
     return UNPRINTABLE
@@ -67,37 +87,45 @@ final class StateFile {
   }
 
   /**
-   * Parses an edited file.
+   * Parses an edited file, without holding more than its compressed state in memory.
    *
    * @param revision overrides the one in the file
-   * @throws IllegalArgumentException if the file is malformed or incomplete
+   * @throws IllegalArgumentException if the file is malformed, incomplete or too large for a state
    */
-  static JsonState read(byte[] file, Optional<String> revision) {
+  static JsonState read(InputStream file, Optional<String> revision, int maxStateBytes)
+      throws IOException {
+    JsonFactory json = factory(maxStateBytes);
+    ByteArrayOutputStream state = new ByteArrayOutputStream();
+    IntPredicate fits =
+        names -> names <= maxStateBytes / 2 && state.size() <= CONTENT_EXPANSION * maxStateBytes;
     Map<String, String> members;
-    try (JsonParser in = JSON.createParser(file)) {
-      members = members(in);
+    try (JsonParser in = json.createParser(file);
+        JsonGenerator out = json.createGenerator(JsonState.deflating(state))) {
+      members = members(in, out, fits);
+    } catch (StreamConstraintsException beyond) {
+      throw AdminLog.LOG.invalidStateFile(
+          "it is too large or too deep for supervised.state.max-size = " + maxStateBytes);
     } catch (JsonProcessingException malformed) {
       String line = malformed.getLocation() == null
           ? ""
           : "line " + malformed.getLocation().getLineNr() + ": ";
       throw AdminLog.LOG.invalidStateFile(line + malformed.getOriginalMessage());
-    } catch (IOException encoding) {
+    } catch (CharConversionException encoding) {
       throw AdminLog.LOG.invalidStateFile(String.valueOf(encoding.getMessage()));
     }
-    return JsonState.of(
-        revision.orElseGet(() -> required(members, "revision")), required(members, "state"));
+    check(members.containsKey("state"), "the member 'state' is missing");
+    return new JsonState(
+        revision.orElseGet(() -> required(members, "revision")), state.toByteArray());
   }
 
-  private static Map<String, String> members(JsonParser in) throws IOException {
+  private static Map<String, String> members(JsonParser in, JsonGenerator state, IntPredicate fits)
+      throws IOException {
     check(in.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");
     Map<String, String> members = new HashMap<>();
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       if (name.equals("state")) {
-        StringWriter state = new StringWriter();
-        try (JsonGenerator out = JSON.createGenerator(state)) {
-          copyNextValue(in, out);
-        }
-        members.put(name, state.toString());
+        copyNextValue(in, state, fits);
+        members.put(name, "");
       } else {
         check(
             name.equals("child") || name.equals("revision"),
@@ -122,10 +150,17 @@ final class StateFile {
     }
   }
 
-  /** Copies numbers as text, which preserves their precision and scale. */
-  private static void copyNextValue(JsonParser in, JsonGenerator out) throws IOException {
+  /**
+   * Copies numbers as text, which preserves their precision and scale.
+   *
+   * @param fits tests the number of names in open objects, which the parser retains to detect duplicates
+   */
+  private static void copyNextValue(JsonParser in, JsonGenerator out, IntPredicate fits)
+      throws IOException {
     int depth = 0;
+    int names = 0;
     do {
+      int members = in.getParsingContext().getEntryCount();
       JsonToken token = in.nextToken();
       if (token.isNumeric()) {
         out.writeNumber(in.getText());
@@ -136,6 +171,12 @@ final class StateFile {
         depth++;
       } else if (token.isStructEnd()) {
         depth--;
+        names -= token == JsonToken.END_OBJECT ? members : 0;
+      } else if (token == JsonToken.FIELD_NAME) {
+        names++;
+      }
+      if (!fits.test(names)) {
+        throw new StreamConstraintsException("too large");
       }
     } while (depth > 0);
   }

@@ -2,13 +2,18 @@ package io.supervised.engine.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.supervised.SerializationException;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.operator.ClusterOperator;
+import io.supervised.engine.operator.JsonState;
+import io.supervised.engine.operator.StateChanges;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The routes that read and replace one child's state. Both require the token, so both are logged.
@@ -17,15 +22,10 @@ import java.util.Map;
  */
 public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
 
-  /** Field names and indentation make a document much larger than its state. */
-  private static final long EXPANSION = 64;
-
-  private static final int HARD_LIMIT = 512 << 20;
-
   public void addTo(Routes routes) {
     for (String child : AdminRoutes.CHILD_PATHS) {
       routes.get(child + "/state", Permission.TOKEN, this::read, "name");
-      routes.post(child + "/state", this::replace, "name", "revision");
+      routes.post(child + "/state", this::replace, "name", "revision", "dry-run");
     }
   }
 
@@ -37,12 +37,35 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
 
   private Response replace(Request request) throws IOException {
     String child = request.required("name");
-    int limit = (int) Math.min(EXPANSION * maxStateBytes, HARD_LIMIT);
-    byte[] file = request.body().readNBytes(limit + 1);
-    if (file.length > limit) {
-      throw AdminLog.LOG.invalidStateFile("it is larger than " + limit + " bytes");
+    boolean dryRun = Flags.isSet(request, "dry-run");
+    JsonState document =
+        StateFile.read(request.body(), request.optional("revision"), maxStateBytes);
+    Map<String, Object> answer = new LinkedHashMap<>();
+    answer.put("done", !dryRun);
+    send(child, document, dryRun)
+        .ifPresentOrElse(
+            changes -> {
+              answer.put("changed", changes.total());
+              answer.put(
+                  "changes", changes.first().stream().map(StateRoutes::row).toList());
+            },
+            () -> answer.put("warning", RepairMessages.MESSAGES.changesUnknown(child)));
+    return Response.of(answer);
+  }
+
+  private Optional<StateChanges> send(String child, JsonState document, boolean dryRun) {
+    try {
+      return cluster.replaceState(child, document, dryRun);
+    } catch (SerializationException refused) {
+      throw AdminLog.LOG.invalidStateFile(String.valueOf(refused.getMessage()));
     }
-    cluster.replaceState(child, StateFile.read(file, request.optional("revision")));
-    return Response.of(Map.of("done", true));
+  }
+
+  private static Map<String, Object> row(StateChanges.Change change) {
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("field", change.field());
+    row.put("from", change.from());
+    row.put("to", change.to());
+    return row;
   }
 }

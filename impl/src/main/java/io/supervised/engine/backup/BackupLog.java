@@ -142,4 +142,10 @@ interface BackupLog extends BasicLogger {
       id = 1472,
       value = "Restored %d children from the backup of cluster '%s' taken at %s; %d were skipped")
   void restored(long children, String cluster, Instant taken, long skipped);
+
+  @Message(
+      id = 1473,
+      value =
+          "The record at byte %d of the backup has %d bytes, but supervised.call.max-bytes is %d. Raise it on all nodes")
+  NotExecutedException recordTooLarge(long offset, int bytes, int limit);
 }

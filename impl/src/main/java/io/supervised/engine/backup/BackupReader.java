@@ -16,14 +16,19 @@ public final class BackupReader {
 
   private static final int PREFIX_BYTES = 1 + Integer.BYTES;
 
+  /** The trailer has a warning for each child that could not be saved, so it may exceed a low limit for children. */
+  private static final int MIN_TRAILER_LIMIT = 8 << 20;
+
   private final CRC32C checksum = new CRC32C();
   private final DataInputStream file;
+  private final int maxChildBytes;
   private long position;
   private long recordStart;
 
   private record Frame(int type, DataInputStream payload) {}
 
-  private BackupReader(InputStream source) {
+  private BackupReader(InputStream source, int maxChildBytes) {
+    this.maxChildBytes = maxChildBytes;
     this.file = new DataInputStream(new BufferedInputStream(source));
   }
 
@@ -34,7 +39,13 @@ public final class BackupReader {
    */
   public static BackupSummary read(InputStream source, Consumer<SavedChild> consumer)
       throws IOException {
-    BackupReader reader = new BackupReader(source);
+    return read(source, Integer.MAX_VALUE, consumer);
+  }
+
+  /** The same, but refuses a child that is larger than the limit before it is in memory. */
+  static BackupSummary read(InputStream source, int maxChildBytes, Consumer<SavedChild> consumer)
+      throws IOException {
+    BackupReader reader = new BackupReader(source, maxChildBytes);
     try {
       reader.readSignature();
       return reader.readRecords(consumer);
@@ -80,8 +91,14 @@ public final class BackupReader {
   private Frame nextFrame() throws IOException {
     recordStart = position;
     ByteBuffer prefix = ByteBuffer.wrap(readChecked(PREFIX_BYTES));
-    return new Frame(
-        prefix.get(), new DataInputStream(new ByteArrayInputStream(readChecked(prefix.getInt()))));
+    int type = prefix.get();
+    int length = prefix.getInt();
+    if (type == BackupWriter.CHILD && length > maxChildBytes) {
+      throw BackupLog.LOG.tooLarge(file.readUTF(), length, maxChildBytes);
+    } else if (length > Math.max(maxChildBytes, MIN_TRAILER_LIMIT)) {
+      throw BackupLog.LOG.recordTooLarge(recordStart, length, maxChildBytes);
+    }
+    return new Frame(type, new DataInputStream(new ByteArrayInputStream(readChecked(length))));
   }
 
   private byte[] readChecked(int length) throws IOException {

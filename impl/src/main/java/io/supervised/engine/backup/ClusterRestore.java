@@ -53,8 +53,7 @@ public final class ClusterRestore {
       throw BackupLog.LOG.busy();
     }
     try (SpooledBackup backup = new SpooledBackup()) {
-      backup.fill(upload);
-      RestoreRun run = plan(backup.read(this::checkSize), replace);
+      RestoreRun run = plan(backup.fill(upload, node.maxCallBytes(), this::checkSize), replace);
       running = run;
       return run.apply(backup);
     } catch (IOException failed) {

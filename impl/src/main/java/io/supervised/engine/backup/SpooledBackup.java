@@ -3,6 +3,7 @@ package io.supervised.engine.backup;
 import io.supervised.engine.registry.SavedChild;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,8 +23,25 @@ final class SpooledBackup implements AutoCloseable {
         StandardOpenOption.DELETE_ON_CLOSE);
   }
 
-  void fill(InputStream upload) throws IOException {
-    upload.transferTo(Channels.newOutputStream(file));
+  /** Verifies the upload while it is copied, so that the file grows only by what belongs to an intact backup. */
+  BackupSummary fill(InputStream upload, int maxChildBytes, Consumer<SavedChild> check)
+      throws IOException {
+    OutputStream copy = Channels.newOutputStream(file);
+    InputStream copying = new InputStream() {
+      @Override
+      public int read() throws IOException {
+        byte[] one = readNBytes(1);
+        return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+      }
+
+      @Override
+      public int read(byte[] bytes, int offset, int length) throws IOException {
+        int count = upload.read(bytes, offset, length);
+        copy.write(bytes, offset, Math.max(0, count));
+        return count;
+      }
+    };
+    return BackupReader.read(copying, maxChildBytes, check);
   }
 
   BackupSummary read(Consumer<SavedChild> consumer) throws IOException {

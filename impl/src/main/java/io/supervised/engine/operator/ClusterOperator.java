@@ -89,9 +89,19 @@ public final class ClusterOperator {
     return askHolder(child, (operator, segment) -> operator.readState(segment, child));
   }
 
-  public void replaceState(String child, JsonState document) {
-    var unused =
-        askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
+  /** Returns empty if a node of release 95a146de has replaced the state, which does not list the changes and refuses a dry run. */
+  public Optional<StateChanges> replaceState(String child, JsonState document, boolean dryRun) {
+    try {
+      return Optional.of(
+          send(child, (operator, segment) -> operator.editState(segment, child, document, dryRun)));
+    } catch (WrongTypeException olderRelease) {
+      if (dryRun) {
+        throw OperatorLog.LOG.olderNode(child);
+      }
+      var unused =
+          askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
+      return Optional.empty();
+    }
   }
 
   public DeliveryList deliveries(String child, int limit) {
@@ -108,8 +118,16 @@ public final class ClusterOperator {
         askHolder(child, (operator, segment) -> operator.discardDelivery(segment, child, id));
   }
 
-  /** Never repeats a request whose outcome is unknown. */
   private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
+    try {
+      return send(child, request);
+    } catch (WrongTypeException olderRelease) {
+      throw OperatorLog.LOG.olderNode(child);
+    }
+  }
+
+  /** Never repeats a request whose outcome is unknown. Throws {@link WrongTypeException} if the holder does not know the request. */
+  private <R> R send(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
     String node = names.nodeIn(child);
     if (child.chars().anyMatch(Character::isISOControl)
         || (node != null && !addresses().containsKey(node))) {
@@ -126,8 +144,6 @@ public final class ClusterOperator {
         if (answer.isPresent()) {
           return answer.get();
         }
-      } catch (WrongTypeException olderRelease) {
-        throw OperatorLog.LOG.olderNode(child);
       } catch (QuorumLostException lost) {
         throw OperatorLog.LOG.noQuorum(child);
       }

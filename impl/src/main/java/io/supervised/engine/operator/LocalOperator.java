@@ -75,7 +75,15 @@ public record LocalOperator(
 
   @Override
   public Optional<Boolean> replaceState(int segment, String child, JsonState document) {
-    return find(segment, child).flatMap(target -> new StateEditor(target, this).replace(document));
+    return editState(segment, child, document, false).map(changes -> true);
+  }
+
+  @Override
+  public Optional<StateChanges> editState(
+      int segment, String child, JsonState document, boolean dryRun) {
+    return find(segment, child)
+        .map(target -> new StateEditor(target, this))
+        .flatMap(editor -> dryRun ? editor.preview(document) : editor.replace(document));
   }
 
   @Override

@@ -37,8 +37,11 @@ public interface NodeOperator {
 
   Optional<JsonState> readState(int segment, String child);
 
-  /** Returns once the state is replicated and stored. */
+  /** The request of release 95a146de for {@link #editState}. */
   Optional<Boolean> replaceState(int segment, String child, JsonState document);
+
+  /** Returns once the state is replicated and stored; a dry run only validates and compares it. */
+  Optional<StateChanges> editState(int segment, String child, JsonState document, boolean dryRun);
 
   /** The number of parked deliveries of the first {@code limit} children of this node, by name, that have any. */
   Map<String, Integer> parked(int limit);

@@ -15,10 +15,13 @@ import io.supervised.engine.state.StateRules;
 import io.supervised.engine.state.WriteOutcome;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -31,6 +34,10 @@ final class StateEditor {
   private static final int REVISION_BYTES = 12;
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private record Edit(Snapshot next, StateChanges changes) {}
+
+  private record Write(CompletionStage<WriteOutcome> outcome, StateChanges changes) {}
 
   private final TargetChild child;
   private final HeldChild held;
@@ -50,10 +57,18 @@ final class StateEditor {
   }
 
   Optional<JsonState> read() {
+    return latest().map(state -> JsonState.of(revision(state), json(state)));
+  }
+
+  private Optional<Snapshot> latest() {
     return active()
         .map(state -> inTurn(state, () -> current(state)))
-        .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(child.storedState()))
-        .map(state -> JsonState.of(revision(state), json(state)));
+        .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(child.storedState()));
+  }
+
+  Optional<StateChanges> preview(JsonState document) {
+    var unused = rules(); // refuses a child without state before anything waits
+    return latest().map(current -> validated(document, current).changes());
   }
 
   /** A state that no deployed bean claims can be shown, but not replaced. */
@@ -63,7 +78,7 @@ final class StateEditor {
         : StateJson.show(state);
   }
 
-  Optional<Boolean> replace(JsonState document) {
+  Optional<StateChanges> replace(JsonState document) {
     var unused = rules(); // refuses a child without state before anything waits
     WriteConfirmation confirmation = new WriteConfirmation(
         node.store(), reason -> OperatorLog.LOG.unconfirmed(child.name(), reason));
@@ -73,8 +88,8 @@ final class StateEditor {
         .orElseGet(() -> replaceInactive(document))
         .map(write -> {
           OperatorLog.LOG.replacing(child.name(), document.revision());
-          confirmation.await(write);
-          return true;
+          confirmation.await(write.outcome());
+          return write.changes();
         });
   }
 
@@ -106,19 +121,18 @@ final class StateEditor {
             state.snapshotFailure().orElse("the child is stopping or changing it concurrently")));
   }
 
-  private Optional<CompletionStage<WriteOutcome>> replaceActive(
-      StateOperations state, JsonState document) {
+  private Optional<Write> replaceActive(StateOperations state, JsonState document) {
     return inTurn(state, () -> {
           Snapshot current = current(state);
-          Snapshot next = validated(document, current);
+          Edit edit = validated(document, current);
           held.resetBackoff(); // or each replacement would double the delay of the restart
-          return state.replace(current, next);
+          return state.replace(current, edit.next()).map(write -> new Write(write, edit.changes()));
         })
         .flatMap(write -> write);
   }
 
   /** The suspension keeps an activation from reading the old state between the comparison and the write. */
-  private Optional<CompletionStage<WriteOutcome>> replaceInactive(JsonState document) {
+  private Optional<Write> replaceInactive(JsonState document) {
     if (!held.suspend()) {
       return Optional.empty();
     }
@@ -128,7 +142,8 @@ final class StateEditor {
       }
       held.fence(child.entry());
       Snapshot current = child.storedState();
-      Snapshot next = validated(document, current).begunIn(current.begun());
+      Edit edit = validated(document, current);
+      Snapshot next = edit.next().begunIn(current.begun());
       Optional<CompletionStage<WriteOutcome>> write = held.ask(
               segment -> segment.write(child.entry(), child.life(), next))
           .flatMap(begun -> begun);
@@ -136,7 +151,7 @@ final class StateEditor {
         var unused =
             held.ask(StateReplacement::wake); // the problem is listed until a start succeeds
       }
-      return write;
+      return write.map(outcome -> new Write(outcome, edit.changes()));
     } finally {
       held.resume();
     }
@@ -151,11 +166,20 @@ final class StateEditor {
     return held.ask(segment -> !segment.isStarting() && !segment.hasInstance()).orElse(false);
   }
 
-  private Snapshot validated(JsonState document, Snapshot current) {
+  private Edit validated(JsonState document, Snapshot current) {
     if (!revision(current).equals(document.revision())) {
       throw OperatorLog.LOG.changed(child.name(), document.revision());
     }
-    return StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());
+    Snapshot next =
+        StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());
+    List<StateChanges.Change> first = new ArrayList<>();
+    AtomicInteger total = new AtomicInteger();
+    StateJson.compare(current, next, rules(), node.codec(), (field, from, to) -> {
+      if (total.incrementAndGet() <= StateChanges.MAX_LISTED) {
+        first.add(new StateChanges.Change(field, from, to));
+      }
+    });
+    return new Edit(next, new StateChanges(total.get(), first));
   }
 
   /** Depends on the content, so it outlasts passivation and moves, and on the name, so a file cannot be applied to the wrong child. */

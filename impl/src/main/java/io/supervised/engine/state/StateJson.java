@@ -7,13 +7,15 @@ import io.supervised.engine.state.mapping.BeanSchema;
 import io.supervised.engine.state.mapping.JsonReader;
 import io.supervised.engine.state.mapping.JsonWriter;
 import io.supervised.engine.state.mapping.MismatchException;
-import io.supervised.engine.state.mapping.PlainTree;
+import io.supervised.engine.state.mapping.TreeChanges;
 import io.supervised.engine.state.tree.LimitExceededException;
 import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
 import io.supervised.engine.state.tree.StateDocument;
 import io.supervised.engine.state.tree.TreeNode;
+import java.io.Reader;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -33,19 +35,41 @@ public final class StateJson {
     if (!StateDocument.isDocument(state.bytes())) {
       return state.isNone() ? "{}" : "{\"@format\":1}";
     }
-    return shown(() -> StateDecoder.parse(state.bytes()), Set.of());
+    return shown(() -> new JsonWriter(StateDecoder.parse(state.bytes()).root(), Set.of()));
   }
 
   /** Also reads format 1, and masks the fields that have become secret since the state was written. */
   public static String show(Snapshot state, StateRules rules, Codec codec) {
-    return shown(
-        () -> current(LedgerSection.strip(state), new StateDecoder(rules, codec)),
-        rules.schema().secretNames());
+    StateDecoder decoder = new StateDecoder(rules, codec);
+    return shown(() -> writer(current(LedgerSection.strip(state), decoder), state, decoder));
   }
 
-  private static String shown(Supplier<StateDocument> document, Set<String> secretNames) {
+  /** The declared types say nothing about a state that has yet to be migrated. */
+  private static JsonWriter writer(StateDocument document, Snapshot state, StateDecoder decoder) {
+    BeanSchema schema = decoder.rules().schema();
+    return decoder.migrates(state.version())
+        ? new JsonWriter(document.root(), schema.secretNames())
+        : new JsonWriter(document.root(), schema, decoder.serialization());
+  }
+
+  /** Reports each value that differs between a state and its replacement. */
+  public static void compare(
+      Snapshot before,
+      Snapshot after,
+      StateRules rules,
+      Codec codec,
+      TreeChanges.Listener listener) {
+    StateDecoder decoder = new StateDecoder(rules, codec);
+    TreeChanges.compare(
+        current(LedgerSection.strip(before), decoder).root(),
+        current(LedgerSection.strip(after), decoder).root(),
+        rules.schema().secretNames(),
+        listener);
+  }
+
+  private static String shown(Supplier<JsonWriter> writer) {
     try {
-      return new JsonWriter(document.get().root(), secretNames).json();
+      return writer.get().json();
     } catch (MismatchException | UnreadableStateException | UncheckedIOException unreadable) {
       throw EvolutionLog.LOG.notShown(String.valueOf(unreadable.getMessage()));
     }
@@ -67,6 +91,12 @@ public final class StateJson {
    */
   public static Snapshot parse(
       String json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
+    return parse(new StringReader(json), current, rules, codec, formats);
+  }
+
+  /** The same for a document of any size, which is read only as far as it can fit into a state. */
+  public static Snapshot parse(
+      Reader json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
     boolean legacy = !formats.allows(2) && !StateDocument.isDocument(current.bytes());
     return LedgerSection.replace(
         parseState(json, LedgerSection.strip(current), rules, codec, legacy),
@@ -74,16 +104,14 @@ public final class StateJson {
   }
 
   private static Snapshot parseState(
-      String json, Snapshot current, StateRules rules, Codec codec, boolean legacy) {
+      Reader json, Snapshot current, StateRules rules, Codec codec, boolean legacy) {
     StateDecoder decoder = new StateDecoder(rules, codec);
     int version = current.isNone() ? rules.version() : Math.min(current.version(), rules.version());
     try {
       StateDocument before = current(current, decoder);
       Set<String> names = fieldNames(before.root());
-      Map<?, ?> fields =
-          JsonReader.read(json, new JsonWriter(before.root(), rules.schema().secretNames()));
       TreeNode root =
-          new PlainTree(rules.schema(), decoder.serialization()).close(fields, before.root());
+          JsonReader.read(json, writer(before, current, decoder), decoder.serialization());
       boolean migrates = decoder.migrates(version);
       if (!migrates) { // lets an operator convert between @Keep and Stateful
         root.set(rules.schema().root().withFields(root.shape().fields()), root.values(), 0);
@@ -97,7 +125,8 @@ public final class StateJson {
           : new Snapshot(
               decoded.version(), encode(decoded, rules.schema(), codec, legacy), current.begun());
     } catch (LimitExceededException exceeded) {
-      throw EvolutionLog.LOG.invalidJson("it exceeds supervised.state.max-size");
+      throw EvolutionLog.LOG.invalidJson(
+          exceeded.isDepth() ? "it is nested too deeply" : "it exceeds supervised.state.max-size");
     } catch (MismatchException | UnreadableStateException | SerializationException invalid) {
       throw EvolutionLog.LOG.invalidJson(String.valueOf(invalid.getMessage()));
     }

@@ -94,6 +94,7 @@ function showState(json) {
   loadedState = json;
   byId('state-json').value = json;
   byId('state-editor').hidden = !json;
+  byId('state-changes').hidden = true;
   byId('state-show').textContent = json ? 'Reload state' : 'Show state';
 }
 
@@ -104,14 +105,31 @@ async function loadState(name) {
   }
 }
 
+const CHANGE_COLUMNS = [['Field', row => row.field, 'long'], ['From', row => row.from, 'long'], ['To', row => row.to, 'long']];
+
+/** Lists the changes of a replacement or a dry run, and returns their summary. */
+function showChanges(name, {changed, changes, warning}) {
+  if (changes && name === shown) {
+    fill('state-changes', CHANGE_COLUMNS, changes);
+    byId('state-changes').hidden = !changed;
+  }
+  return warning ?? `Changed values: ${count(changed)}${changed > changes.length ? `, of which ${changes.length} are listed` : ''}.`;
+}
+
+byId('state-json').addEventListener('input', () => byId('state-changes').hidden = true);
+byId('state-preview').addEventListener('click', ({target}) => act(target, async () => {
+  const name = shown;
+  const answer = await post('child/state', {name, 'dry-run': true}, byId('state-json').value);
+  return 'The state is valid and was not replaced. ' + showChanges(name, answer);
+}));
 byId('state-show').addEventListener('click', ({target}) => act(target, () => loadState(shown)));
 byId('state-replace').addEventListener('click', ({target}) => {
   const name = shown;
   if (confirm(`Replace the state of ${name}? An active child restarts.`)) {
     act(target, async () => {
-      await post('child/state', {name}, byId('state-json').value);
+      const answer = await post('child/state', {name}, byId('state-json').value);
       await loadState(name).catch(() => showState('')); // the replacement itself has succeeded
-      return `The state of ${name} was replaced.`;
+      return `The state of ${name} was replaced. ${showChanges(name, answer)}`;
     });
   }
 });

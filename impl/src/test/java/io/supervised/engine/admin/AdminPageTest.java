@@ -107,7 +107,11 @@ class AdminPageTest {
     page.type(
         "#state-json",
         page.awaitText("#state-json", "9007199254740995")
-            .replace("9007199254740995", "9007199254740997"));
+            .replace("9007199254740995", "9007199254740997")
+            .replace("\"note\": \"", "\"note\": \"edited"));
+    page.click("#state-preview");
+    page.awaitText("#state-changes", "cents", "9007199254740997", "edited" + MARKUP);
+    assertThat(order.pay(0)).isEqualTo(9007199254740995L);
     page.click("#state-replace");
     page.awaitText("#child-notice.good", MARKUP);
     assertThat(order.pay(0)).isEqualTo(9007199254740997L);

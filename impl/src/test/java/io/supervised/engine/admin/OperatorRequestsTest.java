@@ -141,6 +141,26 @@ class OperatorRequestsTest {
   }
 
   @Test
+  void a_dry_run_lists_the_changes_that_the_replacement_then_makes() throws IOException {
+    Order order = ShopCluster.order(holder, "previewed");
+    order.pay(7);
+    String edited =
+        file(command(asked, "state", "previewed").replace("\"cents\": 7", "\"cents\": 8"));
+    String changes =
+        "\"changed\":1,\"changes\":[{\"field\":\"cents\",\"from\":\"7\",\"to\":\"8\"}]";
+
+    assertThat(command(asked, "replace-state", "previewed", edited, "--dry-run"))
+        .contains("\"done\":false", changes);
+    assertThat(order.pay(0)).isEqualTo(7);
+
+    assertThat(command(asked, "replace-state", "previewed", edited))
+        .contains("\"done\":true", changes);
+    assertThat(order.pay(0)).isEqualTo(8);
+    assertThat(command(asked, "replace-state", "previewed", edited, "--dry-run"))
+        .contains("SUPV02207");
+  }
+
+  @Test
   void a_changed_state_is_replaced_only_with_its_current_revision() throws IOException {
     Order order = ShopCluster.order(holder, "changed");
     order.pay(1);

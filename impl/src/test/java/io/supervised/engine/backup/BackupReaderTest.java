@@ -55,6 +55,27 @@ class BackupReaderTest {
     assertRefused(Arrays.copyOf(backup, backup.length + 1), "SUPV01452.*");
   }
 
+  @Test
+  void an_upload_is_refused_before_a_foreign_file_or_an_oversized_child_is_read()
+      throws IOException {
+    ByteArrayOutputStream large = new ByteArrayOutputStream();
+    BackupSummary summary = BackupReader.read(new ByteArrayInputStream(backup), child -> {});
+    BackupWriter writer = new BackupWriter(large, summary.header());
+    writer.write(new SavedChild("large", 0, new byte[0], new byte[1 << 20]));
+    writer.finish(summary.trailer());
+
+    assertRefusedEarly(large.toByteArray(), "SUPV01464");
+    assertRefusedEarly(new byte[1 << 20], "SUPV01450");
+  }
+
+  private static void assertRefusedEarly(byte[] file, String id) throws IOException {
+    ByteArrayInputStream upload = new ByteArrayInputStream(file);
+    try (SpooledBackup spooled = new SpooledBackup()) {
+      assertThatThrownBy(() -> spooled.fill(upload, 1024, child -> {})).hasMessageContaining(id);
+    }
+    assertThat(upload.available()).isGreaterThan(file.length / 2);
+  }
+
   private static void assertRefused(byte[] file, String message) {
     assertThatThrownBy(() -> BackupReader.read(new ByteArrayInputStream(file), child -> {}))
         .isInstanceOf(IllegalArgumentException.class)

@@ -80,7 +80,7 @@ class StoredStatesTest {
               new TreeSet<>(Set.of("a")),
               new BitSet(),
               new int[] {1});
-      assertThat(StateJson.show(rewritten)).contains("\"coupon\"", "\"price\":9.90");
+      assertThat(StateJson.show(rewritten)).contains("\"coupon\"", "\"price\":\"9.90\"");
     }
   }
 

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "replace-state",
-    description = "Replace a child's state, unless it has changed since it was read.")
+    description =
+        "Replace a child's state, unless it has changed since it was read, and list the changes.")
 final class ReplaceStateCommand extends Subcommand {
 
   @Parameters(index = "0", description = "The child's name.")
@@ -29,9 +30,14 @@ final class ReplaceStateCommand extends Subcommand {
   @Nullable
   String revision;
 
+  @Option(names = "--dry-run", description = "Only validate the file and list the changes.")
+  boolean dryRun;
+
   @Override
   public Integer call() throws IOException {
-    Target target = Target.of("api", "children", child, "state").with("revision", revision);
+    Target target = Target.of("api", "children", child, "state")
+        .with("revision", revision)
+        .with("dry-run", dryRun ? "true" : null);
     try (InputStream answer = client()
         .waiting(AdminClient.CHILD_TIMEOUT)
         .upload(target, new ByteArrayInputStream(content()))) {

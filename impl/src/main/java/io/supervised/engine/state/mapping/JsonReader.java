@@ -1,157 +1,351 @@
 package io.supervised.engine.state.mapping;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import static io.supervised.engine.state.mapping.JsonWriter.CLASS;
+import static io.supervised.engine.state.mapping.JsonWriter.CONSTANT;
+import static io.supervised.engine.state.mapping.JsonWriter.CONTENT;
+import static io.supervised.engine.state.mapping.JsonWriter.ENTRIES;
+import static io.supervised.engine.state.mapping.JsonWriter.EXPORT;
+import static io.supervised.engine.state.mapping.JsonWriter.ID;
+import static io.supervised.engine.state.mapping.JsonWriter.ITEMS;
+import static io.supervised.engine.state.mapping.JsonWriter.KEYS;
+import static io.supervised.engine.state.mapping.JsonWriter.OBJECTS;
+import static io.supervised.engine.state.mapping.JsonWriter.ORDER;
+import static io.supervised.engine.state.mapping.JsonWriter.REFERENCE;
+import static io.supervised.engine.state.mapping.JsonWriter.TEXT;
+import static io.supervised.engine.state.mapping.JsonWriter.TYPES;
+import static io.supervised.engine.state.mapping.JsonWriter.UTF16;
+import static io.supervised.engine.state.mapping.JsonWriter.VALUE;
+import static io.supervised.engine.state.mapping.PlainTree.TYPE;
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.state.tree.LimitExceededException;
+import io.supervised.engine.state.tree.Name;
+import io.supervised.engine.state.tree.NodeKind;
+import io.supervised.engine.state.tree.Shape;
 import io.supervised.engine.state.tree.TreeNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
+import java.io.Reader;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parses an edited copy of what a {@link JsonWriter} has shown into the values of a {@link PlainTree}. */
+/**
+ * Builds the tree for an edited copy of what a {@link JsonWriter} has shown. The members of an object may have any order. Throws
+ * {@link MismatchException} and {@link LimitExceededException}.
+ */
 public final class JsonReader {
-  private final JsonParser in;
-  private final Map<String, JsonWriter.Hidden> hidden;
-  private final Map<String, Object> byId = new HashMap<>();
+  private static final Set<String> NO_FIELDS = Set.of(TYPE, ID, TYPES, ORDER, OBJECTS, EXPORT);
+  private static final Shape UNDEFINED = Shape.of(NodeKind.OBJECT, REFERENCE);
 
-  private JsonReader(JsonParser in, JsonWriter shown) {
-    this.in = in;
-    this.hidden = shown.hidden();
-  }
+  private final JsonWriter shown;
+  private final StateSerialization serialization;
+  private final Map<String, Shape> storedShapes = new HashMap<>();
+  private final Set<String> secrets = new HashSet<>();
+  private final Map<List<String>, Shape> shapes = new HashMap<>();
+  private final Map<String, TreeNode> byId = new HashMap<>();
+  private final Map<String, Map<?, ?>> definitions = new HashMap<>();
+  private final Map<String, TreeNode> frames = new HashMap<>();
+  private @Nullable ReplacedTypes completion;
+  private boolean rearranged;
+  private String field = "";
+  private long size;
 
-  /** Throws {@link MismatchException} if the text is not one JSON object, or has a placeholder that was not shown. */
-  public static Map<?, ?> read(String json, JsonWriter shown) {
-    try (JsonParser in = JsonWriter.FACTORY.createParser(json)) {
-      return new JsonReader(in, shown).root();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
-
-  private Map<?, ?> root() throws IOException {
-    try {
-      require(in.nextToken() == JsonToken.START_OBJECT, "the state is not an object");
-      in.nextToken();
-      Map<?, ?> fields = members(new LinkedHashMap<>(), true);
-      require(in.nextToken() == null, "text follows the state");
-      return fields;
-    } catch (JsonProcessingException | NumberFormatException malformed) {
-      // The parser's message quotes the input, which may be a new secret.
-      throw error("the JSON is malformed, too deep or has a duplicate name");
-    }
-  }
-
-  private @Nullable Object value(@Nullable String field) throws IOException {
-    return switch (in.currentToken()) {
-      case START_OBJECT -> object();
-      case START_ARRAY -> elements(new ArrayList<>());
-      case VALUE_NULL -> null;
-      case VALUE_STRING -> text(in.getText(), field);
-      case VALUE_NUMBER_INT -> new PlainTree.Untyped(in.getNumberValue());
-      case VALUE_NUMBER_FLOAT ->
-        new PlainTree.Untyped(
-            in.getText().equals("-0.0") ? Double.valueOf(-0.0) : new BigDecimal(in.getText()));
-      default -> new PlainTree.Untyped(in.getBooleanValue());
-    };
-  }
-
-  private @Nullable Object text(String text, @Nullable String field) {
-    if (!JsonWriter.isPlaceholder(text)) {
-      return new PlainTree.Untyped(text);
-    }
-    JsonWriter.Hidden value = hidden.get(text);
-    if (value == null || (value.field() != null && !value.field().equals(field))) {
-      throw error("the current state has no such placeholder for this field");
-    }
-    return value.value() instanceof TreeNode node ? node.share() : value.value();
-  }
-
-  private Object object() throws IOException {
-    String name = in.nextFieldName();
-    String id = null;
-    if (JsonWriter.ID.equals(name)) {
-      id = nextScalar();
-      name = in.nextFieldName();
-    }
-    Object special = special(String.valueOf(name), id);
-    if (special != null) {
-      require(in.nextToken() == JsonToken.END_OBJECT, name + " is not the last member");
-      return special;
-    }
-    Map<Object, @Nullable Object> members = new LinkedHashMap<>();
-    define(id, members);
-    members(members, false);
-    if (members.containsKey(PlainTree.TYPE) || id != null) {
-      return members;
-    }
-    List<@Nullable Object> entries = new ArrayList<>();
-    members.forEach((key, value) -> Collections.addAll(entries, new PlainTree.Untyped(key), value));
-    return new PlainTree.Entries(entries);
-  }
-
-  private @Nullable Object special(String name, @Nullable String id) throws IOException {
-    return switch (name) {
-      case JsonWriter.TEXT -> new PlainTree.Untyped(nextScalar());
-      case JsonWriter.REFERENCE ->
-        Optional.ofNullable(byId.get(nextScalar()))
-            .orElseThrow(() -> error("@ref has no earlier @id"));
-      case JsonWriter.ITEMS -> {
-        List<@Nullable Object> items = new ArrayList<>();
-        define(id, items);
-        yield nextArray(items);
+  private JsonReader(JsonWriter shown, StateSerialization serialization) {
+    this.shown = shown;
+    this.serialization = serialization;
+    for (TreeNode node : shown.root().reachable(true)) {
+      if (node.kind() == NodeKind.OBJECT) {
+        storedShapes.putIfAbsent(node.type(), node.shape());
+      } else if (node.kind() == NodeKind.ENUM) {
+        storedShapes.putIfAbsent(constantName(node), node.shape());
       }
-      case JsonWriter.ENTRIES -> {
-        PlainTree.Entries entries = define(id, new PlainTree.Entries(new ArrayList<>()));
-        require(nextArray(entries.values()).size() % 2 == 0, "@entries has a key without a value");
-        yield entries;
+      node.shape().fields().stream()
+          .filter(Name::secret)
+          .forEach(name -> secrets.add(name.current()));
+    }
+  }
+
+  /** The result uses and changes nodes of the tree that was shown. */
+  public static TreeNode read(Reader json, JsonWriter shown, StateSerialization serialization) {
+    return new JsonReader(shown, serialization).root(JsonText.read(json, serialization.maxBytes()));
+  }
+
+  private TreeNode root(Map<String, @Nullable Object> document) {
+    Object mark = document.get(EXPORT);
+    rearranged =
+        new ArrayList<>(document.keySet()).indexOf(EXPORT) < document.size() - 1; // exported last
+    if (mark != null && mark.equals(shown.mark())) {
+      // The ids are those of the current state. Its nodes stand in for deleted definitions, and
+      // stay shared with hidden values.
+      shown.ids().forEach((node, id) -> byId.put(id.toString(), node.share()));
+    }
+    completion =
+        mark == null && shown.mark() != null ? new ReplacedTypes(shown.secretNames()) : null;
+    TreeNode root = object(document, shown.root().type());
+    for (Object definition : as(List.class, document.getOrDefault(OBJECTS, List.of()), OBJECTS)) {
+      var unused = value(definition, null);
+    }
+    byId.forEach((id, node) -> {
+      if (node.shape().equals(UNDEFINED)) {
+        throw new MismatchException("an @ref has no @id");
       }
-      default -> null;
+    });
+    if (completion != null) {
+      completion.adopt(root, shown.root());
+    }
+    return root;
+  }
+
+  /** A hint that does not fit is ignored, because the operator may have replaced the value by one of another kind. */
+  private @Nullable Object value(@Nullable Object json, @Nullable Object hint) {
+    Object value = convert(json, hint);
+    if (completion != null && hint != null && value != null) {
+      completion.keep(value);
+    }
+    return value;
+  }
+
+  private @Nullable Object convert(@Nullable Object json, @Nullable Object hint) {
+    Map<?, ?> type = hint instanceof String name
+        ? Map.of(CLASS, name)
+        : as(Map.class, Objects.requireNonNullElse(hint, Map.of()), TYPES);
+    if (json instanceof Map<?, ?> typed && typed.containsKey(VALUE) && !typed.containsKey(ID)) {
+      return typed(typed.get(VALUE), typed);
+    }
+    String name = className(type);
+    WrapperType wrapper = WrapperType.find(name);
+    if (wrapper != null) {
+      count(1);
+      Object content = value(json, type.get(CONTENT));
+      return wrapper.isView() && (content == null || JsonWriter.scalar(content) != null)
+          ? content
+          : new TreeNode(wrapper.shape(), content);
+    } else if (json == null) {
+      return name.equals(JsonWriter.NULL) ? constant(name, null) : null;
+    } else if (json instanceof List<?> elements) {
+      return container(NodeKind.LIST, elements, type);
+    } else if (json instanceof Map<?, ?> members) {
+      return members.containsKey(ID) ? define(members) : members(members, type);
+    }
+    return json instanceof String text && JsonWriter.isPlaceholder(text)
+        ? hidden(text, null)
+        : scalar(json, name);
+  }
+
+  /** A value that carries its own class must fit it. */
+  private @Nullable Object typed(@Nullable Object json, Map<?, ?> type) {
+    Object value = value(json, type);
+    String name = className(type);
+    require(
+        value == null || name.isEmpty() || name.equals(JsonScalars.className(value)),
+        "has a value that does not fit its @class");
+    return value;
+  }
+
+  private String className(Map<?, ?> type) {
+    return type.containsKey(CLASS) ? as(String.class, type.get(CLASS), CLASS) : "";
+  }
+
+  private Object scalar(Object json, String className) {
+    Object value = className.isEmpty() || className.equals(JsonWriter.NULL)
+        ? null
+        : JsonScalars.read(json, className);
+    if (value instanceof TreeNode constant && constant.kind() == NodeKind.ENUM) {
+      return new TreeNode(
+          storedShapes.computeIfAbsent(constantName(constant), unknown -> constant.shape()));
+    }
+    return value == null ? JsonScalars.read(json) : value;
+  }
+
+  private static String constantName(TreeNode constant) {
+    return constant.type() + "#" + constant.shape().fields().get(0).current();
+  }
+
+  private @Nullable Object hidden(String placeholder, @Nullable String member) {
+    JsonWriter.Hidden hidden = shown.hidden().get(placeholder);
+    if (hidden == null || (hidden.field() != null && !hidden.field().equals(member))) {
+      throw error("has a placeholder that the current state does not have for this field");
+    }
+    return hidden.value() instanceof TreeNode node ? node.share() : hidden.value();
+  }
+
+  private TreeNode constant(String name, @Nullable Object value) {
+    TreeNode frame = frames.computeIfAbsent(
+        name,
+        first ->
+            TreeBuilder.frame(serialization.codec().encode(new @Nullable Object[] {value}, name)));
+    return TreeBuilder.part(value == null ? name : value.getClass().getName(), frame, 0);
+  }
+
+  private TreeNode identified(@Nullable Object id) {
+    require(id instanceof Number || id instanceof String, "has an invalid @id or @ref");
+    return byId.computeIfAbsent(String.valueOf(id), first -> new TreeNode(UNDEFINED).share());
+  }
+
+  /** An equal second definition is what remains if an operator copies an element that contains a shared object. */
+  private TreeNode define(Map<?, ?> members) {
+    TreeNode node = identified(members.get(ID));
+    Map<?, ?> earlier = definitions.putIfAbsent(String.valueOf(members.get(ID)), members);
+    require(earlier == null || earlier.equals(members), "has an @id that another value has too");
+    if (earlier == null) {
+      Map<Object, @Nullable Object> content = new LinkedHashMap<>(members);
+      content.remove(ID);
+      Object value = typed(content.containsKey(VALUE) ? content.get(VALUE) : content, members);
+      if (!(value instanceof TreeNode defined) || defined.isShared()) {
+        throw error("has an @id on a value that cannot be shared");
+      }
+      node.set(defined.shape(), defined.values(), 0);
+      if (completion != null && members.containsKey(CLASS)) {
+        completion.keep(node);
+      }
+    }
+    return node;
+  }
+
+  private Object members(Map<?, ?> members, Map<?, ?> type) {
+    if (members.containsKey(TYPE)) {
+      return object(members, as(String.class, members.get(TYPE), TYPE));
+    }
+    for (String form : List.of(REFERENCE, ITEMS, ENTRIES, TEXT, UTF16, CONSTANT)) {
+      if (members.containsKey(form)) {
+        require(
+            members.keySet().stream().allMatch(name -> ((String) name).startsWith("@")),
+            "has other members beside " + form);
+        return special(form, members.get(form), type);
+      }
+    }
+    return map(members, type);
+  }
+
+  private Object special(String form, @Nullable Object content, Map<?, ?> type) {
+    return switch (form) {
+      case REFERENCE -> identified(content);
+      case ITEMS -> container(NodeKind.LIST, as(List.class, content, form), type);
+      case ENTRIES -> {
+        require(as(List.class, content, form).size() % 2 == 0, "has a key without a value");
+        yield container(NodeKind.MAP, as(List.class, content, form), type);
+      }
+      case TEXT -> scalar(as(String.class, content, form), className(type));
+      case UTF16 -> {
+        Object bytes = Conversions.convert(as(String.class, content, form), byte[].class, true);
+        yield scalar(
+            ValueType.UTF16.fromLeaf().apply(as(byte[].class, bytes, form)), className(type));
+      }
+      default -> {
+        String name = as(String.class, content, form);
+        yield constant(name, as(Object.class, JsonWriter.CONSTANTS.get(name), form));
+      }
     };
   }
 
   /** A secret can only be put back into an object: as the entry of a map it would be shown. */
-  private Map<Object, @Nullable Object> members(Map<Object, @Nullable Object> members, boolean root)
-      throws IOException {
-    for (; in.currentToken() == JsonToken.FIELD_NAME; in.nextToken()) {
-      String name = in.currentName();
-      if (name.equals(PlainTree.TYPE)) {
-        members.put(name, nextScalar());
-      } else {
-        in.nextToken();
-        members.put(name, value(root || members.containsKey(PlainTree.TYPE) ? name : null));
+  private TreeNode object(Map<?, ?> members, String type) {
+    List<String> names = members.keySet().stream()
+        .map(String::valueOf)
+        .filter(name -> !NO_FIELDS.contains(name))
+        .toList();
+    Map<?, ?> types =
+        members.containsKey(TYPES) ? as(Map.class, members.get(TYPES), TYPES) : Map.of();
+    Map<?, ?> orders =
+        members.containsKey(ORDER) ? as(Map.class, members.get(ORDER), ORDER) : Map.of();
+    count(1 + names.size());
+    TreeNode node = new TreeNode(shape(type, names), new Object[names.size()]);
+    String outer = field;
+    for (int at = 0; at < names.size(); at++) {
+      field = names.get(at);
+      Object json = members.get(field);
+      if (json instanceof Map<?, ?> map && orders.containsKey(field) && !map.containsKey(TYPE)) {
+        Map<Object, @Nullable Object> ordered = new LinkedHashMap<>(map);
+        ordered.put(ORDER, orders.get(field));
+        json = ordered;
       }
+      node.values()[at] = json instanceof String text && text.startsWith("<secret:")
+          ? hidden(text, field)
+          : value(json, types.get(field));
     }
-    return members;
+    field = outer;
+    return node;
   }
 
-  private List<@Nullable Object> nextArray(List<@Nullable Object> elements) throws IOException {
-    require(in.nextToken() == JsonToken.START_ARRAY, "an array is missing");
-    return elements(elements);
+  /** Keeps the former names and secret marks of the stored class, which matter until the state is migrated. */
+  private Shape shape(String type, List<String> names) {
+    List<String> key = new ArrayList<>(names);
+    key.add(type);
+    return shapes.computeIfAbsent(key, first -> {
+      count(type.length() + names.stream().mapToInt(String::length).sum());
+      Shape stored = storedShapes.getOrDefault(type, Shape.of(NodeKind.OBJECT, type));
+      return stored.withFields(names.stream()
+          .map(name -> stored.indexOf(name) < 0
+              ? new Name(name, List.of(), secrets.contains(name))
+              : stored.fields().get(stored.indexOf(name)))
+          .toList());
+    });
   }
 
-  private List<@Nullable Object> elements(List<@Nullable Object> elements) throws IOException {
-    while (in.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(value(null));
+  private TreeNode map(Map<?, ?> members, Map<?, ?> type) {
+    Set<String> names = new LinkedHashSet<>();
+    members.keySet().forEach(name -> names.add((String) name));
+    Collection<String> keys = names;
+    if (names.remove(ORDER)) {
+      List<?> exported = as(List.class, members.get(ORDER), ORDER);
+      keys = KeyOrder.restore(names, exported.stream().map(String::valueOf).toList(), rearranged);
     }
-    return elements;
+    String keyClass = type.containsKey(KEYS) ? as(String.class, type.get(KEYS), KEYS) : "";
+    TreeNode node = empty(NodeKind.MAP, 2 * keys.size(), type);
+    int at = node.shape().fields().size();
+    for (String key : keys) {
+      node.values()[at++] = scalar(key, keyClass);
+      node.values()[at++] = element(members.get(key), type);
+    }
+    return node;
   }
 
-  private String nextScalar() throws IOException {
-    require(in.nextToken().isScalarValue(), "a text or number is missing");
-    return in.getText();
+  private TreeNode container(NodeKind kind, List<?> elements, Map<?, ?> type) {
+    TreeNode node = empty(kind, elements.size(), type);
+    int at = node.shape().fields().size();
+    for (Object element : elements) {
+      node.values()[at++] = element(element, type);
+    }
+    return node;
   }
 
-  private <T> T define(@Nullable String id, T value) {
-    require(id == null || byId.put(id, value) == null, "an @id is used twice");
-    return value;
+  private @Nullable Object element(@Nullable Object json, Map<?, ?> type) {
+    return value(json, type.get(JsonWriter.group(json)));
+  }
+
+  private TreeNode empty(NodeKind kind, int elements, Map<?, ?> type) {
+    count(1 + elements);
+    String name = className(type);
+    Shape shape = kind == NodeKind.LIST && name.startsWith("[")
+        ? shapes.computeIfAbsent(List.of(name, "[]"), array -> Shape.of(kind, name))
+        : requireNonNull(ContainerType.choose(kind, name, Object.class)).shape();
+    TreeNode node = new TreeNode(shape, new Object[shape.fields().size() + elements]);
+    for (int at = 0; at < shape.fields().size(); at++) {
+      Object parameter = type.get("@" + shape.fields().get(at).current());
+      node.values()[at] = parameter == null ? null : value(parameter, null);
+    }
+    return node;
+  }
+
+  /** Counts the least that a value takes in a state. */
+  private void count(int bytes) {
+    size += bytes;
+    if (size > serialization.maxBytes()) {
+      throw new LimitExceededException(false);
+    }
+  }
+
+  private <T> T as(Class<T> expected, @Nullable Object json, String member) {
+    require(expected.isInstance(json), "has an invalid " + member);
+    return expected.cast(requireNonNull(json));
   }
 
   private void require(boolean valid, String problem) {
@@ -161,7 +355,7 @@ public final class JsonReader {
   }
 
   private MismatchException error(String problem) {
-    return new MismatchException(problem + " (line " + in.currentLocation().getLineNr()
-        + ", column " + in.currentLocation().getColumnNr() + ")");
+    return new MismatchException(
+        (field.isEmpty() ? "the state " : "the field '" + field + "' ") + problem);
   }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a tree to plain maps and lists, and back after a migration or an operator has edited them. Plain values lack details such as
+ * Converts a tree to plain maps and lists, and back after a migration has edited them. Plain values lack details such as
  * the class of a collection or the former names of a field; these come from the node that a value was made from or replaces.
  */
 public final class PlainTree {
@@ -37,22 +37,6 @@ public final class PlainTree {
   private final Map<TreeNode, Object> plain = new HashMap<>();
   private final IdentityHashMap<Object, TreeNode> origins = new IdentityHashMap<>();
   private final IdentityHashMap<Object, TreeNode> converted = new IdentityHashMap<>();
-
-  /** A value from JSON, whose type is not certain. */
-  record Untyped(Object value) {}
-
-  /** A map from JSON whose keys are not text, as keys and values in turn. */
-  static final class Entries {
-    private final List<@Nullable Object> values;
-
-    Entries(List<@Nullable Object> values) {
-      this.values = values;
-    }
-
-    List<@Nullable Object> values() {
-      return values;
-    }
-  }
 
   public PlainTree(BeanSchema schema, StateSerialization serialization) {
     this.builder = new TreeBuilder(schema, serialization);
@@ -142,23 +126,22 @@ public final class PlainTree {
         && fits(value, WrapperType.named(wrapper.type()))) {
       return new TreeNode(wrapper.shape(), toNode(value, wrapper.values()[0], path));
     }
-    Object typed = value instanceof Untyped json ? typed(json.value(), replaced) : value;
-    if (typed instanceof String name
+    if (value instanceof String name
         && replaced instanceof TreeNode constant
         && constant.kind() == NodeKind.ENUM) {
       return new TreeNode(
           constant.shape().indexOf(name) == 0
               ? constant.shape()
               : constant.shape().withFields(List.of(Name.of(name))));
-    } else if (typed == null || ValueType.isLeaf(typed)) {
-      return typed;
+    } else if (value == null || ValueType.isLeaf(value)) {
+      return value;
     }
-    TreeNode seen = converted.get(typed);
+    TreeNode seen = converted.get(value);
     return seen != null
         ? seen.share()
         : composite(
-            typed,
-            origins.getOrDefault(typed, replaced instanceof TreeNode node ? node : null),
+            value,
+            origins.getOrDefault(value, replaced instanceof TreeNode node ? node : null),
             path);
   }
 
@@ -166,21 +149,6 @@ public final class PlainTree {
     return wrapper.isView()
         ? value != null
         : value == null || WrapperType.forClass(value.getClass()) == null;
-  }
-
-  /** Gives a JSON value the type of the value that it replaces, which matters where the declared type is {@code Object}. */
-  private static Object typed(Object json, @Nullable Object replaced) {
-    Object before = replaced instanceof TreeNode node && node.kind() == NodeKind.VALUE
-        ? ValueType.read(node)
-        : replaced;
-
-    Object same = before == null ? null : Conversions.convert(json, before.getClass(), true);
-    return same != null
-            && (json instanceof Number
-                ? same instanceof Number
-                : json.toString().equals(JsonWriter.keyText(same)))
-        ? same
-        : json;
   }
 
   private TreeNode composite(Object value, @Nullable TreeNode original, FieldPath path) {
@@ -191,8 +159,6 @@ public final class PlainTree {
         && original.kind() == NodeKind.SERIALIZED
         && origins.containsKey(value)) {
       return original;
-    } else if (value instanceof Entries entries) {
-      return container(value, MAP, entries.values(), original, path);
     } else if (value instanceof Map<?, ?> map
         && (value.getClass() == LinkedHashMap.class || isPlain(value))) {
       boolean wasMap =
@@ -264,8 +230,7 @@ public final class PlainTree {
     }
     FieldPath path = new FieldPath(parent, node.shape());
     for (int at = 0; at < elements.size(); at += width) {
-      Object key = elements.get(at) instanceof Untyped json ? json.value() : elements.get(at);
-      String text = JsonWriter.keyText(key);
+      String text = JsonWriter.keyText(elements.get(at));
       boolean inPlace =
           text == null || (at < old.size() && text.equals(JsonWriter.keyText(old.get(at))));
       int from = inPlace ? Math.min(at, old.size() - width) : byText.getOrDefault(text, -1);

@@ -282,7 +282,7 @@ public final class TreeBinder {
   }
 
   static MismatchException mismatch(@Nullable Object stored, DeclaredType type, FieldPath path) {
-    return MismatchException.at(path, describe(stored), type.toString());
+    return MismatchException.at(path, describe(stored), Conversions.withForm(type));
   }
 
   private static String describe(@Nullable Object stored) {

@@ -108,6 +108,10 @@ record ValueType(
     return BY_CLASS.get(ZoneId.class.isAssignableFrom(type) ? ZoneId.class : type);
   }
 
+  static @Nullable ValueType named(String name) {
+    return BY_NAME.get(name);
+  }
+
   static Object read(TreeNode node) {
     return requireNonNull(BY_NAME.get(node.type()))
         .fromLeaf

@@ -91,10 +91,14 @@ record WrapperType(
   }
 
   static WrapperType named(String name) {
+    return requireNonNull(find(name));
+  }
+
+  static @Nullable WrapperType find(String name) {
     return ALL.stream()
         .filter(type -> type.shape.type().current().equals(name))
         .findFirst()
-        .orElseThrow();
+        .orElse(null);
   }
 
   Object around(@Nullable Object content) {

@@ -1,0 +1,16 @@
+package io.supervised.engine.operator;
+
+import java.util.List;
+
+/**
+ * What a replacement changes in a child's state. Wire format.
+ *
+ * @param first up to {@link #MAX_LISTED}, outer values first
+ */
+public record StateChanges(int total, List<Change> first) {
+
+  static final int MAX_LISTED = 100;
+
+  /** One changed value. A text is empty if the value was added or removed. */
+  public record Change(String field, String from, String to) {}
+}
