@@ -9,6 +9,7 @@ import io.supervised.ActivationFailedException;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.FormerNames;
+import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.engine.TestPorts;
@@ -81,6 +82,12 @@ class RolloutTest {
   @Supervised
   public static class Dropped extends Counter {}
 
+  /** Has no state, but a stored key. */
+  @Supervised
+  public static class Mailer {
+    public void send(@IdempotencyKey String key) {}
+  }
+
   private static Application start(String name, Class<?>... beans) {
     return Application.start(
         PORT, Map.of("supervised.node.name", name, "supervised.segments", "8"), beans);
@@ -88,7 +95,8 @@ class RolloutTest {
 
   @Test
   void children_run_where_their_state_can_be_read() {
-    try (Application old = start("old", OldOrder.class, Invoices.class)) {
+    try (Application old = start("old", OldOrder.class, Invoices.class, Mailer.class)) {
+      old.get(Mailer.class).send("welcome");
       assertThat(old.get(Invoices.class).next()).isEqualTo(1);
       try (Application next = start("next", NewOrder.class, Bills.class, Dropped.class)) {
         next.supervisor().move("invoices", "next");

@@ -11,6 +11,8 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.ledger.Route;
+import io.supervised.engine.ledger.StoredOutcomes;
 import io.supervised.engine.ledger.StoredValues;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.SavedChild;
@@ -28,8 +30,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,8 +41,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks in a unit test that the states in a backup load with the current classes. It starts no container and creates no bean, so
- * constructors of state classes and migrations run, but {@code Stateful.restore} does not. Pending reminders must have a handler; outgoing
- * messages and stored results are not checked. Immutable.
+ * constructors of state classes and migrations run, but {@code Stateful.restore} does not. Each pending reminder and outgoing
+ * message must fit a handler of its receiver, and each stored result of a keyed call must fit the return type of a method. Immutable.
  *
  * <pre>{@code
  * BackupCheck.of(Order.class, Cart.class).assertLoads(Path.of("src/test/resources/shop.backup"));
@@ -56,7 +60,8 @@ public final class BackupCheck {
    * The result of a check that has passed.
    *
    * @param states how many states were loaded
-   * @param unknownFields the stored fields that the classes lack, as {@code bean: path}; a rename without {@code @FormerNames} shows here
+   * @param unknownFields the stored fields that the classes lack, as {@code bean: path} for a state, where a rename without {@code
+   *     FormerNames} shows here, and as {@code bean: class path} for a message or result
    */
   public record Result(long states, Set<String> unknownFields) {}
 
@@ -76,15 +81,15 @@ public final class BackupCheck {
     return new BackupCheck(types, List.of(patterns), ignored);
   }
 
-  /** Returns this check without the states of the beans with these names. */
+  /** Returns this check without the children of the beans with these names, and without the messages to them. */
   public BackupCheck ignoring(String... beans) {
     return new BackupCheck(types, allowed, List.of(beans));
   }
 
   /**
-   * Loads each state of a backup.
+   * Loads each state, reminder, outgoing message and stored result of a backup.
    *
-   * @throws AssertionError if a state does not fit or no bean claims it; names the first 20 children with field path and types
+   * @throws AssertionError if one of them does not fit or no bean claims it; names the first 20 children with field path and types
    * @throws IllegalArgumentException if the file is no complete backup, or a class is no valid supervised bean
    * @throws UncheckedIOException if the file cannot be read
    */
@@ -92,6 +97,7 @@ public final class BackupCheck {
     Run run = new Run();
     try (InputStream in = Files.newInputStream(backup)) {
       BackupReader.read(in, run::check);
+      run.checkOutboxes();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -116,9 +122,13 @@ public final class BackupCheck {
     });
   }
 
+  private record Deployed(Class<?> type, StoredValues values) {}
+
   private final class Run {
     private final Map<String, StateRules> beans = new TreeMap<>();
-    private final Map<String, StoredValues> messages = new TreeMap<>();
+    private final Map<String, Deployed> deployed = new TreeMap<>();
+    private final Map<String, String> beanOfChild = new HashMap<>();
+    private final Map<String, List<PendingMessage>> outboxes = new TreeMap<>();
     private final Set<String> unknown = new TreeSet<>();
     private final StringBuilder failures = new StringBuilder();
     private final Codec codec;
@@ -150,46 +160,96 @@ public final class BackupCheck {
           .toList();
       StateRules.of(type, annotation.durability(), Duration.ZERO, annotation.stateVersion())
           .ifPresent(rules -> names.forEach(name -> beans.put(name, rules)));
-      names.forEach(name -> messages.put(name, new StoredValues(type, codec)));
+      names.forEach(name -> deployed.put(
+          name,
+          new Deployed(
+              type, new StoredValues(type, codec, field -> unknown.add(name + ": " + field)))));
     }
 
     void check(SavedChild child) {
+      Optional<String> recorded = UnclaimedStates.beanOf(child.readEntry());
+      recorded.ifPresent(bean -> beanOfChild.put(child.name(), bean));
       Snapshot record = child.readState().map(DesiredState.Kept::state).orElse(Snapshot.NONE);
       if (record.isNone()) {
         return;
       }
       Snapshot state = Ledger.strip(record);
-      String bean = UnclaimedStates.beanOf(child.readEntry()).orElseGet(() -> bestFit(state));
-      if (!ignored.contains(bean) && checkReminders(child, bean, record) && !state.isNone()) {
-        checkState(child, bean, state);
+      String bean = recorded.orElseGet(() -> bestFit(state));
+      if (!ignored.contains(bean)
+          && passes(
+              child.name(),
+              "its reminders, messages or keys",
+              () -> checkLedger(child.name(), bean, Ledger.of(record)))
+          && !state.isNone()) {
+        checkState(child.name(), bean, state);
       }
     }
 
-    private boolean checkReminders(SavedChild child, String bean, Snapshot record) {
-      StoredValues values = messages.get(bean);
-      try {
-        for (PendingMessage reminder : Ledger.of(record).messages().stream()
+    private void checkLedger(String child, String bean, Ledger ledger) {
+      if (!ledger.messages().isEmpty() || deployed.containsKey(bean)) {
+        StoredValues values = deployed(bean).values();
+        ledger.messages().stream()
             .filter(PendingMessage::isReminder)
-            .toList()) {
-          if (values == null) {
-            fail(
-                child,
-                "it has reminders, but none of the classes is a bean '" + bean
-                    + "'. Pass its class, add @FormerNames, or ignore it");
-            return false;
-          }
-          var unused = values.readMessage(reminder.payload());
+            .forEach(reminder -> values.readMessage(reminder.payload()));
+        new StoredOutcomes(values, codec).check(ledger);
+        if (!ledger.outbox().isEmpty()) {
+          outboxes.put(child, ledger.outbox());
         }
+      }
+    }
+
+    /** Runs after all children were read, because a receiver may follow its sender in the backup. */
+    void checkOutboxes() {
+      outboxes.forEach((sender, outbox) -> {
+        var unused = outbox.stream()
+            .allMatch(message -> passes(
+                sender,
+                "its message to '" + message.receiver() + "'",
+                () -> checkMessage(message)));
+      });
+    }
+
+    /** A receiver that is not in the backup may be created later, as a child of any bean of the right type. */
+    private void checkMessage(PendingMessage message) {
+      String bean = beanOfChild.get(message.receiver());
+      if (bean != null && ignored.contains(bean)) {
+        return;
+      }
+      Route.ToChild route = (Route.ToChild) message.route();
+      RuntimeException failure = new IllegalArgumentException(
+          "no bean that could receive it has the type by which it was sent. Pass the receiver's class, or add @FormerNames to the type");
+      for (Deployed receiver : bean == null ? deployed.values() : List.of(deployed(bean))) {
+        try {
+          if (route.reaches(receiver.type())) {
+            var unused = receiver.values().readMessage(message.payload());
+            return;
+          }
+        } catch (SerializationException | IllegalArgumentException unreadable) {
+          failure = unreadable;
+        }
+      }
+      throw failure;
+    }
+
+    private Deployed deployed(String bean) {
+      return Optional.ofNullable(deployed.get(bean))
+          .orElseThrow(() -> new IllegalArgumentException("none of the classes is a bean '" + bean
+              + "'. Pass its class, add @FormerNames, or ignore it"));
+    }
+
+    private boolean passes(String child, String what, Runnable check) {
+      try {
+        check.run();
         return true;
       } catch (UnreadableStateException
           | SerializationException
           | IllegalArgumentException unreadable) {
-        fail(child, "a reminder cannot be delivered: " + unreadable.getMessage());
+        fail(child, what + " cannot be read: " + unreadable.getMessage());
         return false;
       }
     }
 
-    private void checkState(SavedChild child, String bean, Snapshot state) {
+    private void checkState(String child, String bean, Snapshot state) {
       StateRules rules = beans.get(bean);
       if (rules == null) {
         fail(
@@ -200,7 +260,7 @@ public final class BackupCheck {
       }
       try {
         rules
-            .check(child.name(), state, codec)
+            .check(child, state, codec)
             .forEach(path -> unknown.add(bean + ": " + path.replaceAll("\\[\\d+]", "[]")));
         loaded++;
       } catch (UnreadableStateException unreadable) {
@@ -215,9 +275,9 @@ public final class BackupCheck {
       return byFit.lastEntry().getValue();
     }
 
-    private void fail(SavedChild child, String reason) {
+    private void fail(String child, String reason) {
       if (failed++ < MAX_LISTED) {
-        failures.append("\n  ").append(child.name()).append(": ").append(reason);
+        failures.append("\n  ").append(child).append(": ").append(reason);
       }
     }
   }

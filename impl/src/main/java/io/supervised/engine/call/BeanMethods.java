@@ -1,10 +1,12 @@
 package io.supervised.engine.call;
 
 import io.supervised.Concurrent;
+import io.supervised.engine.ledger.Route;
 import io.supervised.engine.stub.Declarations;
 import io.supervised.engine.stub.MethodTable;
 import java.lang.reflect.Method;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,9 +60,11 @@ final class BeanMethods {
     return known.types().contains(type) ? known.methods().get(method) : null;
   }
 
-  /** Whether {@link #find} succeeds, or the call is a reliable message for a type of the bean. */
-  boolean accepts(Class<?> bean, long type, long method) {
-    return method == MESSAGE ? of(bean).types().contains(type) : find(bean, type, method) != null;
+  /** Whether {@link #find} succeeds, or the call is a reliable message for a type of the bean, which may have moved. */
+  boolean accepts(Class<?> bean, long type, long method, List<String> context) {
+    return method == MESSAGE
+        ? of(bean).types().contains(type) || Route.ToChild.hasMovedType(bean, context)
+        : find(bean, type, method) != null;
   }
 
   private Bean of(Class<?> bean) {

@@ -277,7 +277,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return call != null
         && cluster.startsOnDemand(
             call.child(),
-            bean -> methods.accepts(bean, call.plan().type(), call.plan().key()));
+            bean -> methods.accepts(bean, call.plan().type(), call.plan().key(), call.context()));
   }
 
   private void beacon(PeerSession session, Beacon beacon) {

@@ -10,7 +10,6 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.jfr.CallTimer;
 import io.supervised.engine.ledger.CallIdentity;
 import io.supervised.engine.ledger.Route;
-import io.supervised.engine.stub.MethodTable;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -89,8 +88,7 @@ public final class CallRouter {
 
   /** The route of a reliable message, with the context of this thread. */
   Route.ToChild routeTo(String child, Class<?> type) {
-    return new Route.ToChild(
-        child, MethodTable.key(type), local.propagation().capture(child, false));
+    return Route.ToChild.of(child, type, local.propagation().capture(child, false));
   }
 
   /** The same calls, with another executor for whatever waits for their ends. */

@@ -80,12 +80,15 @@ final class Incoming {
     Callee child = local.children().find(call.child());
     if (child == null) {
       refuse(
-          call.child(), bean -> local.methods().accepts(bean, call.type(), call.method()), reply);
+          call.child(),
+          bean -> local.methods().accepts(bean, call.type(), call.method(), call.context()),
+          reply);
       return;
     }
     Class<?> type = child.bean().type();
     Target target = local.methods().find(type, call.type(), call.method());
-    if (target == null && !local.methods().accepts(type, call.type(), call.method())) {
+    if (target == null
+        && !local.methods().accepts(type, call.type(), call.method(), call.context())) {
       reply.refused(RefusalReason.WRONG_TYPE, type.getName());
       return;
     }

@@ -41,19 +41,20 @@ final class ChildReceipts {
   Object call(UUID key, Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
     host.deliveries().warnIfKeysExpireEarly(child.bean());
-    StoredOutcomes outcomes = new StoredOutcomes(child.ledger().values(), host.states());
-    long fingerprint = outcomes.values().fingerprint(method, arguments);
+    StoredOutcomes outcomes = new StoredOutcomes(
+        child.ledger().values(), host.states(), host.rollout().allows(3));
     long expiry = now() - child.ledger().rules().keyRetention();
     Optional<Receipt> earlier = archive(ReceiptKind.KEY)
         .find(log(ReceiptKind.KEY), key)
         .filter(receipt -> receipt.time() >= expiry);
     if (earlier.isPresent()) {
       keeper.replication().writeAndAwait(); // the first call may not have been acknowledged
-      if (earlier.get().check() != fingerprint) {
+      if (!outcomes.repeats(earlier.get(), method, arguments)) {
         throw LedgerLog.LOG.conflict(name());
       }
       return outcomes.replay(name(), child.node().name(), method, earlier.get());
     }
+    long fingerprint = outcomes.fingerprint(method, arguments);
     return child.committing().commit(method, arguments, new CallReceipt() {
       @Override
       public boolean isDelivery() {
@@ -70,10 +71,7 @@ final class ChildReceipts {
 
       @Override
       public void recordUnfinished() {
-        add(
-            ReceiptKind.KEY,
-            new Receipt(key, now(), fingerprint, StoredOutcomes.unfinished()),
-            expiry);
+        add(ReceiptKind.KEY, new Receipt(key, now(), fingerprint, outcomes.unfinished()), expiry);
       }
     });
   }

@@ -6,8 +6,10 @@ import java.security.CodeSource;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class AllowList {
 
   private final Set<Class<?>> reached;
+  private final Map<String, Boolean> namesakes = new ConcurrentHashMap<>();
   private final ClassPatterns patterns;
   private final Set<String> archives;
   private final Set<Class<?>> exceptions;
@@ -105,6 +108,18 @@ public final class AllowList {
   boolean mayAllowSubclassOf(Class<?> type) {
     return patterns.match(type)
         || reached.stream().anyMatch(other -> other != type && type.isAssignableFrom(other));
+  }
+
+  boolean hasNamesake(String className) {
+    return namesakes.computeIfAbsent(
+        className,
+        name -> reached.stream()
+            .filter(other -> !JdkTypes.include(other) && !other.getName().equals(name))
+            .anyMatch(other -> simpleName(other.getName()).equals(simpleName(name))));
+  }
+
+  private static String simpleName(String name) {
+    return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
   }
 
   private boolean decide(Class<?> type) {

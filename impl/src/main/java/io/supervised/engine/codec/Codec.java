@@ -94,7 +94,17 @@ public final class Codec {
 
   /** The bytes of any throwable, shortened where they would be too many. Never throws. */
   public byte[] encodeThrown(Throwable thrown) {
-    return thrownWriter.write(thrown);
+    return thrownWriter.write(thrown, true);
+  }
+
+  /** As {@link #encodeThrown}, without stack traces. */
+  public byte[] encodeThrownWithoutStack(Throwable thrown) {
+    return thrownWriter.write(thrown, false);
+  }
+
+  /** Whether the signatures of the application's beans name another class with the simple name of this one. */
+  public boolean hasNamesake(String className) {
+    return forms.allowed().hasNamesake(className);
   }
 
   /**

@@ -49,10 +49,10 @@ final class ThrownWriter {
   }
 
   /** The frame of a throwable; an empty one if not even its name fits. */
-  byte[] write(Throwable thrown) {
+  byte[] write(Throwable thrown, boolean withStack) {
     for (Detail detail : DETAILS) {
       try {
-        return new Pass(detail).write(thrown);
+        return new Pass(detail, withStack).write(thrown);
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError tooMuch) {
         // the next one is shorter
       }
@@ -63,12 +63,14 @@ final class ThrownWriter {
   private final class Pass {
 
     private final Detail detail;
+    private final boolean withStack;
     private final BoundedOutput bytes = new BoundedOutput(maxBytes);
     private final TaggedWriter out = new TaggedWriter(bytes);
     private final Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private int serializedBytes;
 
-    Pass(Detail detail) {
+    Pass(Detail detail, boolean withStack) {
+      this.withStack = withStack;
       this.detail = detail;
       this.serializedBytes = detail.share() == 0 ? 0 : maxBytes / detail.share();
     }
@@ -83,7 +85,7 @@ final class ThrownWriter {
       ThrownParts parts = ThrownParts.of(thrown, detail.chars());
       out.text(parts.typeName());
       out.value(parts.shortMessage());
-      writeFrames(parts.frames());
+      writeFrames(withStack ? parts.frames() : List.of());
       out.bytes(serialized(thrown, parts));
       writeAll(Stream.ofNullable(parts.cause()), depth);
       writeAll(parts.suppressed().stream(), depth);

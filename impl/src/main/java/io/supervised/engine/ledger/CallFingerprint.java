@@ -1,13 +1,17 @@
 package io.supervised.engine.ledger;
 
 import io.supervised.engine.state.tree.Name;
+import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.TreeNode;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,18 +21,68 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes arguments by value. The result is stored, so it ignores what may differ between two attempts of one request: object identity,
- * collection classes, the order of sets and maps, the width of integers, declared renames, and fields with their default value.
+ * Hashes arguments by value, in version 1. Receipts store the result, so it must never change. It ignores what may differ between two
+ * attempts of one request: object identity, collection classes, the order of sets and maps, the width of integers, declared renames, and
+ * fields with their default value. Some different requests have the same hash; {@link ExactFingerprint} distinguishes them.
  */
-final class CallFingerprint {
-  private static final Set<Object> DEFAULTS = Set.of(0, 0L, 0f, 0d, false);
+class CallFingerprint {
+  private static final List<Object> ZEROS = List.of(0, 0L, 0f, 0d, false);
 
-  private final Map<TreeNode, Long> visited = new HashMap<>();
+  private final Map<TreeNode, String> texts = new HashMap<>();
 
-  private CallFingerprint() {}
+  private record Visit(TreeNode node, Iterator<?> rest) {
+    Visit(TreeNode node) {
+      this(
+          node,
+          (node.kind() == NodeKind.LIST || node.kind() == NodeKind.MAP
+                  ? node.elements()
+                  : Arrays.asList(node.values()))
+              .iterator());
+    }
+  }
 
-  static long of(String method, TreeNode arguments) {
-    return hash(method + " " + new CallFingerprint().all(arguments));
+  /** Hashes the children of each node before the node. It does not recurse, because a graph can be deeper than the stack. */
+  final long of(String method, TreeNode arguments) {
+    Deque<Visit> path = new ArrayDeque<>(List.of(new Visit(arguments)));
+    while (!path.isEmpty()) {
+      if (!path.element().rest().hasNext()) {
+        TreeNode done = path.pop().node();
+        texts.put(done, "#" + hash(label(done) + content(done)));
+      } else if (unwrap(path.element().rest().next()) instanceof TreeNode child
+          && texts.putIfAbsent(child, cycle(path.size())) == null) {
+        path.push(new Visit(child));
+      }
+    }
+    return hash(method + " " + all(arguments));
+  }
+
+  /** The text of a reference back to the enclosing node at a depth. */
+  String cycle(int depth) {
+    return "#0";
+  }
+
+  /** The text that precedes the content of a node. */
+  String label(TreeNode node) {
+    return node.kind() + (node.kind() == NodeKind.OBJECT ? original(node.shape().type()) : "");
+  }
+
+  String fieldName(Name field) {
+    return original(field);
+  }
+
+  @Nullable
+  Object unwrap(@Nullable Object value) {
+    return TreeNode.unwrap(value);
+  }
+
+  /** Whether a field of an object is left out, so that a release can add one. */
+  boolean ignores(TreeNode object, int field) {
+    Object value = unwrap(object.values()[field]);
+    return value == null || isZero(value);
+  }
+
+  static boolean isZero(Object value) {
+    return ZEROS.contains(value);
   }
 
   /** The first 128 bits of the SHA-256 hash. */
@@ -43,17 +97,14 @@ final class CallFingerprint {
     }
   }
 
-  private static long hash(String text) {
+  static long hash(String text) {
     return digest(text).getMostSignificantBits();
   }
 
   private String text(@Nullable Object wrapped) {
-    Object value = TreeNode.unwrap(wrapped);
+    Object value = unwrap(wrapped);
     if (value instanceof TreeNode node) {
-      if (visited.putIfAbsent(node, 0L) == null) { // 0 stands for a cycle
-        visited.put(node, hash(node.kind() + content(node)));
-      }
-      return "#" + visited.get(node);
+      return String.valueOf(texts.get(node));
     } else if (value instanceof String string) {
       return string.length() + ":" + string;
     } else if (value instanceof Double || value instanceof Float) {
@@ -68,13 +119,13 @@ final class CallFingerprint {
     List<Name> fields = node.shape().fields();
     return switch (node.kind()) {
       case OBJECT ->
-        original(node.shape().type())
-            + IntStream.range(0, fields.size())
-                .filter(at -> !isDefault(node.values()[at]))
-                .mapToObj(at -> original(fields.get(at)) + "=" + text(node.values()[at]))
-                .sorted()
-                .toList();
-      case ENUM -> original(fields.get(0));
+        IntStream.range(0, fields.size())
+            .filter(at -> !ignores(node, at))
+            .mapToObj(at -> fieldName(fields.get(at)) + "=" + text(node.values()[at]))
+            .sorted()
+            .toList()
+            .toString();
+      case ENUM -> fieldName(fields.get(0));
       case LIST -> {
         Stream<String> elements = node.elements().stream().map(this::text);
         yield (node.source() instanceof Set ? elements.sorted() : elements)
@@ -96,14 +147,12 @@ final class CallFingerprint {
     return Arrays.stream(node.values()).map(this::text).toList().toString();
   }
 
-  private static boolean isDefault(@Nullable Object wrapped) {
-    Object value = TreeNode.unwrap(wrapped);
-    return value == null || DEFAULTS.contains(value);
+  static String oldest(Name name) {
+    return name.former().isEmpty() ? name.current() : name.former().get(0);
   }
 
   /** The oldest name, without package and enclosing class. */
-  private static String original(Name name) {
-    String first = name.former().isEmpty() ? name.current() : name.former().get(0);
-    return first.substring(Math.max(first.lastIndexOf('.'), first.lastIndexOf('$')) + 1);
+  static String original(Name name) {
+    return ClassNames.simple(oldest(name));
   }
 }

@@ -12,6 +12,7 @@ import io.supervised.engine.state.mapping.MismatchException;
 import io.supervised.engine.state.mapping.TreeBinder;
 import io.supervised.engine.state.mapping.TreeBuilder;
 import io.supervised.engine.state.tree.LimitExceededException;
+import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
 import io.supervised.engine.state.tree.StateDocument;
@@ -21,17 +22,32 @@ import io.supervised.engine.stub.MethodTable;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the messages and results of one bean in the state format, so that their classes can change between releases as those of a
- * state can. Methods throw {@link SerializationException}. Thread-safe.
+ * Encodes the messages and results of one bean in the state format, so that their classes can change between releases. A state retains
+ * what a release has misread, but a delivery is final, so reading is stricter. Methods throw {@link SerializationException}. Thread-safe.
  */
 public final class StoredValues {
   private static final Shape ROOT = Shape.of(NodeKind.OBJECT, "", "value");
+
+  /** The empty section of a value whose class was the only one with its simple name in the application that wrote it. */
+  private static final String UNIQUE = "unique";
+
+  /** Receives the differences between a stored value and this release that do not prevent reading it. */
+  public interface Differences {
+    /** The value was read without a field, given by class and path. */
+    void unknownField(String field);
+  }
 
   private final DeclaredType bean;
   private final BeanSchema schema;
@@ -40,17 +56,34 @@ public final class StoredValues {
   /** Arguments are hashed, not stored, so the size limit of a state does not apply. */
   private final StateSerialization unlimited;
 
+  private final Collection<Method> methods;
+  private final Set<String> overloaded;
   private final Receivers receivers;
+  private final ClassNames names;
+  private final Differences differences;
 
+  /** Logs each difference once. */
   public StoredValues(Class<?> bean, Codec codec) {
+    this(bean, codec, new LoggedDifferences(bean.getName(), ConcurrentHashMap.newKeySet()));
+  }
+
+  public StoredValues(Class<?> bean, Codec codec, Differences differences) {
     this.bean = DeclaredType.of(bean);
     this.schema = new BeanSchema(bean, ROOT, List.of(DeclaredType.ANY));
     this.serialization = new StateSerialization(codec);
     this.unlimited = new StateSerialization(codec.withMaxBytes(1 << 30));
+    this.methods = MethodTable.of(bean).all().values();
+    Set<String> seen = new HashSet<>();
+    this.overloaded = methods.stream()
+        .filter(method -> !method.isBridge() && !seen.add(method.getName()))
+        .map(Method::getName)
+        .collect(Collectors.toSet());
     this.receivers = Receivers.of(
         bean,
-        MethodTable.of(bean).all().values(),
+        methods,
         method -> Declarations.of(bean, method).onMethod(Receive.class).isPresent());
+    this.names = new ClassNames(bean);
+    this.differences = differences;
   }
 
   public Receivers receivers() {
@@ -63,10 +96,22 @@ public final class StoredValues {
 
   public byte[] write(Object value) {
     try {
-      return new StateDocument(tree(value, serialization), Map.of()).write(maxBytes());
+      TreeNode root = tree(value, serialization);
+      TreeNode object = objectIn(root);
+      boolean unique = object != null && !serialization.codec().hasNamesake(object.type());
+      return new StateDocument(root, unique ? Map.of(UNIQUE, new byte[0]) : Map.of())
+          .write(maxBytes());
     } catch (LimitExceededException exceeded) {
       throw serialization.tooLarge(value.getClass(), "value");
     }
+  }
+
+  /** The value of a root if it is an object or an enum constant. */
+  private static @Nullable TreeNode objectIn(TreeNode root) {
+    return root.field("value") instanceof TreeNode node
+            && (node.kind() == NodeKind.OBJECT || node.kind() == NodeKind.ENUM)
+        ? node
+        : null;
   }
 
   private TreeNode tree(Object value, StateSerialization with) {
@@ -78,37 +123,124 @@ public final class StoredValues {
             ROOT, values, TreeBuilder.frame(with.codec().encode(values, "value")), 0, 1);
   }
 
-  /** Equal for calls of methods with the same name and equal arguments. */
+  /** The {@link CallFingerprint} of a call, which all releases understand. */
   public long fingerprint(Method method, @Nullable Object[] arguments) {
-    return CallFingerprint.of(method.getName(), tree(Arrays.asList(arguments), unlimited));
+    return new CallFingerprint().of(method.getName(), tree(Arrays.asList(arguments), unlimited));
+  }
+
+  /**
+   * The two {@link ExactFingerprint}s of a call: with and without the parameter types. The first is to be stored, and has the types if
+   * the method is overloaded. The second matches a key from a release in which that was different.
+   */
+  public List<Long> exactFingerprints(Method method, @Nullable Object[] arguments) {
+    long plain =
+        new ExactFingerprint(names).of(method.getName(), tree(Arrays.asList(arguments), unlimited));
+    long typed = CallFingerprint.hash(plain + " "
+        + Stream.of(method.getParameterTypes())
+            .map(type -> names.stable(type.getName()))
+            .toList());
+    return overloaded.contains(method.getName()) ? List.of(typed, plain) : List.of(plain, typed);
   }
 
   public Object readResult(Method method, byte[] stored) {
-    DeclaredType type = bean.typeIn(method, method.getGenericReturnType());
-    return read(
-        stored,
-        CompletionStage.class.isAssignableFrom(type.raw()) ? type.argument(0) : type,
+    return read(stored, resultType(method), "result");
+  }
+
+  /** Throws unless a result fits the return type of any method. A receipt does not name its method. */
+  void checkResult(byte[] stored) {
+    for (DeclaredType type : methods.stream().map(this::resultType).distinct().toList()) {
+      try {
+        var unused = read(stored, type, "result");
+        return;
+      } catch (SerializationException otherType) {
+        // another method may have returned it
+      }
+    }
+    Object value = read(stored, DeclaredType.ANY, "result"); // names the cause, if it is the value
+    throw new SerializationException(
+        StoredValueLog.LOG.noMethod(value.getClass().getName()),
+        value.getClass().getName(),
         "result");
   }
 
-  /** Finds the class by its name or former names. Its structure does not count, or a removed message could reach another handler. */
+  private DeclaredType resultType(Method method) {
+    DeclaredType type = bean.typeIn(method, method.getGenericReturnType());
+    return CompletionStage.class.isAssignableFrom(type.raw()) ? type.argument(0) : type;
+  }
+
+  /** Reads a message for a {@code @Receive} method of the bean. */
   public Object readMessage(byte[] stored) {
+    return readMessage(stored, receivers);
+  }
+
+  /**
+   * Reads a message for one of some methods of the bean. The name of its class decides, never its structure, or a removed message could
+   * reach another handler.
+   *
+   * @throws IllegalArgumentException if no method accepts it
+   */
+  public Object readMessage(byte[] stored, Receivers handlers) {
     Object message = read(stored, DeclaredType.ANY, "message");
-    Method handler = receivers.find(message);
+    Method handler = handlers.find(message);
     DeclaredType declared = bean.typeIn(handler, handler.getGenericParameterTypes()[0]);
     return declared.arguments().isEmpty() ? message : read(stored, declared, "message");
   }
 
   private Object read(byte[] stored, DeclaredType type, String what) {
     try {
-      return requireNonNull(new TreeBinder(schema, serialization, false)
-          .bind(StateDocument.read(stored).root(), ROOT, List.of(type))
-          .get(0));
+      StateDocument document = StateDocument.read(stored);
+      TreeNode object = objectIn(document.root());
+      Name written = object == null ? null : object.shape().type();
+      TreeBinder binder = new TreeBinder(schema, serialization, false);
+      Object value =
+          requireNonNull(binder.bind(document.root(), ROOT, List.of(type)).get(0));
+      if (object != null && written != null && !type.raw().getName().equals(object.type())) {
+        // The binder has given the node the name of the class that it chose.
+        checkClass(written, object.shape().type(), document.sections().containsKey(UNIQUE), what);
+      }
+      checkFields(binder, value.getClass().getName(), what);
+      return value;
     } catch (IOException | MismatchException unreadable) {
       throw new SerializationException(
           LedgerLog.LOG.unreadableValue(what, String.valueOf(unreadable.getMessage())),
           type.toString(),
           what);
+    }
+  }
+
+  /** A class counts as moved only if its simple name was unambiguous and its former place is empty. */
+  private void checkClass(Name written, Name chosen, boolean unique, String what) {
+    boolean moved =
+        unique && ClassNames.simple(written.current()).equals(ClassNames.simple(chosen.current()));
+    if (!ClassNames.isDeclared(written, chosen)
+        && !(moved && serialization.load(written.current()).isEmpty())) {
+      throw new SerializationException(
+          StoredValueLog.LOG.otherClass(what, written.current(), chosen.current()),
+          written.current(),
+          what);
+    }
+  }
+
+  /** A field may be added or removed. Both at once cannot be told from a rename, which would put a default in place of the value. */
+  private void checkFields(TreeBinder binder, String type, String what) {
+    Collection<String> unknown = binder.unknownFields().values();
+    if (!unknown.isEmpty() && !binder.missingFields().isEmpty()) {
+      throw new SerializationException(
+          StoredValueLog.LOG.renamedField(
+              what, type, unknown, binder.missingFields().values()),
+          type,
+          what);
+    }
+    unknown.forEach(
+        path -> differences.unknownField(type + " " + path.replaceAll("\\[\\d+]", "[]")));
+  }
+
+  private record LoggedDifferences(String bean, Set<String> logged) implements Differences {
+    @Override
+    public void unknownField(String field) {
+      if (logged.add(field)) {
+        StoredValueLog.LOG.unknownField(bean, field);
+      }
     }
   }
 }

@@ -13,6 +13,7 @@ import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.state.LedgerSection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -95,7 +96,8 @@ public final class UnclaimedStates {
         .forEach((key, entry) -> beanOf(entry)
             .filter(bean -> !claimed.computeIfAbsent(
                 bean, name -> members.stream().anyMatch(member -> claims(member, name))))
-            .filter(bean -> hasState(key, entry))
+            .filter(bean -> hasState(
+                key, entry, members.stream().allMatch(member -> BeanLabels.lacks(member, bean))))
             .ifPresent(bean -> found.merge(
                 bean,
                 new Unclaimed(RegistryKey.name(key), 1),
@@ -103,11 +105,13 @@ public final class UnclaimedStates {
     return found;
   }
 
-  private boolean hasState(String key, ChildEntry entry) {
+  /** A bean without state can use its reminders, messages and keys, so these count only if no member has the bean. */
+  private boolean hasState(String key, ChildEntry entry, boolean withLedger) {
     return lookup
             .registry()
             .stateEntry(key)
-            .filter(stored -> !stored.stateOf(entry.desired().life()).isNone())
+            .map(stored -> stored.stateOf(entry.desired().life()))
+            .filter(record -> !(withLedger ? record : LedgerSection.strip(record)).isNone())
             .isPresent()
         && !lookup.horizon(lookup.segmentOf(RegistryKey.name(key))).hides(entry);
   }
