@@ -141,6 +141,11 @@ public final class ConfigReader {
     return new StateReader(keys).durability(bean, annotated);
   }
 
+  /** Whether the store has {@code on-failure=refuse}, while no key sets the durability of the bean. */
+  public boolean lacksDurabilityForStrictStore(String bean) {
+    return new StateReader(keys).lacksDurabilityForStrictStore(bean);
+  }
+
   /** Whether the children of a bean take a local checkpoint after each call. */
   public boolean checkpoints(String bean) {
     return new StateReader(keys).checkpoints(bean);

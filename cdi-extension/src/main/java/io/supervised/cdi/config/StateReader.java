@@ -35,6 +35,15 @@ final class StateReader {
         .orElse(annotated == Durability.HANDOFF ? usual : annotated);
   }
 
+  /** Whether the store is strict, while no key sets the durability of the bean. */
+  boolean lacksDurabilityForStrictStore(String bean) {
+    return keys.raw("supervised.store.on-failure")
+            .filter("refuse"::equalsIgnoreCase)
+            .isPresent()
+        && keys.raw("supervised.defaults.durability").isEmpty()
+        && keys.raw(of(bean, "durability")).isEmpty();
+  }
+
   private Optional<Durability> durability(String key) {
     return keys.word(key, "'handoff', 'each-call' or 'every'", WORDS::containsKey)
         .map(given -> WORDS.getOrDefault(given, Durability.HANDOFF));

@@ -1,5 +1,7 @@
 package io.supervised.cdi.definition;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.supervised.Durability;
 import io.supervised.Supervised;
 import io.supervised.TransactionalState;
@@ -8,6 +10,8 @@ import io.supervised.engine.commit.CallMode;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.text.Durations;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -47,8 +51,26 @@ public record AnnotatedState(
     }
     if (rules.isPresent()) {
       checkConcurrency(objections);
+      if (config.lacksDurabilityForStrictStore(name) && !declaresDurability()) {
+        DefinitionLog.LOG.durabilityNotChosen(type.getName(), name);
+      }
     }
     return rules.map(present -> present.withCheckpoints(config.checkpoints(name)));
+  }
+
+  private boolean declaresDurability() {
+    return isTransactional() || annotation.durability() != Durability.HANDOFF || mentionsHandoff();
+  }
+
+  /** Reflection cannot tell an explicit {@code HANDOFF} from the default, but only the former puts both names into the class file. */
+  private boolean mentionsHandoff() {
+    try (InputStream file =
+        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+      String constants = file == null ? "" : new String(file.readAllBytes(), ISO_8859_1);
+      return constants.contains("durability") && constants.contains("HANDOFF");
+    } catch (IOException unreadable) {
+      return false; // the warning names a key that also records the choice
+    }
   }
 
   private boolean isTransactional() {

@@ -54,7 +54,8 @@ public final class Store {
   public static Store in(Path directory, String cluster, int segments, boolean force, Clock clock) {
     Origin origin = new Origin(cluster, segments);
     return new Store(
-        new JournalDirectory(directory, origin, force, clock, FileOperations.REAL),
+        new JournalDirectory(
+            directory, origin, force, clock, new LenientDirectorySync(FileOperations.REAL)),
         FailurePolicy.DEFAULT,
         clock);
   }

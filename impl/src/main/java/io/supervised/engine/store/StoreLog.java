@@ -23,6 +23,14 @@ interface StoreLog extends BasicLogger {
           + " process can write to and that has no journals of other system users")
   StartupException unusable(Path directory, String reason, @Cause Throwable cause);
 
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 439,
+      value = "The file system cannot sync directory '%s': %s. The store continues, but a power"
+          + " failure can lose a journal that was just created or compacted. Use a local file"
+          + " system or a database if that matters")
+  void directoryNotSynced(Path directory, String reason);
+
   @Message(
       id = 421,
       value = "The data in %s was written by a newer version of Supervised, in format %d; this"
