@@ -1,4 +1,4 @@
-# Pods use the application's database for discovery and as their store. See docs/operations/kubernetes.md.
+# Pods use the application's database for discovery and as their store. See docs/operations/kubernetes.md and production.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -51,11 +51,13 @@ spec:                                      # no replicas: the autoscaler owns th
               containerPort: 17800
             - name: control
               containerPort: 18000
+            - name: admin                  # on loopback, for kubectl port-forward
+              containerPort: 17700
           env:
             - name: JAVA_TOOL_OPTIONS
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: SUPERVISED_CLUSTER_NAME
-              value: shop
+              value: shop                  # one name per environment; stored rows belong to it
             - name: SUPERVISED_NODE_NAME
               valueFrom:
                 fieldRef:
@@ -65,11 +67,20 @@ spec:                                      # no replicas: the autoscaler owns th
                 fieldRef:
                   fieldPath: status.podIP
             - name: SUPERVISED_TRANSPORT_DATA_SOURCE
-              value: java:/jdbc/shop
+              value: java:/jdbc/shop-cluster   # its own pool: an exhausted one stops all children
             - name: SUPERVISED_STORE_DATA_SOURCE
-              value: java:/jdbc/shop
+              value: java:/jdbc/shop-store
             - name: SUPERVISED_STORE_ON_FAILURE
               value: refuse
+            - name: SUPERVISED_DEFAULTS_DURABILITY
+              value: each-call
+            - name: SUPERVISED_ADMIN_PORT
+              value: "17700"
+            - name: SUPERVISED_ADMIN_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: shop-nodes
+                  key: admin-token
             - name: SUPERVISED_TRANSPORT_SECRET_FILE
               value: /etc/shop-nodes/secret
             - name: SUPERVISED_NODE_START_TIMEOUT
