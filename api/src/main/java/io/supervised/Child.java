@@ -36,8 +36,10 @@ import org.jspecify.annotations.Nullable;
  * cart.cast(c -> c.add(item));
  * }</pre>
  *
- * <p>The lambda runs immediately on a stub that records the method and its arguments; the lambda
- * itself is never serialized. It must call exactly one method and must not process the result.
+ * <p>The lambda runs once, immediately, on a stub that records the method and its arguments; the lambda
+ * itself is never serialized. It must call exactly one method and must not process the result. {@link #call} and
+ * {@link #callAsync} refuse a lambda such as {@code c -> !c.isEmpty()} before they send anything. A lambda that
+ * ignores the result yields its own value once the method has completed.
  *
  * <p>Immutable and thread-safe. Two references are equal if they have the same supervisor, child,
  * type, deadline and idempotency key.
@@ -62,7 +64,7 @@ public interface Child<T> {
    * @throws OutcomeUnknownException if the call may have run
    * @throws SerializationException if an argument or the result cannot be serialized or
    *     deserialized; the message states which, and whether the call ran
-   * @throws IllegalArgumentException if the lambda does not call exactly one method
+   * @throws IllegalArgumentException if the lambda does not call exactly one method, or processes its result
    */
   <R extends @Nullable Object, X extends Exception> R call(Call<? super T, R, X> call) throws X;
 
@@ -88,7 +90,7 @@ public interface Child<T> {
    * @return a stage that completes with the outcome described at {@link #call}
    * @throws OverloadedException if too many calls from this node to the child are in flight
    * @throws SerializationException if an argument cannot be serialized
-   * @throws IllegalArgumentException if the lambda does not call exactly one method
+   * @throws IllegalArgumentException if the lambda does not call exactly one method, or processes its result
    */
   <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call);
 

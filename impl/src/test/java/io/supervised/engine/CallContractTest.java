@@ -46,6 +46,32 @@ class CallContractTest {
     nodes.close();
   }
 
+  // ---- the value of a lambda
+
+  @Test
+  void a_lambda_that_processes_the_result_is_refused_before_its_call_is_sent() {
+    Child<Desk> desk = nodes.other().child(Desk.class, "desk");
+    desk.run(child -> child.number(1));
+    for (Way way : nodes.ways()) {
+      assertThatThrownBy(
+              () -> way.ask(Desk.class, "desk", child -> child.received() == null ? null : "some"))
+          .hasMessageStartingWith("SUPV00136");
+    }
+    assertThat(desk.call(Desk::received)).containsExactly("int 1");
+  }
+
+  @Test
+  void a_lambda_that_ignores_the_result_has_its_own_value_once_the_call_has_run() {
+    for (Way way : nodes.ways()) {
+      assertThat(way.ask(Desk.class, "desk", child -> {
+            child.number(2);
+            return "done";
+          }))
+          .isEqualTo("done");
+      assertThat(way.ask(Desk.class, "desk", Desk::received)).isEqualTo(List.of("int 2"));
+    }
+  }
+
   // ---- by reference
 
   interface Sharing {

@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -265,11 +266,23 @@ public final class CallRouter {
       Method method,
       @Nullable Object[] arguments,
       @Nullable Duration within) {
+    return callAsync(child, type, method, arguments, within, result -> result);
+  }
+
+  /** Maps the result without a dependent stage, which could not withdraw the call and would wrap its exception. */
+  CompletableFuture<@Nullable Object> callAsync(
+      String child,
+      Class<?> type,
+      Method method,
+      @Nullable Object[] arguments,
+      @Nullable Duration within,
+      UnaryOperator<@Nullable Object> mapping) {
     CallTimer timer = CallTimer.begin();
     PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of(), null);
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unused = call.outcome()
-        .whenComplete((outcome, never) -> callbacks.execute(() -> complete(result, outcome)));
+        .whenComplete((outcome, never) ->
+            callbacks.execute(() -> complete(result, () -> mapping.apply(outcome.get()))));
     var unusedAtEnd = result.whenComplete((value, failed) -> {
       ended(timer, child, method, failed);
       if (result.isCancelled()) {

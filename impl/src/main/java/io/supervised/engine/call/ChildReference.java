@@ -8,6 +8,7 @@ import io.supervised.engine.ledger.LedgerLog;
 import io.supervised.engine.ledger.Receivers;
 import io.supervised.engine.ledger.Route;
 import io.supervised.engine.stub.RecordedCall;
+import io.supervised.engine.stub.RecordedQuery;
 import io.supervised.engine.stub.Recorder;
 import io.supervised.engine.stub.StubClass;
 import io.supervised.engine.stub.StubHandler;
@@ -15,6 +16,7 @@ import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -106,13 +108,14 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @SuppressWarnings({"unchecked", "NullAway"}) // the method of the lambda returns it, also null
   public <R extends @Nullable Object, X extends Exception> R call(Call<? super T, R, X> call)
       throws X {
-    RecordedCall recorded = Recorder.record(type, call::on);
+    RecordedQuery query = Recorder.recordQuery(type, call);
+    RecordedCall recorded = query.call();
     CallRouter router = router();
     try {
-      return (R)
-          (router.returnsStage(type(), recorded.method())
-              ? router.callAsync(name, type(), recorded.method(), recorded.args(), within)
-              : router.call(name, type(), recorded.method(), recorded.args(), within));
+      Object result = !query.ignoresResult() && router.returnsStage(type(), recorded.method())
+          ? router.callAsync(name, type(), recorded.method(), recorded.args(), within)
+          : router.call(name, type(), recorded.method(), recorded.args(), within);
+      return (R) (query.ignoresResult() ? query.ownValue() : result);
     } catch (Throwable thrown) {
       throw ChildReference.<X>asDeclared(thrown);
     }
@@ -131,11 +134,17 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   @Override
   @SuppressWarnings("unchecked") // the method of the lambda returns it
   public <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call) {
-    RecordedCall recorded = recorded(call::on);
+    RecordedQuery query = unchecked(() -> Recorder.recordQuery(type, call));
+    RecordedCall recorded = query.call();
     CallRouter router = router();
-    CompletableFuture<@Nullable Object> result =
-        router.callAsync(name, type(), recorded.method(), recorded.args(), within);
-    if (router.returnsStage(type(), recorded.method())) {
+    CompletableFuture<@Nullable Object> result = router.callAsync(
+        name,
+        type(),
+        recorded.method(),
+        recorded.args(),
+        within,
+        value -> query.ignoresResult() ? query.ownValue() : value);
+    if (!query.ignoresResult() && router.returnsStage(type(), recorded.method())) {
       return CompletableFuture.completedStage((R) result); // the stage itself is what it returns
     }
     return (CompletionStage<R>) result;
@@ -143,7 +152,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   @Override
   public void cast(Command<? super T, ?> call) {
-    RecordedCall recorded = recorded(call::on);
+    RecordedCall recorded = unchecked(() -> Recorder.record(type, call::on));
     router().cast(name, type(), recorded.method(), recorded.args(), within);
   }
 
@@ -167,13 +176,11 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   /** Whatever the lambda throws before its call reaches whoever wrote it. */
-  private <X extends Exception> RecordedCall recorded(Recorder.ChildCall<T, X> call) {
+  private static <V> V unchecked(Callable<V> recording) {
     try {
-      return Recorder.record(type, call);
-    } catch (RuntimeException asItIs) {
-      throw asItIs;
-    } catch (Exception checked) {
-      throw ChildReference.<RuntimeException>asDeclared(checked);
+      return recording.call();
+    } catch (Exception thrown) {
+      throw ChildReference.<RuntimeException>asDeclared(thrown);
     }
   }
 

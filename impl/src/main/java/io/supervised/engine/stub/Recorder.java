@@ -2,8 +2,11 @@ package io.supervised.engine.stub;
 
 import static io.supervised.engine.stub.StubMessages.MESSAGES;
 
+import io.supervised.Child;
+import io.supervised.engine.stub.ResultFlow.Use;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a lambda that makes one call on a child into data, by running it on a stub that only takes note. */
@@ -31,24 +34,53 @@ public final class Recorder {
    */
   public static <T, X extends Exception> RecordedCall record(
       StubClass<T> type, ChildCall<? super T, X> call) throws X {
-    Tape<T> tape = new Tape<>(type);
+    Tape<T> tape = new Tape<>(type, null);
     try {
-      call.on(type.create(tape));
+      call.on(tape.stub);
     } catch (RuntimeException e) {
       throw tape.explain(e);
     }
     return tape.content();
   }
 
+  /**
+   * Records a lambda that has a value, which must be the unchanged result of its call, or independent of that result.
+   *
+   * @throws IllegalArgumentException as {@link #record}, and if the lambda processes the result
+   */
+  public static <T, X extends Exception> RecordedQuery recordQuery(
+      StubClass<T> type, Child.Call<? super T, ?, X> call) throws X {
+    Tape<T> tape = new Tape<>(type, call.getClass());
+    Object value;
+    try {
+      value = call.on(tape.stub);
+    } catch (RuntimeException e) {
+      throw tape.explain(e);
+    }
+    Method method = tape.content().method();
+    // The comparison finds conversions that need no instruction, such as from char to int.
+    if (tape.use != Use.IGNORED
+        && (tape.use == Use.PROCESSED
+            || !Objects.equals(value, Tape.nothing(method.getReturnType())))) {
+      throw MESSAGES.usedResult(method.getName(), null);
+    }
+    return new RecordedQuery(tape.content(), tape.use == Use.IGNORED, value);
+  }
+
   /** Holds one call, and refuses a second one. */
   private static final class Tape<T> implements StubHandler {
 
     private final StubClass<T> type;
+    private final T stub;
+    private final @Nullable Class<?> query; // the class of the lambda, if it has a value
+    private Use use = Use.IGNORED;
     private @Nullable RecordedCall content;
     private @Nullable IllegalArgumentException refusal;
 
-    Tape(StubClass<T> type) {
+    Tape(StubClass<T> type, @Nullable Class<?> query) {
       this.type = type;
+      this.query = query;
+      this.stub = type.create(this);
     }
 
     @Override
@@ -58,6 +90,9 @@ public final class Recorder {
         throw refusal;
       }
       content = new RecordedCall(method, args);
+      if (query != null && method.getReturnType() != void.class) {
+        use = CallSites.useOfResult(query, stub.getClass());
+      }
       return nothing(method.getReturnType());
     }
 
@@ -73,7 +108,7 @@ public final class Recorder {
       if (content == null) {
         return thrown;
       }
-      return MESSAGES.usedResult(content.method().getName(), thrown, thrown);
+      return MESSAGES.usedResult(content.method().getName(), thrown);
     }
 
     RecordedCall content() {

@@ -6,6 +6,7 @@ import org.jboss.logging.Messages;
 import org.jboss.logging.annotations.Cause;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageBundle;
+import org.jspecify.annotations.Nullable;
 
 /** Ids 130 to 149. */
 @MessageBundle(projectCode = "SUPV", length = 5)
@@ -51,7 +52,15 @@ interface StubMessages {
 
   @Message(
       id = 136,
-      value = "The lambda must make exactly one call on the child, but also used the result of %s,"
-          + " which is not available inside the lambda: %s")
-  IllegalArgumentException usedResult(String call, Throwable reason, @Cause Throwable cause);
+      value =
+          "The lambda must make exactly one call on the child, but also used the result of %s,"
+              + " which is not available inside the lambda. The call was not sent. Return the result unchanged, and process it outside the lambda")
+  IllegalArgumentException usedResult(String call, @Cause @Nullable Throwable cause);
+
+  @Message(
+      id = 137,
+      value =
+          "The call on a child at %s is not in a readable class file, so the node cannot fully check that the lambda"
+              + " returns the result unchanged. Do not process the result inside the lambda")
+  String uncheckedLambda(String place);
 }
