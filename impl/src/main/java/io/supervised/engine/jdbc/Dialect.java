@@ -26,8 +26,13 @@ public enum Dialect {
     this.exactCollation = exactCollation;
   }
 
-  static Dialect of(Connection connection) throws SQLException {
+  /** The dialect of the server, as its driver names it. Needs no round trip. */
+  public static Dialect of(Connection connection) throws SQLException {
     String name = connection.getMetaData().getDatabaseProductName();
+    if (name.equals(MYSQL.product)
+        && connection.getMetaData().getDatabaseProductVersion().contains(MARIADB.product)) {
+      return MARIADB; // through the MySQL driver
+    }
     return Stream.of(values())
         .filter(dialect -> dialect.product.equals(name))
         .findFirst()

@@ -115,7 +115,9 @@ public final class DiscardedStates {
     List<String> children = new ArrayList<>();
     synchronized (lost) {
       lost.forEach((key, frame) -> EntryCodec.read(key, frame).ifPresent(entry -> {
-        if (entry.desired() instanceof DesiredState.Kept kept && !kept.state().isNone()) {
+        if (entry.desired() instanceof DesiredState.Kept kept
+            && !kept.state().isNone()
+            && !RegistryKey.isInternal(key)) {
           children.add(fire(key, kept.state()));
         }
       }));
@@ -155,6 +157,9 @@ public final class DiscardedStates {
   /** Whether the cluster has another state by now; if that was begun without this one, the child is added to the discarded. */
   private boolean isOver(Map.Entry<String, byte[]> doubted, List<String> discarded) {
     String key = doubted.getKey();
+    if (RegistryKey.isInternal(key)) {
+      return true;
+    }
     byte[] state = doubted.getValue();
     byte[] present = present(key);
     if (present == null || Arrays.equals(present, state)) {

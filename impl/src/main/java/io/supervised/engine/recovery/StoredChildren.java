@@ -5,6 +5,7 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.replica.ReplicaJournal;
 import io.supervised.engine.spill.EntryBatches;
 import io.supervised.engine.store.Store;
@@ -58,7 +59,7 @@ public record StoredChildren(
     replicas.ifPresent(journal -> journal.restore(replicaStates, former));
     ReplicatedMap present = data.get();
     // this node may already be the primary owner of keys that the members write
-    store.start(new LocalEntries(present, replicas), present::get);
+    store.start(new LocalEntries(present, replicas, segmentOf), present::get);
 
     StoreImport stored = new StoreImport(present, node, timeout, begun);
     ExecutorService announcing = stored.announce(former.size());
@@ -96,7 +97,8 @@ public record StoredChildren(
     return marks;
   }
 
-  private record LocalEntries(ReplicatedMap map, Optional<ReplicaJournal> replicas)
+  private record LocalEntries(
+      ReplicatedMap map, Optional<ReplicaJournal> replicas, ToIntFunction<String> segmentOf)
       implements Store.Entries {
 
     @Override
@@ -108,6 +110,11 @@ public record StoredChildren(
     @Override
     public byte @Nullable [] peek(String key) {
       return map.getHere(key);
+    }
+
+    @Override
+    public Optional<byte[]> purgedBy(String key, byte[] stored) {
+      return TombstoneHorizon.hiding(key, stored, map, segmentOf);
     }
 
     /** Only a shared store takes one, and it has no replica journal. */

@@ -14,6 +14,7 @@ public final class RegistryKey {
 
   private static final char STATE = '\u0004';
   private static final char PLACED = '\u0002';
+  private static final char INTERNAL = '\u0005';
   private static final char END = ':';
 
   private RegistryKey() {}
@@ -31,6 +32,11 @@ public final class RegistryKey {
   /** Whether it is the key of the state of a child. */
   public static boolean isState(String key) {
     return !key.isEmpty() && key.charAt(0) == STATE;
+  }
+
+  /** Whether a key holds the node's own records, such as a signal or a page of receipts, although it looks like a state. */
+  public static boolean isInternal(String key) {
+    return key.indexOf(INTERNAL) >= 0;
   }
 
   /** The key of the child, if it is that of its state; any other key as it is. */

@@ -1,6 +1,8 @@
 package io.supervised.engine.registry;
 
 import io.supervised.engine.state.Snapshot;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /**
  * The version below which a segment has purged its tombstones. All live entries are rewritten before the horizon
@@ -19,6 +21,25 @@ public record TombstoneHorizon(Version until) {
   /** Whether a horizon is kept under a key. */
   public static boolean isKey(String key) {
     return RegistryKey.name(RegistryKey.childOf(key)).equals(NAME);
+  }
+
+  /**
+   * The encoded horizon that hides a stored entry of a name, if this node owns the name and has purged it.
+   *
+   * @param hash gives the segment of a name
+   */
+  public static Optional<byte[]> hiding(
+      String key, byte[] stored, ReplicatedMap map, ToIntFunction<String> hash) {
+    if (RegistryKey.isState(key) || map.mayContain(key)) {
+      return Optional.empty();
+    }
+    int segment = RegistryKey.segment(key).orElseGet(() -> hash.applyAsInt(key));
+    String horizonKey = RegistryKey.stateOf(
+        segment == hash.applyAsInt(NAME) ? NAME : RegistryKey.placed(segment, NAME));
+    return Optional.ofNullable(map.getHere(horizonKey))
+        .filter(frame -> EntryCodec.read(horizonKey, frame)
+            .flatMap(horizon -> EntryCodec.read(key, stored).filter(of(horizon)::hides))
+            .isPresent());
   }
 
   /** What is kept under the name. */

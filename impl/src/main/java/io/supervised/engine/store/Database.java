@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -56,12 +57,15 @@ final class Database implements Place {
   public Opened open(String node, FailurePolicy policy, SpillFile spill) {
     try {
       Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
-      transactions.within(timeToRead(transactions.within(TO_READ, table::count)), connection -> {
+      Rows rows = new Rows(entries, policy.hardLimit());
+      Duration timeToRead = timeToRead(transactions.within(TO_READ, table::count));
+      rows.stamp(TO_READ);
+      transactions.within(timeToRead, connection -> {
         table.read(connection, entries::put);
         table.checkWritable(connection);
         return entries;
       });
-      return new Opened(entries, new Rows(entries, policy.hardLimit()));
+      return new Opened(entries, rows);
     } catch (StartupException clear) {
       throw clear;
     } catch (Exception unusable) {
@@ -91,7 +95,12 @@ final class Database implements Place {
 
     private final Duration limit;
     private final AtomicBoolean stale = new AtomicBoolean();
-    private final RowWriter writer = new RowWriter(table, () -> stale.set(true));
+    private final Timeline timeline = new Timeline(table, () -> stale.set(true));
+    private final RowWriter writer = new RowWriter(table, timeline);
+
+    /** Separate, so that checks which hang do not count against the writes. */
+    private final Transactions checks = new Transactions(dataSource, EntryTable.DEFINITION);
+
     private volatile boolean unreachable;
 
     /** What was read at startup, and need not be written while the node restores it. */
@@ -116,8 +125,8 @@ final class Database implements Place {
         return Map.of();
       }
       Map<String, String> later =
-          transactions.withoutSetup(limit, connection -> writer.write(connection, unknown));
-      reached();
+          transactions.inAnyMode(limit, connection -> writer.write(connection, unknown));
+      unreachable = false;
       return later;
     }
 
@@ -129,14 +138,37 @@ final class Database implements Place {
         table.checkWritable(connection);
         return true;
       });
-      reached();
+      unreachable = false;
     }
 
-    private void reached() {
-      if (unreachable) {
-        unreachable = false;
-        stale.set(true); // the database may have come back from a backup or a lagging replica
-      }
+    void stamp(Duration longest) throws Exception {
+      checks.inAnyMode(longest, connection -> {
+        timeline.stamp(connection);
+        return true;
+      });
+    }
+
+    @Override
+    public void checkForLoss(Store.Lookup registry) throws Exception {
+      checks.inAnyMode(limit, connection -> {
+        timeline.check(connection, registry);
+        return true;
+      });
+    }
+
+    @Override
+    public boolean hasGoneBack() {
+      return timeline.hasGoneBack();
+    }
+
+    @Override
+    public void read(BiConsumer<String, byte[]> action) throws Exception {
+      Database.this.read(action);
+    }
+
+    @Override
+    public Optional<String> delay() {
+      return transactions.delay();
     }
 
     @Override
@@ -153,6 +185,7 @@ final class Database implements Place {
 
     @Override
     public void synchronize(Entries entries, Consumer<Change> missing) throws Exception {
+      stamp(limit); // this node relies on the rows that it is about to see
       Map<String, byte[]> restored = known;
       known = Map.of();
       EntryBatches.forEach(entries::forEach, batch -> {

@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ record EntryTable(Origin origin) {
   static final int NUMBER = 1;
 
   static final TableDefinition DEFINITION = Tables.ENTRY;
+
+  /** The {@code cluster_name} of the rows that hold no entry. No cluster can have this name, so no version reads them as entries. */
+  static final String RESERVED = "#store";
 
   private static final String UPDATE =
       "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND newness = ?";
@@ -120,7 +124,7 @@ record EntryTable(Origin origin) {
     return new Row(id(change.key().getBytes(UTF_8)), EntryCodec.newness(change.entry()), change);
   }
 
-  private byte[] content(Row row) {
+  byte[] content(Row row) {
     byte[] key = row.change().key().getBytes(UTF_8);
     byte[] entry = row.change().entry();
     return ByteBuffer.allocate(HEADER + key.length + entry.length)
@@ -146,13 +150,23 @@ record EntryTable(Origin origin) {
 
   /** The stored newness, by id, of those rows that exist. */
   Map<String, String> newness(Connection connection, List<Row> rows) throws SQLException {
+    return newness(connection, rows, "");
+  }
+
+  /** The ids of those rows that exist and are not locked. Needs auto-commit, and PostgreSQL or MariaDB. */
+  Set<String> unlocked(Connection connection, List<Row> rows) throws SQLException {
+    return newness(connection, rows, " FOR UPDATE SKIP LOCKED").keySet();
+  }
+
+  private Map<String, String> newness(Connection connection, List<Row> rows, String locking)
+      throws SQLException {
     Map<String, String> stored = new HashMap<>();
     for (int from = 0; from < rows.size(); from += IDS_PER_QUERY) {
       int count = Math.min(IDS_PER_QUERY, rows.size() - from);
       int padded = Integer.highestOneBit(2 * count - 1); // few distinct statements to cache
       try (PreparedStatement query =
           connection.prepareStatement("SELECT id, newness FROM supervised_entry WHERE id IN (?"
-              + ", ?".repeat(padded - 1) + ")")) {
+              + ", ?".repeat(padded - 1) + ")" + locking)) {
         for (int i = 0; i < padded; i++) {
           query.setString(i + 1, rows.get(from + Math.min(i, count - 1)).id());
         }

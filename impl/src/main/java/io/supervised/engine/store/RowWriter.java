@@ -2,6 +2,7 @@ package io.supervised.engine.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.store.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,10 +11,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
- * Writes a batch of rows in one transaction, by compare-and-set. Java decides which entry is newer and SQL only tests for equality, so the result
+ * Writes a batch of rows by compare-and-set. Java decides which entry is newer and SQL only tests for equality, so the result
  * does not depend on the collation. Rows that this node wrote recently need no query. Thread-safe.
  */
 final class RowWriter {
@@ -22,31 +25,70 @@ final class RowWriter {
   private static final int ATTEMPTS = 3;
 
   private final EntryTable table;
-  private final Runnable rowsLost;
+  private final Timeline timeline;
   private final Map<String, String> lastSeen = LruMap.withCapacity(CACHED_ROWS);
 
-  /**
-   * Creates a writer.
-   *
-   * @param rowsLost runs when a row has disappeared or become older, as after a failover of the database
-   */
-  RowWriter(EntryTable table, Runnable rowsLost) {
+  /** The keys whose last write found the row locked. A retry checks the lock first, so that many locked rows do not add up their waits. */
+  private final Set<String> locked = ConcurrentHashMap.newKeySet();
+
+  RowWriter(EntryTable table, Timeline timeline) {
     this.table = table;
-    this.rowsLost = rowsLost;
+    this.timeline = timeline;
   }
 
   /** As {@link StoreBackend#write}. */
   Map<String, String> write(Connection connection, List<Change> changes) throws SQLException {
+    RowStatements statements = RowStatements.own(table, connection);
     // all nodes lock rows in the same order
     List<Row> rows =
         changes.stream().map(table::row).sorted(Comparator.comparing(Row::id)).toList();
+    if (changes.stream().map(Change::key).anyMatch(locked::remove)) {
+      requireUnlocked(connection, rows, false);
+    }
+    // Statements that commit separately must not store a state without its start or termination.
+    Set<String> withState = changes.stream()
+        .map(Change::key)
+        .filter(RegistryKey::isState)
+        .map(RegistryKey::childOf)
+        .collect(Collectors.toSet());
+    Map<Boolean, List<Row>> first = rows.stream()
+        .collect(
+            Collectors.partitioningBy(row -> withState.contains(row.change().key())));
+    try {
+      Map<String, String> later = writeRows(statements, first.getOrDefault(true, List.of()));
+      later.putAll(writeRows(statements, first.getOrDefault(false, List.of())));
+      return later;
+    } catch (SQLException failed) {
+      if (statements.isLockTimeout(failed)) {
+        requireUnlocked(connection, rows, true);
+      }
+      throw failed;
+    }
+  }
+
+  /** {@code blocked} says that one of the rows was locked just now. If it is no visible row, another transaction is inserting it. */
+  private void requireUnlocked(Connection connection, List<Row> rows, boolean blocked)
+      throws SQLException {
+    Set<String> existing = table.newness(connection, rows).keySet();
+    Set<String> free = table.unlocked(connection, rows);
+    boolean inserted = blocked && free.containsAll(existing);
+    Set<String> keys = rows.stream()
+        .filter(row -> !free.contains(row.id()) && (inserted || existing.contains(row.id())))
+        .map(row -> row.change().key())
+        .collect(Collectors.toSet());
+    if (!keys.isEmpty()) {
+      locked.addAll(keys);
+      throw new LockedRowsException(keys);
+    }
+  }
+
+  private Map<String, String> writeRows(RowStatements statements, List<Row> rows)
+      throws SQLException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Map<String, String> stored = stored(connection, rows, attempt == 0);
-      if (apply(connection, rows, stored)) {
-        connection.commit();
+      Map<String, String> stored = stored(statements.connection, rows, attempt == 0);
+      if (statements.apply(rows.stream().filter(row -> replaces(row, stored)).toList(), stored)) {
         return committed(rows, stored);
       }
-      connection.rollback();
     }
     throw new SQLException("the database left a row unchanged in " + ATTEMPTS + " attempts");
   }
@@ -66,37 +108,13 @@ final class RowWriter {
     stored.putAll(table.newness(connection, unknown));
     for (Row row : unknown) {
       String cached = lastSeen.remove(row.id());
-      if (cached != null && cached.compareTo(stored.getOrDefault(row.id(), "")) > 0) {
-        rowsLost.run();
+      if (cached != null
+          && !row.change().removal()
+          && cached.compareTo(stored.getOrDefault(row.id(), "")) > 0) {
+        timeline.regressed(row);
       }
     }
     return stored;
-  }
-
-  /** Returns false if another transaction has changed one of the rows. */
-  private boolean apply(Connection connection, List<Row> rows, Map<String, String> stored)
-      throws SQLException {
-    List<Row> due = rows.stream().filter(row -> replaces(row, stored)).toList();
-    List<Row> inserts = new ArrayList<>();
-    List<Row> updates = new ArrayList<>();
-    List<Row> deletes = new ArrayList<>();
-    for (Row row : due) {
-      if (stored.containsKey(row.id())) {
-        (row.change().removal() ? deletes : updates).add(row);
-      } else if (!row.change().removal()) {
-        inserts.add(row);
-      }
-    }
-    boolean counted = table.update(connection, updates, stored);
-    counted &= table.insert(connection, inserts);
-    counted &= table.delete(connection, deletes, stored);
-    if (counted) {
-      return true;
-    }
-    Map<String, String> now = table.newness(connection, due); // some drivers report no counts
-    return due.stream()
-        .allMatch(row ->
-            Objects.equals(now.get(row.id()), row.change().removal() ? null : row.newness()));
   }
 
   private static boolean replaces(Row row, Map<String, String> stored) {
@@ -106,6 +124,11 @@ final class RowWriter {
   private Map<String, String> committed(List<Row> rows, Map<String, String> stored) {
     Map<String, String> later = new HashMap<>();
     for (Row row : rows) {
+      timeline.committed(
+          row,
+          row.change().removal() || replaces(row, stored)
+              ? row.newness()
+              : requireNonNull(stored.get(row.id())));
       if (row.change().removal()) {
         lastSeen.remove(row.id());
       } else if (replaces(row, stored)) {

@@ -252,6 +252,11 @@ public final class Store {
       return null;
     }
 
+    /** If this node knows that the cluster has purged a stored name: an entry that is newer than all entries of that name. */
+    default Optional<byte[]> purgedBy(String key, byte[] stored) {
+      return Optional.empty();
+    }
+
     /** A copy that outlasts the data grid. */
     default Entries snapshot() {
       Map<String, byte[]> copy = new HashMap<>();

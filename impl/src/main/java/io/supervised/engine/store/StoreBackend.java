@@ -5,6 +5,8 @@ import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.store.Store.Entries;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The journals or the table that a node writes to. Any operation may fail or hang, and can be repeated. Thread-safe. */
@@ -18,6 +20,7 @@ interface StoreBackend {
    *
    * @param changes at most one for each key
    * @return by key, the {@link EntryCodec#newness} of stored entries that a later holder has written, and that were therefore not replaced
+   * @throws LockedRowsException if the other changes can be written without the locked ones
    */
   Map<String, String> write(List<Change> changes) throws Exception;
 
@@ -30,6 +33,22 @@ interface StoreBackend {
 
   /** Whether the medium needs to be synchronized with all entries. Polled several times a second. */
   boolean isStale();
+
+  /** Checks that the medium still has what was written; see {@link #hasGoneBack}. */
+  default void checkForLoss(Store.Lookup registry) throws Exception {}
+
+  /** Whether a check or a write has found, since the last call, that the medium has lost changes. Never blocks. */
+  default boolean hasGoneBack() {
+    return false;
+  }
+
+  /** Passes all stored entries of a medium that {@linkplain #hasGoneBack can go back}. */
+  default void read(BiConsumer<String, byte[]> action) throws Exception {}
+
+  /** What the current write is waiting for, if that is known. Never blocks. */
+  default Optional<String> delay() {
+    return Optional.empty();
+  }
 
   /** Called after a failed write: whether the medium itself works, so that one of the entries must be the cause. */
   boolean rejectsSingleEntries();

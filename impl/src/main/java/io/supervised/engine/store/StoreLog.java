@@ -10,7 +10,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 420 to 439 and 1000 to 1049. */
+/** Ids 420 to 439, 1000 to 1049 and 4600 to 4699. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface StoreLog extends BasicLogger {
 
@@ -151,4 +151,30 @@ interface StoreLog extends BasicLogger {
       value =
           "A connection of supervised.store.data-source is in auto-commit mode inside a transaction. Configure a JTA data source")
   String notEnlisted();
+
+  @Message(
+      id = 4600,
+      value = "The database has gone back in time: %s lacks committed changes, as after a failover"
+          + " to a lagging replica or a restored dump. The node writes them again from memory."
+          + " Keep the nodes running until they log SUPV04601")
+  String wentBack(StoreBackend medium);
+
+  @Message(
+      id = 4601,
+      value =
+          "The database had gone back in time, and this node has repaired %2$d rows of %1$s from"
+              + " memory. The application's own tables are not repaired: check them. To return to"
+              + " earlier states on purpose, stop all nodes before you restore the database")
+  String repaired(StoreBackend medium, int rows);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4602,
+      value = "The node ended a database session whose open transaction had locked the state of"
+          + " child '%s', and the database rolled that transaction back. Check whether the"
+          + " child's previous node is frozen or has lost power")
+  void sessionEnded(String child);
+
+  @Message(id = Message.NONE, value = "another transaction has locked the row")
+  String rowLocked();
 }

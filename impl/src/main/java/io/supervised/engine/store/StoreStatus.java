@@ -1,7 +1,10 @@
 package io.supervised.engine.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.engine.problem.Problem;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +18,9 @@ final class StoreStatus {
 
   private static final int MAX_LOGGED_ROWS = 10;
 
+  /** A repair may take less time than monitoring needs to see its problem. */
+  private static final Duration REPAIR_LISTED = Duration.ofMinutes(5);
+
   private record Fault(String message, Instant since) {}
 
   private final StoreBackend medium;
@@ -24,6 +30,9 @@ final class StoreStatus {
   private final Map<String, Fault> foreign = new LinkedHashMap<>();
   private @Nullable Fault outage;
   private @Nullable Fault unsynchronized;
+  private @Nullable Fault goneBack;
+  private Instant goneBackUntil = Instant.MIN;
+  private int repairedRows;
 
   StoreStatus(StoreBackend medium, boolean refuses, Clock clock) {
     this.medium = medium;
@@ -50,6 +59,26 @@ final class StoreStatus {
 
   synchronized void synchronizationDone() {
     unsynchronized = null;
+  }
+
+  synchronized void wentBack() {
+    if (!goneBackUntil.equals(Instant.MAX)) {
+      goneBack = update(null, StoreLog.LOG.wentBack(medium));
+      goneBackUntil = Instant.MAX;
+      repairedRows = 0;
+    }
+  }
+
+  /** Counts a row that the repair writes or deletes. */
+  synchronized void repairing() {
+    repairedRows++;
+  }
+
+  synchronized void repaired() {
+    String message = StoreLog.LOG.repaired(medium, repairedRows);
+    StoreLog.LOG.warn(message);
+    goneBack = new Fault(message, requireNonNull(goneBack).since());
+    goneBackUntil = clock.instant().plus(REPAIR_LISTED);
   }
 
   private Fault update(@Nullable Fault known, String message) {
@@ -98,6 +127,9 @@ final class StoreStatus {
     list("store-failing", Stream.ofNullable(outage), backlog, problems);
     list("store-second-cluster", foreign.values().stream(), foreign.size(), problems);
     list("store-rejected-rows", rejected.values().stream(), rejected.size(), problems);
+    if (clock.instant().isBefore(goneBackUntil)) {
+      list("store-rolled-back", Stream.ofNullable(goneBack), Math.max(1, repairedRows), problems);
+    }
     list("store-maintenance", Stream.ofNullable(unsynchronized), 1, problems);
     problems.addAll(medium.problems());
     return problems;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreWriter {
 
   private static final long TICK_MILLIS = 100;
-  private static final int PERIODIC_TASKS = 4;
+  private static final int PERIODIC_TASKS = 5;
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
@@ -35,6 +35,7 @@ final class StoreWriter {
   private final StoreBackend medium;
   private final FailurePolicy policy;
   private final Entries all;
+  private final Store.Lookup registry;
   private final Backlog backlog = new Backlog();
   private final StoreStatus status;
   private final IsolatedWrites isolated;
@@ -68,6 +69,7 @@ final class StoreWriter {
     this.medium = medium;
     this.policy = policy;
     this.all = all;
+    this.registry = registry;
     this.status = new StoreStatus(medium, policy.refuses(), clock);
     this.isolated = new IsolatedWrites(medium, backlog, status, registry);
     this.synchronizer = new Synchronizer(medium, backlog, status, all);
@@ -83,6 +85,7 @@ final class StoreWriter {
     everyTick(periodic);
     thread.start();
     everyTick(this::watch);
+    everyTick(() -> synchronizer.watch(registry));
     everyTick(() -> isolated.retryDue(() -> !failing && !closing));
   }
 
@@ -194,6 +197,9 @@ final class StoreWriter {
       }
     } catch (InterruptedException byClose) {
       retries.reset();
+    } catch (LockedRowsException locked) {
+      batch.stream().filter(locked::isLocked).forEach(backlog::isolate);
+      batchEnds();
     } catch (Exception | Error failure) {
       retries.failed();
       if ((failing || retries.failures() > 1) && medium.rejectsSingleEntries()) {
@@ -254,7 +260,7 @@ final class StoreWriter {
     int limit = (int) (policy.timeout().toMillis() / TICK_MILLIS);
     String reason = "no write has succeeded within " + Durations.format(policy.timeout());
     if (!failing && batchTicks >= 0 && ++batchTicks > limit) {
-      fail(reason);
+      fail(medium.delay().orElse(reason));
     }
     isolated.releaseOverdue(limit, reason);
   }

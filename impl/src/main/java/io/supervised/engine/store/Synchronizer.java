@@ -1,14 +1,18 @@
 package io.supervised.engine.store;
 
+import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.store.Store.Entries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
-/** Runs {@link StoreBackend#synchronize} when the medium or the node asks for it, and repeats it until it succeeds. Thread-safe. */
+/** Runs {@link StoreBackend#synchronize} when the medium or the node asks for it, and repeats it until it succeeds. Also repairs a medium that has gone back in time. Thread-safe. */
 final class Synchronizer {
 
   /** Missing entries may have been evicted, so only this many bytes of them wait in the backlog. */
@@ -16,12 +20,22 @@ final class Synchronizer {
 
   private static final int MAX_WHILE_FAILING = 256;
 
+  private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** More than it takes the writer to report an outage, which is the usual cause. */
+  private static final int MAX_FAILED_CHECKS = 10;
+
   private final StoreBackend medium;
   private final Backlog backlog;
   private final StoreStatus status;
   private final Entries all;
   private final Set<Entries> requested = ConcurrentHashMap.newKeySet();
   private final Retries retries = new Retries(Duration.ofSeconds(10));
+  private final AtomicBoolean repairDue = new AtomicBoolean();
+
+  // confined to the caller of watch
+  private long lastCheck = System.nanoTime();
+  private int failedChecks;
 
   Synchronizer(StoreBackend medium, Backlog backlog, StoreStatus status, Entries all) {
     this.medium = medium;
@@ -35,8 +49,28 @@ final class Synchronizer {
     requested.add(entries);
   }
 
+  /** Checks the medium for lost changes once a second, also while a synchronization runs. */
+  void watch(Store.Lookup registry) {
+    if (System.nanoTime() - lastCheck >= CHECK_NANOS) {
+      try {
+        medium.checkForLoss(registry);
+        failedChecks = 0;
+      } catch (Exception | Error failure) {
+        StoreLog.LOG.debug("store not checked for lost changes", failure);
+        if (++failedChecks % MAX_FAILED_CHECKS == 0) {
+          request(all); // which reports the failure if it persists
+        }
+      }
+      lastCheck = System.nanoTime();
+    }
+    if (medium.hasGoneBack()) {
+      status.wentBack();
+      repairDue.set(true);
+    }
+  }
+
   synchronized void runIfDue() {
-    if (medium.isStale()) {
+    if (medium.isStale() || repairDue.get()) {
       requested.add(all);
     }
     for (Entries entries : List.copyOf(requested)) {
@@ -48,16 +82,37 @@ final class Synchronizer {
   }
 
   private void attempt(Entries entries) {
+    boolean repairing = entries.equals(all) && repairDue.getAndSet(false);
     try {
-      synchronize(entries, backlog::awaitCatchUp);
+      if (repairing) {
+        repair();
+      } else {
+        medium.synchronize(entries, queue(backlog::awaitCatchUp));
+      }
       retries.reset();
       status.synchronizationDone();
     } catch (Exception | Error failure) {
+      repairDue.compareAndSet(false, repairing);
       requested.add(entries);
       retries.failed();
       if (retries.isPersistent()) {
         status.synchronizationFailed(FailureText.of(failure));
       }
+    }
+  }
+
+  private void repair() throws Exception {
+    Consumer<Change> queue = queue(backlog::awaitCatchUp).andThen(change -> status.repairing());
+    medium.synchronize(all, queue);
+    medium.read((key, stored) -> all.purgedBy(key, stored).ifPresent(newer -> {
+      queue.accept(new Change(key, newer, true));
+      queue.accept(new Change(RegistryKey.stateOf(key), newer, true));
+    }));
+    backlog.awaitCatchUp();
+    if (backlog.isBehind()) {
+      throw new IllegalStateException("the store is failing");
+    } else if (!repairDue.get()) {
+      status.repaired();
     }
   }
 
@@ -68,7 +123,7 @@ final class Synchronizer {
 
   private Optional<String> failureOf(Entries entries, Runnable drain) {
     try {
-      synchronize(entries, drain);
+      medium.synchronize(entries, queue(drain));
       return Optional.empty();
     } catch (Exception failure) {
       if (failure instanceof InterruptedException) {
@@ -79,9 +134,9 @@ final class Synchronizer {
   }
 
   /** {@code drain} returns once the backlog is written, or the store fails. */
-  private void synchronize(Entries entries, Runnable drain) throws Exception {
+  private Consumer<Change> queue(Runnable drain) {
     AtomicLong queued = new AtomicLong();
-    medium.synchronize(entries, change -> {
+    return change -> {
       if (queued.addAndGet(change.entry().length) > MAX_QUEUED_BYTES) {
         queued.set(0);
         drain.run();
@@ -90,6 +145,6 @@ final class Synchronizer {
         throw new IllegalStateException("the store is failing");
       }
       backlog.add(change);
-    });
+    };
   }
 }

@@ -7,8 +7,6 @@ import io.supervised.engine.store.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +32,8 @@ public final class TransactionalRows {
   }
 
   /**
-   * Replaces an entry if the row has the expected version, outside the caller's transaction. Waits for a row lock.
+   * Replaces an entry if the row has the expected version, outside the caller's transaction. Waits briefly for a transaction that has
+   * locked the row. On PostgreSQL and MariaDB, then ends its session, because a frozen former owner would never release the lock.
    *
    * @param expected null if there must be no row
    * @throws SQLException if the outcome is unknown
@@ -42,27 +41,19 @@ public final class TransactionalRows {
   public boolean replace(String key, byte @Nullable [] expected, byte[] entry) throws SQLException {
     Row row = table.row(Change.write(key, entry));
     return inOwnTransaction(connection -> {
-      boolean replaced = expected == null
-          ? insert(connection, row)
-          : table.update(connection, row, EntryCodec.newness(expected));
-      if (replaced) {
-        connection.commit();
+      RowStatements statements = RowStatements.own(table, connection);
+      while (true) { // until the time limit aborts the connection
+        try {
+          return statements.claim(row, expected == null ? null : EntryCodec.newness(expected));
+        } catch (SQLException failed) {
+          if (!statements.isLockTimeout(failed) || Thread.currentThread().isInterrupted()) {
+            throw failed;
+          } else if (statements.endLockingSession(row)) {
+            StoreLog.LOG.sessionEnded(row.change().child());
+          }
+        }
       }
-      return replaced;
     });
-  }
-
-  private boolean insert(Connection connection, Row row) throws SQLException {
-    try {
-      table.insert(connection, List.of(row));
-      return true;
-    } catch (SQLException failed) {
-      connection.rollback();
-      if (table.newness(connection, List.of(row)).isEmpty()) {
-        throw failed;
-      }
-      return false;
-    }
   }
 
   /**
@@ -77,10 +68,7 @@ public final class TransactionalRows {
       if (connection.getAutoCommit()) {
         throw new SQLException(StoreLog.LOG.notEnlisted());
       }
-      // compared here, since an ordering in SQL would depend on the collation
-      Optional<String> older =
-          table.lock(connection, row).filter(stored -> stored.compareTo(row.newness()) < 0);
-      return older.isPresent() && table.update(connection, row, older.get());
+      return RowStatements.of(table, connection).updateInTransaction(row);
     } catch (SQLException failed) {
       throw withoutState(failed);
     }

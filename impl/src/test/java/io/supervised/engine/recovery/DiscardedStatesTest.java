@@ -205,6 +205,17 @@ class DiscardedStatesTest {
     assertThat(told).isEmpty();
   }
 
+  @Test
+  void an_internal_record_is_not_reported_as_the_state_of_a_child() {
+    keep("\u0005importing", 7, 5, 3);
+    states.report(read());
+    timers.remove().run();
+    comeBack();
+    keep("\u0005importing", 1, 9, 9);
+    timers.remove().run();
+    assertThat(log.with("SUPV00066")).isEmpty();
+  }
+
   private void comeBack() {
     comeBackTo(NEWCOMER);
     timers.remove().run();

@@ -104,6 +104,25 @@ class DatabaseRecoveryTest {
   }
 
   @Test
+  void a_pool_that_provides_no_connection_is_named_as_the_cause() {
+    CountDownLatch started = new CountDownLatch(1);
+    AtomicBoolean stopped = new AtomicBoolean();
+    Store store = start(
+        Intercepted.of(DataSource.class, source, (operation, arguments, real) -> {
+          if (stopped.get() && operation.getName().equals("getConnection")) {
+            started.await();
+          }
+          return real.proceed();
+        }),
+        new FailurePolicy(true, Duration.ofMillis(300), Duration.ofDays(1)));
+    stopped.set(true);
+    write(store, "cart", OLD);
+    List<Problem> problems = store.problems();
+    started.countDown();
+    assertThat(problems.get(0).message()).contains("SUPV00424", "pool");
+  }
+
+  @Test
   void a_rejected_row_blocks_no_other_and_is_reported_without_its_content() throws Exception {
     Store store = start(source, PATIENT);
     database.execute("ALTER TABLE supervised_entry ALTER content VARBINARY(1000)");

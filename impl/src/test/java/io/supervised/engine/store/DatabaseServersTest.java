@@ -78,12 +78,7 @@ class DatabaseServersTest {
 
   private static TransactionalRows enlisted(Connection transaction) throws SQLException {
     transaction.setAutoCommit(false);
-    DataSource source = Intercepted.of(
-        DataSource.class, null, (operation, arguments, real) -> switch (operation.getName()) {
-          case "getConnection" -> transaction;
-          case "close" -> null;
-          default -> real.proceed();
-        });
+    DataSource source = Intercepted.only(transaction);
     return Store.in(() -> source, "shop", 64, Clock.systemUTC())
         .transactionalRows()
         .orElseThrow();

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -40,6 +41,15 @@ public final class Intercepted {
     };
     return type.cast(
         Proxy.newProxyInstance(Intercepted.class.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  /** A data source that always provides the same connection, and never closes it. */
+  static DataSource only(Connection connection) {
+    return of(DataSource.class, null, (operation, arguments, real) -> switch (operation.getName()) {
+      case "getConnection" -> connection;
+      case "close" -> null;
+      default -> real.proceed();
+    });
   }
 
   /** A data source that refuses connections while the condition holds. */

@@ -51,7 +51,8 @@ class StoreFaultsTest {
   private static final FailurePolicy POLICY = new FailurePolicy(true, Duration.ofMillis(100), SOON);
 
   /** JDBC methods that do no I/O. */
-  private static final Pattern LOCAL = Pattern.compile("[sg]et(String|Bytes|FetchSize)|addBatch");
+  private static final Pattern LOCAL = Pattern.compile(
+      "[sg]et(String|Bytes|FetchSize)|addBatch|get(MetaData|DatabaseProductName|AutoCommit)");
 
   enum Fault {
     /** The operation fails without effect. */
