@@ -38,6 +38,7 @@ class SharedDatabaseTest {
 
   private static final String CLUSTER = "shared-database-test";
 
+  private final LogBook log = new LogBook();
   private final TestNodes nodes = new TestNodes(CLUSTER);
   private final TestDatabase production = new TestDatabase();
   private final TestDatabase staging = new TestDatabase();
@@ -45,6 +46,7 @@ class SharedDatabaseTest {
   @AfterEach
   void stop() throws SQLException {
     nodes.close();
+    log.close();
     production.close();
     staging.close();
   }
@@ -77,6 +79,22 @@ class SharedDatabaseTest {
     assertThatThrownBy(() -> start("tester", registering(places.get(1), staging)))
         .hasMessageContainingAll("SUPV04502", "supervised.transport.data-source");
     assertThat(member.nodes()).hasSize(1);
+  }
+
+  @Test
+  void a_copy_that_starts_while_the_original_is_stopped_forgets_its_addresses() throws Exception {
+    List<NodePorts> places = FreePlaces.draw(2);
+    ClusterSupervisor member = start("member", registering(places.get(0), production));
+    copyToStaging();
+    member.close();
+    ClusterSupervisor tester = start("tester", registering(places.get(1), staging));
+    StoredCounter.add(tester, "c-test", 1);
+    await().atMost(Patience.SOON).until(() -> !log.with("SUPV03119").isEmpty());
+
+    ClusterSupervisor restarted = start("member", registering(places.get(0), production));
+
+    assertThat(restarted.nodes()).hasSize(1);
+    assertThat(restarted.exists("c-test")).isFalse();
   }
 
   @Test

@@ -241,6 +241,14 @@ public final class Cluster {
     }
   }
 
+  /** Stops looking for a data grid at an address, until a control connection to it is made. */
+  public void forget(Address life) {
+    Connection open = connection;
+    if (open != null) {
+      open.grid().channel().forget(NodePorts.of(life));
+    }
+  }
+
   /** What to say when it has not. */
   public StartupException apart(Set<String> members) {
     return ClusterLog.LOG.gridsApart(

@@ -88,6 +88,13 @@ public final class GroupChannel {
     }
   }
 
+  /** The control network has given up an address. A channel that was given has its own discovery. */
+  public void forget(NodePorts place) {
+    if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
+      new MergeTrigger(channel, transport).forget(place);
+    }
+  }
+
   /** Opens the way for frames beside the data grid. */
   <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiving) {
     return openFrames("", receiving);

@@ -41,6 +41,11 @@ record InputFeed(EventLoop loop, Cluster cluster, DepartureTracker departures)
   }
 
   @Override
+  public void forgotten(Address address) {
+    cluster.forget(address);
+  }
+
+  @Override
   public void received(NodeId from, Message message) {
     loop.post(new Received(from, message));
   }

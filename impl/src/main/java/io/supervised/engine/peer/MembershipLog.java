@@ -39,6 +39,13 @@ public interface MembershipLog extends BasicLogger {
   @Message(id = 3102, value = "This node has updated its registration in the database again")
   void databaseRecovered();
 
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 3119,
+      value =
+          "This node stops dialling %s, because no node responds there and discovery does not list it")
+  void forgotten(NodePorts node);
+
   @Message(
       id = 3103,
       value = "Two host lists are in force, %s and %s, and children need enough hosts of both."

@@ -32,6 +32,7 @@ final class Peer {
   private boolean again;
   private boolean closed;
   private boolean warned;
+  private boolean everConnected;
   private int distrusted;
   private long lastAttempt = System.nanoTime();
   private long lastConnected = System.nanoTime();
@@ -167,6 +168,7 @@ final class Peer {
         options.threadPrefix() + "to-" + address,
         this::dial);
     line = now;
+    everConnected = true;
     lastConnected = System.nanoTime();
     doubt.made(System.nanoTime());
     now.open();
@@ -283,12 +285,18 @@ final class Peer {
     dial();
   }
 
-  /** Gives the address up if nobody has answered there for a while. */
-  boolean closeIfLost() {
+  /**
+   * Gives the address up if nobody has answered there for a while.
+   *
+   * @param delisted whether discovery has withdrawn the address; it is then given up at once if no node has ever answered there
+   */
+  boolean closeIfLost(boolean delisted) {
     synchronized (this) {
       boolean answers = line != null
           && (last != ConnectAttempt.Outcome.SILENT || !doubt.isJustified(System.nanoTime()));
-      if (answers || System.nanoTime() - lastConnected < LOST_NANOS) {
+      boolean awaited =
+          (everConnected || !delisted) && System.nanoTime() - lastConnected < LOST_NANOS;
+      if (answers || awaited) {
         return false;
       }
     }

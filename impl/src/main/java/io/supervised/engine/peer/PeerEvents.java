@@ -21,5 +21,8 @@ public interface PeerEvents {
   /** Where nodes may be has changed. */
   default void found(List<Address> addresses) {}
 
+  /** The network has stopped dialling an address. */
+  default void forgotten(Address address) {}
+
   void received(NodeId from, Message message);
 }

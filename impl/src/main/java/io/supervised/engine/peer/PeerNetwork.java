@@ -45,6 +45,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final LifeSocket life;
   private final Map<Address, Peer> peers = new ConcurrentHashMap<>();
   private final Map<NodeId, String> certificates = new ConcurrentHashMap<>();
+  private final Set<Address> everListed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean open = new AtomicBoolean();
   private final AtomicBoolean lookingUp = new AtomicBoolean();
   private final ExecutorService serving;
@@ -165,6 +166,7 @@ public final class PeerNetwork implements AutoCloseable {
     if (lookingUp.compareAndSet(false, true)) {
       try {
         List<Address> present = options.lookup().map(Supplier::get).orElse(options.addresses());
+        everListed.addAll(present);
         reach(present);
         // without quorum, a silent address may be the only way back to the cluster
         if (!searching
@@ -177,9 +179,20 @@ public final class PeerNetwork implements AutoCloseable {
     }
   }
 
-  /** The DNS may forget a node that lives; then there is a connection to it. */
+  /**
+   * The DNS may forget a node that lives; then there is a connection to it. A copied table of nodes has the addresses of another
+   * cluster, which this node must not disturb when that cluster starts again.
+   */
   private boolean isGone(Address address, Peer peer, List<Address> present) {
-    return !present.contains(address) && !idle.contains(address) && peer.closeIfLost();
+    boolean gone = !present.contains(address)
+        && !idle.contains(address)
+        && peer.closeIfLost(everListed.contains(address));
+    if (gone) {
+      everListed.remove(address);
+      events.forgotten(address);
+      MembershipLog.LOG.forgotten(NodePorts.of(address));
+    }
+    return gone;
   }
 
   private List<Address> whereNodesAre() {

@@ -3,8 +3,10 @@ package io.supervised.engine.cluster.jgroups;
 import io.supervised.engine.peer.NodePorts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
@@ -31,6 +33,19 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
   /** The control network has just connected to a node; returns at once. */
   public void reached(NodePorts place) {
     after(0, () -> reunite(place));
+  }
+
+  /** Removes an address from the initial hosts, where JGroups would look for a grid to merge with for ever; returns at once. */
+  public void forget(NodePorts place) {
+    after(0, () -> {
+      IpAddress address = address(place);
+      TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
+      synchronized (discovery) {
+        discovery.setInitialHosts2(discovery.getInitialHosts().stream()
+            .filter(host -> !host.equals(address))
+            .collect(Collectors.toCollection(ArrayList::new)));
+      }
+    });
   }
 
   private void reunite(NodePorts place) {
