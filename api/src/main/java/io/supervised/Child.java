@@ -95,9 +95,13 @@ public interface Child<T> {
   <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call);
 
   /**
-   * Makes a one-way (fire-and-forget) call. It is ordered with other calls, runs at most once, and
-   * is retried until its deadline while the child moves. A later failure is only logged, on this
-   * node or on the child's node.
+   * Makes a one-way (fire-and-forget) call. It is ordered with other calls and runs at most once.
+   * A later failure is only logged, on this node or on the child's node.
+   *
+   * <p>The configured default deadline limits only the delivery to the child's mailbox. Once the child has accepted the call,
+   * it runs however long it has to wait, also if the child moves or is passivated meanwhile. A deadline that is set by
+   * {@link #within} or {@link Deadline} also limits the wait in the mailbox. The call is not stored, so it is lost if its
+   * node fails; {@link ChildContext#sendReliably} survives that.
    *
    * @param call calls one method of the child
    * @throws OverloadedException if too many calls from this node to the child are in flight

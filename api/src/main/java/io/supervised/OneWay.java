@@ -10,6 +10,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a fire-and-forget method: calling it on an injected bean or a {@link Child#proxy} behaves
  * like {@link Child#cast}. The caller does not wait, and an exception of the method is only logged.
+ * An accepted call waits in the mailbox for any time, unless a {@link Deadline} or {@link Child#within} applies.
  * The method must return {@code void}; otherwise the deployment fails.
  *
  * <p>The annotation can be on the bean class's method or on an interface's. It takes effect whether

@@ -152,6 +152,11 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return outgoing.hasAny();
   }
 
+  /** Whether one-way calls of this node have yet to reach a mailbox, so that they would be lost if it left. */
+  public boolean hasUndelivered() {
+    return outgoing.hasUndelivered();
+  }
+
   /** A child runs on this node now. */
   public void started(String child) {
     outgoing.poke(child);

@@ -20,7 +20,7 @@ public record CallOptions(
     ContextPropagation propagation) {
 
   /** A longer time means the same: nobody lives to see its end, and it still fits into the nanoseconds of a clock. */
-  private static final Duration LONGEST = Duration.ofDays(36_500);
+  static final Duration LONGEST = Duration.ofDays(36_500);
 
   public CallOptions {
     allowed = List.copyOf(allowed);

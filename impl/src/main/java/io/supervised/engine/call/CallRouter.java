@@ -209,7 +209,8 @@ public final class CallRouter {
     // Also for a child that is not local now: it may be starting here, or moving here.
     CallerThread thread =
         !plan.later() && local.propagation().needsCallerThread() ? new CallerThread() : null;
-    PendingCall call = begin(child, plan, arguments, within, chain, thread);
+    PendingCall call = prepare(child, plan, arguments, within, chain, thread);
+    outgoing.add(call);
     DeadlockDetector.Wait wait = deadlocks.begin(call);
     try {
       return await(call);
@@ -278,7 +279,8 @@ public final class CallRouter {
       @Nullable Duration within,
       UnaryOperator<@Nullable Object> mapping) {
     CallTimer timer = CallTimer.begin();
-    PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of(), null);
+    PendingCall call = prepare(child, plans.of(type, method), arguments, within, List.of(), null);
+    outgoing.add(call);
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unused = call.outcome()
         .whenComplete((outcome, never) ->
@@ -307,7 +309,12 @@ public final class CallRouter {
       Method method,
       @Nullable Object[] arguments,
       @Nullable Duration within) {
-    PendingCall call = begin(child, plans.of(type, method), arguments, within, List.of(), null);
+    CallPlan plan = plans.of(type, method);
+    PendingCall call = prepare(child, plan, arguments, within, List.of(), null);
+    if (within == null && plan.deadline() == null) {
+      call.limitDeliveryOnly();
+    }
+    outgoing.add(call);
     var unused = call.outcome().thenAccept(outcome -> callbacks.execute(() -> log(child, outcome)));
   }
 
@@ -319,7 +326,7 @@ public final class CallRouter {
     }
   }
 
-  private PendingCall begin(
+  private PendingCall prepare(
       String child,
       CallPlan plan,
       @Nullable Object[] arguments,
@@ -335,7 +342,7 @@ public final class CallRouter {
     local.chains().awaitOutputGate();
     List<String> context = local.propagation().capture(child, false);
     boolean stays = identity == null && local.children().find(child) != null;
-    PendingCall call = new PendingCall(
+    return new PendingCall(
         child,
         plan,
         stays
@@ -346,8 +353,6 @@ public final class CallRouter {
         chain,
         identity == null ? context : identity.addTo(context),
         thread);
-    outgoing.add(call);
-    return call;
   }
 
   private Duration allowed(CallPlan plan, @Nullable Duration within) {

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** A call that has come to the node of its child, from another node or from this one. */
 final class IncomingCall implements Delivery {
 
+  /** The detail of a refusal by a child that had accepted the call. Release 95a146de neither sends nor reads it. */
+  static final String FROM_MAILBOX = "mailbox";
+
   /**
    * What is asked.
    *
@@ -104,7 +107,7 @@ final class IncomingCall implements Delivery {
 
   @Override
   public void refuse(Refusal reason) {
-    reply.refused(RefusalReason.of(reason), "");
+    reply.refused(RefusalReason.of(reason), FROM_MAILBOX);
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -264,18 +265,25 @@ final class Outbox {
     ends.forEach(Runnable::run);
   }
 
-  private static boolean expire(
+  private boolean expire(
       NavigableMap<Long, PendingCall> calls,
       long now,
       Function<PendingCall, Outcome> how,
       List<Runnable> ends) {
     return calls.values().removeIf(call -> {
-      boolean late = call.isLate(now);
+      boolean late = call.isLate(now, broken);
       if (late) {
         ends.add(() -> call.ended(how.apply(call)));
       }
       return late;
     });
+  }
+
+  /** Whether a one-way call without a deadline has yet to reach a mailbox. */
+  synchronized boolean hasUndelivered() {
+    return Stream.concat(
+            waiting.values().stream(), probing || broken ? sent.values().stream() : Stream.empty())
+        .anyMatch(PendingCall::limitsDeliveryOnly);
   }
 
   /** Ends the calls that were not sent. */

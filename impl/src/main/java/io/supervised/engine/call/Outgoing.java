@@ -64,6 +64,10 @@ final class Outgoing implements CallTransport {
     return !outboxes.isEmpty();
   }
 
+  boolean hasUndelivered() {
+    return outboxes.values().stream().anyMatch(Outbox::hasUndelivered);
+  }
+
   /** Takes a call over; its outcome will be known by its deadline. */
   void add(PendingCall call) {
     while (true) {
@@ -187,6 +191,10 @@ final class Outgoing implements CallTransport {
     Outbox outbox = streams.get(id.stream());
     if (outbox != null) {
       outbox.noteStart(id, StartFailure.parse(detail));
+      PendingCall call = detail.equals(IncomingCall.FROM_MAILBOX) ? outbox.find(id) : null;
+      if (call != null) {
+        call.wasAccepted();
+      }
     }
     if (outbox == null || !outbox.refused(id)) {
       settled(by, id.stream()); // it came late, and nobody waits for the stream any more

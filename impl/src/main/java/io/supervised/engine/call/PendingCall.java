@@ -28,6 +28,8 @@ final class PendingCall {
   private volatile boolean repeated;
   private volatile Optional<StartFailure> startFailure = Optional.empty();
   private @Nullable NodeId refusedBy; // under the lock of its outbox
+  private @Nullable DeliveryLimit delivery; // the same
+  private volatile boolean accepted;
 
   /** Where a call was sent, and as what. */
   record Sending(NodeId host, CallId id) {}
@@ -77,7 +79,21 @@ final class PendingCall {
   }
 
   long deadline() {
-    return made + allowed;
+    return made + (delivery == null ? allowed : CallOptions.LONGEST.toNanos());
+  }
+
+  /** Lets the call wait in a mailbox and run for any time; to be called before an outbox has it. */
+  void limitDeliveryOnly() {
+    delivery = new DeliveryLimit(made, allowed);
+  }
+
+  boolean limitsDeliveryOnly() {
+    return delivery != null;
+  }
+
+  /** A child has returned the call from its mailbox. */
+  void wasAccepted() {
+    accepted = true;
   }
 
   List<String> chain() {
@@ -121,7 +137,11 @@ final class PendingCall {
   }
 
   /** A caller that is running the method cannot leave, so it may as well get the result. */
-  boolean isLate(long now) {
+  boolean isLate(long now, boolean streamBroken) {
+    if (delivery != null) {
+      return delivery.isOver(
+          now, sending != null, accepted && startFailure.isEmpty(), streamBroken);
+    }
     return now - deadline() >= 0 && (callerThread == null || !callerThread.isRunning());
   }
 

@@ -27,6 +27,7 @@ record LeaveSequence(
     NodeDrain draining) {
 
   private static final Duration PATIENCE_WITH_CALLERS = Duration.ofSeconds(1);
+  private static final Duration ONE_WAY_HANDOVER = Duration.ofSeconds(5);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
   /** Has others take over what runs here, for as long as is configured and nobody interrupts it, if there are others and this node has a say. */
@@ -63,6 +64,11 @@ record LeaveSequence(
 
   /** Nobody's call to this node shall be called unknown because the node left before an answer came. */
   void endCalls() {
+    // The stopped children have returned the one-way calls of this node, which must reach their
+    // successors.
+    loop.awaitInSpite(
+        state -> state.members().size() < 2 || !state.hasQuorum() || !calls.hasUndelivered(),
+        ONE_WAY_HANDOVER);
     CompletableFuture<Void> noted = calls.leave();
     var unused = noted.whenComplete((none, failure) -> loop.wake());
     if (!loop.awaitInSpite(state -> noted.isDone(), PATIENCE_WITH_CALLERS)) {

@@ -2,13 +2,16 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.child.StartFailure;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.core.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -17,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class OutboxTest {
 
   private static final NodeId HOST = new NodeId(new UUID(0, 1));
+
+  private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
   private static final Codec CODEC = new Codec(
       AllowList.of(List.of(), List.of()),
@@ -51,6 +56,61 @@ class OutboxTest {
       outbox.refused(wire.last());
       wire.passTime();
     }
+  }
+
+  @Test
+  void a_one_way_call_waits_in_a_mailbox_for_any_time() {
+    PendingCall call = addOneWay("first");
+    outbox.expire(HOUR);
+    assertThat(call.outcome()).isNotDone();
+  }
+
+  @Test
+  void a_one_way_call_that_no_child_takes_ends_at_the_deadline() {
+    PendingCall call = addOneWay("first");
+    outbox.refused(wire.last());
+    outbox.expire(999);
+    assertThat(call.outcome()).isNotDone();
+    outbox.expire(1_000);
+    assertThat(call.outcome()).isDone();
+  }
+
+  @Test
+  void an_accepted_one_way_call_waits_for_the_next_activation_unless_that_fails_to_start() {
+    PendingCall call = addOneWay("first");
+    call.wasAccepted();
+    outbox.refused(wire.last());
+    outbox.expire(HOUR);
+    assertThat(call.outcome()).isNotDone();
+
+    wire.passTime();
+    outbox.noteStart(wire.last(), Optional.of(new StartFailure(false, "1", "broken")));
+    outbox.refused(wire.last());
+    outbox.expire(HOUR + 1_000);
+    assertThat(call.outcome()).isDone();
+  }
+
+  @Test
+  void a_one_way_call_that_is_never_answered_delays_the_refused_ones_for_a_minute() {
+    PendingCall stuck = addOneWay("stuck");
+    PendingCall next = addOneWay("next");
+    outbox.refused(wire.last());
+    wire.takeSent();
+    outbox.expire(TimeUnit.SECONDS.toNanos(59));
+    assertThat(stuck.outcome()).isNotDone();
+
+    outbox.expire(TimeUnit.SECONDS.toNanos(60));
+    wire.passTime();
+    assertThat(stuck.outcome()).isDone();
+    assertThat(next.outcome()).isNotDone();
+    assertThat(wire.takeSent()).containsExactly("next");
+  }
+
+  private PendingCall addOneWay(String name) {
+    PendingCall call = call(name);
+    call.limitDeliveryOnly();
+    outbox.add(call);
+    return call;
   }
 
   private void makeRefused(String... calls) {
