@@ -327,6 +327,8 @@ class LedgerTest {
     awaitBalance("heir", 7);
     probe("heir").inHandler = LedgerTest::reject;
     wallet("leaving").close("heir");
+    awaitParked("leaving");
+    app.supervisor().terminateChild("leaving");
     awaitProblem("SUPV03519");
   }
 

@@ -1,6 +1,8 @@
 package io.supervised.engine.backup;
 
 import io.supervised.engine.core.Holdings;
+import io.supervised.engine.ledger.DeliveryLog;
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.ReceiptPage;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -50,13 +52,15 @@ final class ChildExporter {
       if (!(entry.desired() instanceof DesiredState.Placed)) {
         Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name);
         if (state.isEmpty() || !isAhead(state.get(), entry)) {
-          return saved(
-              name,
-              segment,
-              entry,
-              state
-                  .filter(kept -> belongsTo(kept, entry))
-                  .map(kept -> withReceipts(name, segment, kept)));
+          Optional<ChildEntry> whole = state
+              .filter(kept -> belongsTo(kept, entry))
+              .map(kept -> withReceipts(name, segment, kept));
+          if (whole.filter(ChildExporter::lacksPage).isEmpty()) {
+            return saved(name, segment, entry, whole);
+          } else if (attempt == ATTEMPTS) {
+            warnings.accept(DeliveryLog.LOG.pageNotSaved(name));
+            return saved(name, segment, entry, whole);
+          }
         } else if (attempt == ATTEMPTS) {
           warnings.accept(BackupLog.LOG.stateDeleted(name));
           return saved(name, segment, entry, Optional.empty());
@@ -73,6 +77,11 @@ final class ChildExporter {
         ReceiptPage.inline(state.stateOf(life), page -> lookup.page(segment, name, page));
     return new ChildEntry(
         new DesiredState.Kept(life, whole), state.decided(), state.written(), null);
+  }
+
+  /** A busy child can replace the page of its reminders and messages after its record was read. */
+  private static boolean lacksPage(ChildEntry state) {
+    return Ledger.refersToPage(state.stateOf(state.desired().life()));
   }
 
   private Optional<ChildEntry> read(String key, String name) {

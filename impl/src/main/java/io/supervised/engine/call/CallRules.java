@@ -3,8 +3,10 @@ package io.supervised.engine.call;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
+import io.supervised.Undeliverable;
 import io.supervised.engine.bean.TimerRules;
 import io.supervised.engine.ledger.DeliveryRules;
+import io.supervised.engine.ledger.Receivers;
 import io.supervised.engine.stub.Declarations;
 import io.supervised.engine.text.Durations;
 import java.lang.reflect.AnnotatedElement;
@@ -50,6 +52,12 @@ public final class CallRules {
     }
     objections.addAll(TimerRules.objections(bean));
     var unused = DeliveryRules.of(bean, objections::add);
+    if (Declarations.annotationsIn(bean).anyMatch(Undeliverable.class::isInstance)) {
+      Receivers.ofUndeliverable(bean)
+          .duplicates()
+          .forEach(message -> objections.add("it has several @Undeliverable methods for "
+              + message.getSimpleName() + ": keep one of them"));
+    }
     return List.copyOf(objections);
   }
 
@@ -66,6 +74,15 @@ public final class CallRules {
             || method.getParameterCount() != 1)) {
       objections.add(
           name + " has @Receive: it must be a non-private instance method with one parameter");
+    }
+    if (method.isAnnotationPresent(Undeliverable.class)
+        && (Modifier.isPrivate(modifiers)
+            || Modifier.isStatic(modifiers)
+            || method.getReturnType() != void.class
+            || method.getParameterCount() != 2
+            || method.getParameterTypes()[1] != Throwable.class)) {
+      objections.add(name + " has @Undeliverable: it must be a non-private instance method of the"
+          + " form void method(M message, Throwable cause)");
     }
     if (method.isAnnotationPresent(OneWay.class) && method.getReturnType() != void.class) {
       objections.add(name + " has @OneWay and returns a result: return void, or remove @OneWay");

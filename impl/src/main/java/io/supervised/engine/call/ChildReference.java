@@ -85,7 +85,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return calls == way;
   }
 
-  Class<T> type() {
+  @Override
+  public Class<T> type() {
     return type.type();
   }
 

@@ -1,7 +1,10 @@
 package io.supervised.engine.call;
 
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.DeliveryLog;
+import io.supervised.engine.ledger.DeliveryRules;
 import io.supervised.engine.ledger.PendingMessage;
 import io.supervised.engine.ledger.Route;
 import java.time.Duration;
@@ -32,10 +35,26 @@ record MessageTransport(
           null);
       outgoing.add(call);
       var unused = call.outcome()
-          .thenAcceptAsync(outcome -> CallRouter.complete(result, outcome), callbacks);
+          .thenAcceptAsync(
+              outcome -> CallRouter.complete(result, inDoubtIfRepeated(call, outcome)), callbacks);
     } catch (RuntimeException refused) {
       result.completeExceptionally(refused);
     }
     return result;
+  }
+
+  /** Only the handler's own exception proves that an earlier transmission of this attempt was not applied. */
+  private static Outcome inDoubtIfRepeated(PendingCall call, Outcome outcome) {
+    return () -> {
+      try {
+        return outcome.get();
+      } catch (RuntimeException failed) {
+        throw call.isRepeated()
+                && !DeliveryRules.isRejection(failed)
+                && !(failed instanceof OutcomeUnknownException)
+            ? DeliveryLog.LOG.mayBeApplied(failed)
+            : failed;
+      }
+    };
   }
 }

@@ -169,8 +169,16 @@ final class ActivationEnd {
     soon();
   }
 
+  /** Ends the work loop of a child that has terminated itself. */
+  synchronized void stopLoop() {
+    interruptLoop();
+  }
+
   /** The work loop has returned, or thrown something. */
   void loopEnded(@Nullable Throwable thrown) {
+    if (child.isTerminating()) {
+      return; // the activation has yet to deliver its outbox
+    }
     if (loopEnds(thrown == null ? Exit.NORMAL : Exit.CRASHED, thrown)) {
       if (thrown != null) {
         host.failures()

@@ -55,6 +55,7 @@ record ActivationStart(
               child.bean().name(),
               failed,
               told -> ChildLog.LOG.startFailed(name, child.node(), child.token(), told));
+      prepareDeliveries(); // if it is terminated meanwhile, its outbox is drained
       child.end().startFailed(failed, waitingWork());
       return null;
     }
@@ -82,7 +83,9 @@ record ActivationStart(
       host.reports().started(child);
       timers.begin(bean.timers(), bean.crons());
       keepByTheClock();
-      host.workLoop(bean).ifPresent(method -> startLoop(created, method));
+      host.workLoop(bean)
+          .filter(any -> !child.isTerminating())
+          .ifPresent(method -> startLoop(created, method));
     });
     if (active) {
       host.goOn(child);
@@ -96,7 +99,7 @@ record ActivationStart(
 
   /** Deliveries resume after the first write: the previous writer may have died when only some members had the record. */
   private void prepareDeliveries() {
-    if (!NodeDeliveries.ledgerOf(child).messages().isEmpty()) {
+    if (NodeDeliveries.ledgerOf(child).backlog().size() > 0 || child.isTerminating()) {
       var unused = child.ledger();
     }
   }

@@ -121,7 +121,7 @@ final class ChildCalls {
     Instance instance = child.callable();
     if (call instanceof CallCompletion completion) {
       completion.commit().run();
-    } else if (instance == null) {
+    } else if (instance == null || waitsForTermination(call)) {
       call.refuse(Refusal.NOT_HERE);
     } else if (!host.permission().isValid()) {
       call.refuse(Refusal.NO_LEASE);
@@ -130,6 +130,13 @@ final class ChildCalls {
     } else {
       perform(call, instance, onOurThread);
     }
+  }
+
+  /** A call fails instead if the outbox is stuck, because two terminating children may wait for each other. */
+  private boolean waitsForTermination(Delivery call) {
+    return child.isTerminating()
+        && (call.identity() != null || call.method().isPresent())
+        && !child.ledger().current().backlog().isFailing();
   }
 
   private boolean needsStore(Delivery call) {

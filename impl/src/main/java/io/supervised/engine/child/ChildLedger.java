@@ -1,10 +1,13 @@
 package io.supervised.engine.child;
 
 import io.supervised.Child;
+import io.supervised.OutboxFullException;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.commit.CallTransactions;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.ledger.Attempts;
+import io.supervised.engine.ledger.Backlog;
+import io.supervised.engine.ledger.DeliveryLog;
 import io.supervised.engine.ledger.DeliveryRules;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.LedgerLog;
@@ -17,7 +20,10 @@ import io.supervised.engine.state.WriteOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -28,11 +34,18 @@ final class ChildLedger {
   private static final Duration LONGEST = ChronoUnit.MILLENNIA.getDuration();
   private static final String NAME = "The name of a reminder";
 
+  /** The size limit of the backlog, as a multiple of that of a state. */
+  private static final int STATES = 4;
+
+  private static final int HARD_LIMIT = 256 << 20;
+
   private final LiveChild child;
   private final ChildHost host;
   private final StateKeeper keeper;
   private final DeliveryScheduler scheduler;
   private final ChildReceipts receipts;
+  private final DeliveryFailures failures;
+  private final AtomicInteger terminationRequests = new AtomicInteger();
   private final UUID stream = UUID.randomUUID();
   private final AtomicLong sequence = new AtomicLong();
 
@@ -40,7 +53,9 @@ final class ChildLedger {
     this.child = child;
     this.host = host;
     this.keeper = keeper;
-    this.scheduler = new DeliveryScheduler(child, host, keeper);
+    List<PendingMessage> inherited = current().backlog().possiblyInFlight();
+    this.scheduler = new DeliveryScheduler(child, host, keeper, inherited);
+    this.failures = new DeliveryFailures(child, host, !inherited.isEmpty());
     this.receipts = new ChildReceipts(child, host, keeper);
   }
 
@@ -50,6 +65,10 @@ final class ChildLedger {
 
   ChildReceipts receipts() {
     return receipts;
+  }
+
+  DeliveryFailures failures() {
+    return failures;
   }
 
   Ledger current() {
@@ -72,7 +91,7 @@ final class ChildLedger {
   boolean keepsChildActive() {
     return child.bean().policy().onDemand().filter(OnDemand::sleeps).isPresent()
         ? current().work().due() <= child.now().toEpochMilli()
-        : !current().messages().isEmpty();
+        : !current().work().isNone();
   }
 
   void remindAfter(
@@ -87,6 +106,7 @@ final class ChildLedger {
       return reminder(
           new Route.ToSelf(checked, periodic ? delay.toMillis() : 0),
           delay.isNegative() ? child.now() : child.now().plus(delay),
+          false,
           message);
     });
   }
@@ -98,12 +118,15 @@ final class ChildLedger {
         throw LedgerLog.LOG.invalidTime(checked, String.valueOf(due));
       }
       return reminder(
-          new Route.ToSelf(checked, 0), due.isBefore(Instant.EPOCH) ? Instant.EPOCH : due, message);
+          new Route.ToSelf(checked, 0),
+          due.isBefore(Instant.EPOCH) ? Instant.EPOCH : due,
+          true,
+          message);
     });
   }
 
   private UnaryOperator<Ledger> reminder(
-      Route.ToSelf route, Instant due, @Nullable Object message) {
+      Route.ToSelf route, Instant due, boolean explicit, @Nullable Object message) {
     if (message == null) {
       throw LedgerLog.LOG.noMessage();
     }
@@ -115,20 +138,24 @@ final class ChildLedger {
         time,
         message.getClass().getName(),
         values().write(message),
-        Attempts.startingAt(time));
-    // Each activation repeats its callbacks, which must not postpone the reminder that woke it.
-    boolean keepExisting = child.committing().isInitializing();
-    return ledger ->
-        keepExisting && ledger.messages().stream().anyMatch(each -> each.route().equals(route))
-            ? ledger
-            : bounded(ledger.discard(reminder.label()).add(reminder));
+        Attempts.startingAt(time, Attempts.Status.NOT_APPLIED));
+    // Activations and rollbacks repeat their callbacks, which must not postpone or reset a
+    // reminder.
+    boolean repeated = child.committing().isInitializing() || keeper.isInRollbackCallbacks();
+    return ledger -> ledger.with(backlog -> bounded(
+        backlog,
+        backlog
+            .find(reminder.label())
+            .filter(existing -> repeated && existing.route().equals(route))
+            .map(existing -> existing.redeclared(reminder, explicit))
+            .orElse(reminder)));
   }
 
   boolean cancelReminder(@Nullable String name) {
     String label = PendingMessage.labelOfReminder(DeliveryRules.checkName(NAME, name));
-    boolean present = current().has(label);
+    boolean present = current().backlog().find(label).isPresent();
     if (present) {
-      change(() -> ledger -> ledger.discard(label));
+      change(() -> ledger -> ledger.with(backlog -> backlog.remove(label)));
     }
     return present;
   }
@@ -141,29 +168,77 @@ final class ChildLedger {
       if (!(receiver instanceof Route.Receiver target)) {
         throw LedgerLog.LOG.invalidReceiver(String.valueOf(receiver));
       }
-      Route route = target.routeFor(message);
+      Route.ToChild route = target.routeFor(message);
+      if (!host.deliveries().directory().isPossible(route.child(), target.type())) {
+        throw DeliveryLog.LOG.impossibleReceiver(route.child());
+      }
       byte[] payload = values().write(message);
-      return ledger -> {
-        if (ledger.outbox().size() >= rules().outboxCapacity()) {
-          throw LedgerLog.LOG.outboxFull(child.plan().name(), rules().outboxCapacity());
-        }
-        // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
-        return bounded(ledger.add(new PendingMessage(
-            nextId(),
-            route,
-            child.now().toEpochMilli(),
-            message.getClass().getName(),
-            payload,
-            Attempts.startingAt(0))));
-      };
+      // Below that level, the next activation may be of a release that does not track doubts.
+      Attempts.Status status = host.rollout().allows(Ledger.LEVEL)
+          ? Attempts.Status.NOT_APPLIED
+          : Attempts.Status.IN_DOUBT;
+      // The id is drawn under the ledger's lock, so that sequence numbers rise along the outbox.
+      return ledger -> ledger.with(backlog -> enqueue(
+          backlog,
+          new PendingMessage(
+              nextId(),
+              route,
+              child.now().toEpochMilli(),
+              message.getClass().getName(),
+              payload,
+              Attempts.startingAt(Attempts.RELEASED, status))));
     });
   }
 
-  private Ledger bounded(Ledger ledger) {
-    if (ledger.messageBytes() > values().maxBytes()) {
-      throw LedgerLog.LOG.tooLarge(child.plan().name(), values().maxBytes());
+  /** A receiver that fails must not exhaust the outbox, or fail the calls that also serve other receivers if that can be avoided. */
+  private Backlog enqueue(Backlog backlog, PendingMessage message) {
+    String receiver = message.receiver();
+    Optional<Attempts> failing = backlog
+        .nextTo(receiver, null)
+        .map(PendingMessage::attempts)
+        .filter(first -> first.failures() > 0);
+    if (backlog.countTo(receiver) < rules().outboxCapacity()
+        && (failing.isEmpty() || backlog.bytesTo(receiver) < maxBytes() / 2)) {
+      return bounded(backlog, message);
     }
-    return ledger;
+    OutboxFullException full =
+        LedgerLog.LOG.outboxFull(child.plan().name(), receiver, backlog.countTo(receiver));
+    if (failing.isPresent() && failures.hasHandler(message)) {
+      return bounded(backlog, message.with(failures.undeliverable(message, full)));
+    } else if (failing.filter(Attempts::isParked).isPresent()
+        && !host.deliveries().directory().exists(receiver)) {
+      host.deliveries().overflows().add(child.plan().name(), 1);
+      return backlog;
+    }
+    throw full;
+  }
+
+  private Backlog bounded(Backlog backlog, PendingMessage added) {
+    Backlog next = backlog.put(added);
+    if (next.bytes() > Math.max(maxBytes(), backlog.bytes())) {
+      throw LedgerLog.LOG.tooLarge(child.plan().name(), maxBytes());
+    }
+    return next;
+  }
+
+  private int maxBytes() {
+    return (int) Math.min(HARD_LIMIT, (long) STATES * values().maxBytes());
+  }
+
+  /** Enters the child's own termination in the ledger; false if the ledger cannot take it. */
+  boolean terminate() {
+    if (keeper.isFrozen()
+        || (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint()))
+        || CallTransactions.isInReversibleConcurrentCallOf(child.committing())) {
+      return false;
+    }
+    terminationRequests.incrementAndGet();
+    change(() -> ledger -> ledger.withTermination(true));
+    return true;
+  }
+
+  int terminationRequests() {
+    return terminationRequests.get();
   }
 
   /** Throws unless this activation can commit a change of its ledger. */
@@ -192,30 +267,5 @@ final class ChildLedger {
       keeper.markStale();
       scheduler.saveSoon();
     }
-  }
-
-  /** Logs the first and the last failure of a delivery, and returns it with its next attempt. */
-  PendingMessage afterFailure(PendingMessage message, Throwable cause) {
-    Attempts next = rules()
-        .afterFailure(
-            message.attempts(),
-            Thrown.text(cause),
-            !DeliveryRules.isTransient(cause),
-            child.now().toEpochMilli());
-    String name = child.plan().name();
-    if (next.isParked()) {
-      LedgerLog.LOG.parked(
-          message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
-    } else if (next.failures() >= rules().maxAttempts()) {
-      host.deliveries().delayed().add(name, 1);
-    } else if (next.failures() == 1) {
-      host.failures()
-          .tell(
-              child.bean().name(),
-              cause,
-              printable ->
-                  LedgerLog.LOG.deliveryFailed(message.label(), message.type(), name, printable));
-    }
-    return message.with(next);
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.child;
 
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What becomes of children; called on their threads, {@code started} before {@code ended} for each activation. */
@@ -13,6 +14,11 @@ public interface ChildReports {
 
   /** A method is about to run by its timetable; answered with whether it may, once all members know. */
   CompletionStage<Boolean> tick(LiveChild child, String method, Instant time);
+
+  /** The child's own termination takes effect. Completes with whether all members know, without waiting for the child to stop. */
+  default CompletionStage<Boolean> terminate(LiveChild child) {
+    return CompletableFuture.completedStage(false);
+  }
 
   /** The activation is over, once and for all. */
   void ended(LiveChild child, Ending ending);

@@ -12,8 +12,9 @@ import io.supervised.engine.commit.CallReceipt;
 import io.supervised.engine.commit.CommitContext;
 import io.supervised.engine.commit.ReceiptRecorder;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.ledger.DeliveryLog;
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.log.ChildLog;
-import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -81,6 +82,17 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Nullable
   Object commit(Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
       throws IllegalAccessException, InvocationTargetException {
+    if (child.isTerminating()) {
+      throw DeliveryLog.LOG.terminating(
+          childName(), child.ledger().current().backlog().outgoing());
+    }
+    return commitEvenIfTerminating(method, arguments, receipt);
+  }
+
+  @Nullable
+  Object commitEvenIfTerminating(
+      Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
+      throws IllegalAccessException, InvocationTargetException {
     CallMode mode = receipt == null ? modes.of(method) : modes.of(method).withReceipt(receipt);
     if (mode.pipelined()) {
       host.chains().gateOutput(this::awaitOutput);
@@ -118,8 +130,18 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   }
 
   @Override
-  public void written(Snapshot checkpoint, WriteOutcome outcome) {
-    child.usedLedger().ifPresent(ledger -> ledger.scheduler().written(checkpoint, outcome));
+  public void written(Ledger saved, WriteOutcome outcome) {
+    child.usedLedger().ifPresent(ledger -> ledger.scheduler().written(saved, outcome));
+  }
+
+  @Override
+  public void terminateIfFinished() {
+    if (child.replicatedLedger().isFinished()) {
+      host.reports()
+          .terminate(child)
+          .toCompletableFuture()
+          .join(); // the scheduler repeats a failure
+    }
   }
 
   @Override

@@ -2,9 +2,13 @@ package io.supervised.engine.child;
 
 import io.supervised.engine.bean.ForwardingInstance;
 import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.commit.HeldReply;
 import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.ledger.DeliveryLog;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The instance as one keyed call or reliable message sees it. */
@@ -19,8 +23,26 @@ record DeduplicatingInstance(LiveChild child, CallIdentity identity) implements 
       throws IllegalAccessException, InvocationTargetException {
     ChildLedger ledger = child.ledger();
     ledger.checkWritable();
-    return identity instanceof CallIdentity.Keyed key
-        ? ledger.receipts().call(key.digest(), method, arguments)
-        : ledger.receipts().receive((CallIdentity.Sequenced) identity, method, arguments);
+    if (identity instanceof CallIdentity.Keyed key) {
+      return ledger.receipts().call(key.digest(), method, arguments);
+    }
+    CallIdentity.Sequenced message = (CallIdentity.Sequenced) identity;
+    try {
+      Object result = ledger.receipts().receive(message, method, arguments);
+      return result instanceof CompletionStage<?> stage && !(result instanceof HeldReply)
+          ? stage.exceptionallyCompose(
+              thrown -> CompletableFuture.failedStage(forSender(message, thrown)))
+          : result;
+    } catch (InvocationTargetException thrown) {
+      throw new InvocationTargetException(forSender(message, thrown.getTargetException()));
+    }
+  }
+
+  /** A handler can fail after its transaction has committed the receipt. The sender must not take that for a rejection. */
+  private Throwable forSender(CallIdentity.Sequenced message, Throwable thrown) {
+    return child.ledger().current().hasRecentlyApplied(message.id())
+            && !child.host().deliveries().isUnconfirmed(thrown)
+        ? DeliveryLog.LOG.mayBeApplied(thrown)
+        : thrown;
   }
 }

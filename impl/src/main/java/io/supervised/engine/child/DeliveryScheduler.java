@@ -1,18 +1,24 @@
 package io.supervised.engine.child;
 
+import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.commit.CheckpointReplication;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.ledger.Attempts;
+import io.supervised.engine.ledger.Backlog;
+import io.supervised.engine.ledger.BacklogPage;
 import io.supervised.engine.ledger.Ledger;
+import io.supervised.engine.ledger.LedgerLog;
 import io.supervised.engine.ledger.PendingMessage;
 import io.supervised.engine.state.PendingWork;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the deliveries of one activation once they are replicated and due, and commits ledger changes that no call commits. Thread-safe. */
@@ -26,18 +32,22 @@ final class DeliveryScheduler {
   private final ChildHost host;
   private final StateKeeper keeper;
   private final OutboxRelay relay;
-  private final AtomicReference<@Nullable Snapshot> replicated = new AtomicReference<>();
   private final AtomicBoolean pollRequested = new AtomicBoolean();
   private final AtomicBoolean unsaved = new AtomicBoolean();
   private final AtomicBoolean saveQueued = new AtomicBoolean();
   private final AtomicBoolean reminderQueued = new AtomicBoolean();
-  private volatile boolean started;
-  private long nextReminder = PendingWork.NEVER;
+  private volatile Ledger replicated = Ledger.EMPTY;
+
+  /** What the previous activation may have sent. Nothing is sent until these are marked as in doubt. */
+  private volatile List<PendingMessage> inherited;
+
   private long timerDue = PendingWork.NEVER;
   private @Nullable ScheduledFuture<?> timer;
   private boolean ended;
 
-  DeliveryScheduler(LiveChild child, ChildHost host, StateKeeper keeper) {
+  DeliveryScheduler(
+      LiveChild child, ChildHost host, StateKeeper keeper, List<PendingMessage> inherited) {
+    this.inherited = inherited;
     this.child = child;
     this.host = host;
     this.keeper = keeper;
@@ -51,14 +61,19 @@ final class DeliveryScheduler {
   }
 
   /** Called in the order of the writes. Does not block. */
-  void written(Snapshot checkpoint, WriteOutcome outcome) {
+  void written(Ledger ledger, WriteOutcome outcome) {
     if (!outcome.isSafe()) {
       later(this::saveSoon);
-    } else if (started || !PendingWork.of(checkpoint).isNone()) {
-      started = true; // a child with receipts alone needs no polling
-      replicated.set(checkpoint);
-      pollSoon();
+      return;
     }
+    replicated = ledger;
+    if (ledger.backlog().size() > 0 || ledger.terminating() || ledger.backlog().page() != null) {
+      pollSoon(); // a child with receipts alone needs no polling
+    }
+  }
+
+  Ledger replicated() {
+    return replicated;
   }
 
   synchronized void clockChanged() {
@@ -75,33 +90,37 @@ final class DeliveryScheduler {
   private void poll() {
     pollRequested.set(false);
     long now = host.deliveries().clock().millis();
-    List<PendingMessage> due;
-    boolean remind;
+    Ledger ledger = replicated;
+    long nextLocal = timeOf(ledger.nextLocal());
+    long nextRetry = timeOf(ledger.backlog().heads(Attempts.RELEASED + 1).findFirst());
+    boolean remind = nextLocal <= now;
+    boolean retry = nextRetry <= now;
     synchronized (this) {
       if (ended || !child.isRunning()) {
         return;
       }
-      Snapshot record = replicated.getAndSet(null);
-      if (record != null) {
-        Ledger ledger = Ledger.of(record);
-        nextReminder = ledger
-            .nextReminder()
-            .map(reminder -> reminder.attempts().next())
-            .orElse(PendingWork.NEVER);
-        relay.update(ledger.outbox());
-      }
-      due = relay.takeDue(now);
-      remind = nextReminder <= now;
-      setTimer(Math.min(relay.nextAttempt(), remind ? PendingWork.NEVER : nextReminder), now);
+      setTimer(
+          Math.min(retry ? PendingWork.NEVER : nextRetry, remind ? PendingWork.NEVER : nextLocal),
+          now);
     }
-    due.forEach(relay::send);
-    if ((unsaved.get() || relay.hasResults()) && saveQueued.compareAndSet(false, true)) {
+    if (ledger.terminating()) {
+      child.end().stopLoop();
+    }
+    if (inherited.isEmpty()) {
+      relay.sendReleased(ledger.backlog());
+    }
+    if ((retry || unsaved.get() || relay.hasResults() || ledger.isFinished() || needsPaging(ledger))
+        && saveQueued.compareAndSet(false, true)) {
       var unused = SaveStateTask.submit(child, false, this::save)
           .thenAccept(done -> release(saveQueued, done));
     }
     if (remind && reminderQueued.compareAndSet(false, true)) {
       child.take(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
     }
+  }
+
+  private static long timeOf(Optional<PendingMessage> entry) {
+    return entry.map(PendingMessage::nextAttempt).orElse(PendingWork.NEVER);
   }
 
   /** Allows the next task of a kind: at once if the last one has made progress, and otherwise after a pause. */
@@ -123,8 +142,51 @@ final class DeliveryScheduler {
       unsaved.set(true);
     }
     boolean saved = !unsaved.get();
-    CompletableFuture<WriteOutcome> write = keeper.amend(relay.takeResults());
-    return write.thenApply(outcome -> saved && outcome.isSafe());
+    List<PendingMessage> inDoubt = inherited;
+    CompletableFuture<WriteOutcome> write = relay.record(
+        host.deliveries().clock().millis(),
+        results -> keeper.amend(ledger -> ledger
+            .with(backlog -> backlog.updateAll(inDoubt.stream(), PendingMessage::inDoubt))
+            .with(results)));
+    inherited = List.of();
+    if (needsPaging(keeper.ledger().get()) && !repage()) {
+      return CompletableFuture.completedStage(false);
+    }
+    return write.thenCompose(outcome -> outcome.isSafe() && replicated.isFinished()
+        ? host.reports().terminate(child)
+        : CompletableFuture.completedStage(saved && outcome.isSafe()));
+  }
+
+  /** A state row must hold the whole ledger, because it commits without the data grid. */
+  private boolean needsPaging(Ledger ledger) {
+    return BacklogPage.isOutdatedFor(ledger.backlog())
+        && host.rollout().allows(Ledger.LEVEL)
+        && (ledger.backlog().page() != null || !child.bean().hasTransactionalState());
+  }
+
+  /** Gives the backlog a new page, or returns it to the record. Blocks; false if a write has failed. */
+  private boolean repage() {
+    CheckpointReplication writes = keeper.replication();
+    StateWriter pages = child.plan().state();
+    try {
+      writes.writeAndAwait(); // no member may still need the page in the other slot
+      Backlog saved = keeper.ledger().read(keeper.checkpoint()).backlog();
+      BacklogPage page = BacklogPage.isNeededFor(saved) && !child.bean().hasTransactionalState()
+          ? BacklogPage.of(saved)
+          : null;
+      if (page != null) {
+        writes.await(pages.writePage(page.slot(), page.bytes()).toCompletableFuture());
+      }
+      writes.await(keeper.amend(ledger -> ledger.with(backlog -> backlog.basedOn(page))));
+      if (page == null && saved.page() != null) {
+        BacklogPage.SLOTS.forEach(slot -> pages.writePage(slot, new byte[0]));
+      }
+      return page != null || saved.page() != null;
+    } catch (OutcomeUnknownException unconfirmed) {
+      LedgerLog.LOG.debugf(
+          unconfirmed, "child '%s' writes its page later", child.plan().name());
+      return false;
+    }
   }
 
   private void setTimer(long due, long now) {
@@ -158,8 +220,8 @@ final class DeliveryScheduler {
   synchronized void end() {
     ended = true;
     cancelTimer();
-    Snapshot last = keeper.checkpoint();
-    if (PendingWork.of(last).messages() > 0) {
+    Backlog last = keeper.ledger().read(keeper.checkpoint()).backlog();
+    if (last.outgoing() > 0) {
       var unused = child
           .plan()
           .state()
@@ -167,7 +229,7 @@ final class DeliveryScheduler {
           .thenAcceptAsync(
               terminated -> {
                 if (terminated) {
-                  relay.drain(Ledger.of(last).outbox());
+                  relay.drain(last);
                 }
               },
               host.threads().callbacks());

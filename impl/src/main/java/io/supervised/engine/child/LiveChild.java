@@ -12,7 +12,9 @@ import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.bean.RebalanceRule;
 import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.commit.CallTransactions;
 import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.ledger.Ledger;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +104,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   @Override
   public boolean isActive() {
-    return end.isAhead() && host.permission().isValid();
+    return end.isAhead() && host.permission().isValid() && !replicatedLedger().terminating();
   }
 
   @Override
@@ -148,6 +150,28 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   @Override
   public void sendReliably(Child<?> receiver, Object message) {
     ledger().send(receiver, message);
+  }
+
+  /**
+   * Makes the child's own termination part of its next commit. Called by its code.
+   *
+   * @return false if it is to be terminated at once instead, as by another caller
+   */
+  public boolean terminateWithCommit() {
+    return host.rollout().allows(Ledger.LEVEL)
+        && (CallTransactions.isInCallOf(committing)
+            || NodeDeliveries.ledgerOf(this).backlog().outgoing() > 0)
+        && ledger().terminate();
+  }
+
+  /** Whether it has terminated itself, and waits for its commit or its outbox. */
+  boolean isTerminating() {
+    return NodeDeliveries.ledgerOf(this).terminating();
+  }
+
+  Ledger replicatedLedger() {
+    ChildLedger used = ledger;
+    return used == null ? Ledger.EMPTY : used.scheduler().replicated();
   }
 
   /** What it was made from. */

@@ -8,13 +8,16 @@ import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.ledger.DeliveryClock;
+import io.supervised.engine.ledger.DeliveryLog;
 import io.supervised.engine.ledger.DeliveryRules;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.LedgerLog;
 import io.supervised.engine.ledger.LossReport;
 import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.ledger.Receivers;
 import io.supervised.engine.ledger.StoredValues;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateRules;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,6 +46,20 @@ public final class NodeDeliveries {
   /** Delivers a message once. Throws nothing; the stage completes on a thread that may block. */
   public interface Transport {
     CompletionStage<?> deliver(PendingMessage message);
+
+    /** How long an attempt may take. */
+    Duration deadline();
+  }
+
+  /** What the node knows of the receivers of messages. Methods may block and throw. */
+  public interface Directory {
+    boolean exists(String child);
+
+    /** False if no child of that type has the name, and no call can start one. */
+    boolean isPossible(String child, Class<?> type);
+
+    /** The record under a name, also if its child is terminated. */
+    Snapshot recordOf(String child);
   }
 
   private static final Duration LOSS_LISTED = Duration.ofDays(1);
@@ -55,16 +72,20 @@ public final class NodeDeliveries {
   private final StateRules statelessRules = StateRules.ofStateless();
   private final Map<Class<?>, StoredValues> values = new ConcurrentHashMap<>();
   private final Map<Class<?>, DeliveryRules> rules = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Receivers> undeliverable = new ConcurrentHashMap<>();
   private final List<Runnable> clockListeners = new CopyOnWriteArrayList<>();
   private final Set<Throwable> unconfirmed =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
   private final LossReport droppedMessages;
+  private final LossReport overflows;
   private final LossReport evictedKeys;
   private final LossReport missingPages;
   private final LossReport delayed;
   private final Set<String> warnedBeans = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Transport transport;
+  private volatile @Nullable Directory directory;
   private volatile Supplier<Map<String, Integer>> parkedElsewhere = Map::of;
+  private volatile Supplier<Optional<Problem>> stranded = Optional::empty;
   private @Nullable Instant parkedSince;
 
   NodeDeliveries(Collection<LiveChild> children, Clock base, Codec codec) {
@@ -74,6 +95,8 @@ public final class NodeDeliveries {
     this.codec = codec;
     this.droppedMessages =
         new LossReport("messages-dropped", LedgerLog.LOG::messagesDropped, LOSS_LISTED, clock);
+    this.overflows =
+        new LossReport("messages-dropped", DeliveryLog.LOG::overflowDropped, LOSS_LISTED, clock);
     this.evictedKeys =
         new LossReport("idempotency-keys-evicted", LedgerLog.LOG::keysEvicted, LOSS_LISTED, clock);
     this.missingPages =
@@ -88,6 +111,30 @@ public final class NodeDeliveries {
 
   Transport transport() {
     return requireNonNull(transport);
+  }
+
+  /** Called before any child starts. */
+  public void lookUpIn(Directory receivers) {
+    directory = receivers;
+  }
+
+  Directory directory() {
+    return requireNonNull(directory);
+  }
+
+  /** Whether a receiver that no longer exists is known to have applied a message. */
+  boolean wasAppliedBeforeEnd(PendingMessage message) {
+    try {
+      return Ledger.remainderOf(directory().recordOf(message.receiver()))
+          .hasRecentlyApplied(message.id());
+    } catch (RuntimeException unavailable) {
+      DeliveryLog.LOG.debugf(unavailable, "receipts of '%s' not read", message.receiver());
+      return false;
+    }
+  }
+
+  Receivers undeliverableMethods(Class<?> bean) {
+    return undeliverable.computeIfAbsent(bean, Receivers::ofUndeliverable);
   }
 
   public StoredValues values(Class<?> bean) {
@@ -150,8 +197,15 @@ public final class NodeDeliveries {
 
   // ---- problems
 
-  public LossReport droppedMessages() {
-    return droppedMessages;
+  /** Reports the messages that a terminated child has not delivered. */
+  public void dropped(String child, int count) {
+    if (count > 0) {
+      droppedMessages.add(child, count);
+    }
+  }
+
+  LossReport overflows() {
+    return overflows;
   }
 
   LossReport delayed() {
@@ -181,11 +235,22 @@ public final class NodeDeliveries {
     parkedElsewhere = passivated;
   }
 
+  /** Adds the outboxes of departed nodes to the problem list. */
+  public void includeStranded(Supplier<Optional<Problem>> outboxes) {
+    stranded = outboxes;
+  }
+
+  public static String describeStranded(long messages, String example) {
+    return DeliveryLog.LOG.stranded(messages, example);
+  }
+
   List<Problem> problems() {
     return Stream.of(
             parked(),
             delayed.problem(),
             droppedMessages.problem(),
+            overflows.problem(),
+            stranded.get(),
             evictedKeys.problem(),
             missingPages.problem())
         .flatMap(Optional::stream)

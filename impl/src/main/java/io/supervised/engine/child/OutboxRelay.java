@@ -1,34 +1,45 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.ledger.Attempts;
-import io.supervised.engine.ledger.Ledger;
-import io.supervised.engine.ledger.MessageId;
+import io.supervised.engine.ledger.Backlog;
 import io.supervised.engine.ledger.PendingMessage;
-import io.supervised.engine.state.PendingWork;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Sends the replicated messages of one activation, one at a time for each receiver, and collects the results for the ledger. Thread-safe. */
+/** Sends the replicated messages of one activation, one at a time for each receiver, and enters the results in the ledger. Thread-safe. */
 final class OutboxRelay {
+
+  /** Bounds the work of one poll, and the burst of a large fan-out. */
+  private static final int MAX_RECEIVERS = 128;
+
   private final LiveChild child;
   private final NodeDeliveries node;
   private final Runnable onResult;
-  private List<PendingMessage> outbox = List.of();
 
-  /** A message is sent again only when the ledger shows other attempts than these. */
-  private final Map<MessageId, Attempts> sent = new HashMap<>();
+  /** The last attempt for each receiver, until the ledger has its result. */
+  private final Map<String, Attempt> attempts = new HashMap<>();
 
-  /** The next message need not wait until the ledger lacks these. */
-  private final Set<MessageId> delivered = new HashSet<>();
+  private final List<Attempt> unrecorded = new ArrayList<>();
 
-  private final Map<MessageId, PendingMessage> failed = new HashMap<>();
-  private boolean unrecorded;
+  private static final class Attempt {
+    final PendingMessage message;
+    boolean delivered;
+
+    @Nullable
+    Attempts failed;
+
+    Attempt(PendingMessage message) {
+      this.message = message;
+    }
+  }
 
   OutboxRelay(LiveChild child, NodeDeliveries node, Runnable onResult) {
     this.child = child;
@@ -36,91 +47,112 @@ final class OutboxRelay {
     this.onResult = onResult;
   }
 
-  synchronized void update(List<PendingMessage> replicated) {
-    outbox = replicated;
-    Set<MessageId> present =
-        replicated.stream().map(PendingMessage::id).collect(Collectors.toSet());
-    sent.keySet().retainAll(present);
-    delivered.retainAll(present);
-    unrecorded |= !delivered.isEmpty();
-  }
-
-  /** The first undelivered message for each receiver, unless it is in flight. */
-  private List<PendingMessage> waiting() {
-    Set<String> receivers = new HashSet<>();
-    List<PendingMessage> waiting = new ArrayList<>();
-    for (PendingMessage message : outbox) {
-      if (!delivered.contains(message.id())
-          && receivers.add(message.receiver())
-          && !message.attempts().equals(sent.get(message.id()))) {
-        waiting.add(message);
+  /** Sends what the replicated backlog has released. A message need not wait until the ledger lacks the previous one. */
+  void sendReleased(Backlog replicated) {
+    List<Attempt> begun = new ArrayList<>();
+    synchronized (this) {
+      Backlog latest = child.ledger().current().backlog();
+      Iterator<PendingMessage> heads =
+          replicated.heads(0).takeWhile(PendingMessage::isReleased).iterator();
+      while (heads.hasNext()) {
+        String receiver = heads.next().receiver();
+        Attempt last = attempts.get(receiver);
+        if (last == null && attempts.size() >= MAX_RECEIVERS) {
+          break;
+        } else if (last == null || last.delivered) {
+          latest
+              .nextTo(receiver, last == null ? null : last.message)
+              .filter(next -> next.isReleased() && isIn(replicated, next))
+              .map(Attempt::new)
+              .ifPresent(attempt -> {
+                attempts.put(receiver, attempt);
+                begun.add(attempt);
+              });
+        }
       }
     }
-    return waiting;
+    begun.forEach(this::send);
   }
 
-  /** Returns the messages that the caller must now {@link #send}. */
-  synchronized List<PendingMessage> takeDue(long now) {
-    List<PendingMessage> due =
-        waiting().stream().filter(message -> message.attempts().next() <= now).toList();
-    due.forEach(message -> sent.put(message.id(), message.attempts()));
-    return due;
+  private static boolean isIn(Backlog backlog, PendingMessage message) {
+    return backlog
+        .current(message)
+        .map(PendingMessage::attempts)
+        .equals(Optional.of(message.attempts()));
   }
 
-  synchronized long nextAttempt() {
-    return waiting().stream()
-        .mapToLong(message -> message.attempts().next())
-        .min()
-        .orElse(PendingWork.NEVER);
-  }
-
-  void send(PendingMessage message) {
-    var unused = node.transport().deliver(message).whenComplete((nothing, failure) -> {
-      PendingMessage retry = failure != null && child.isRunning()
-          ? child.ledger().afterFailure(message, failure)
-          : null;
+  private void send(Attempt attempt) {
+    long begun = node.clock().millis();
+    var unused = node.transport().deliver(attempt.message).whenComplete((nothing, failure) -> {
+      if (failure != null && !child.isRunning()) {
+        return;
+      }
+      Attempts failed = failure == null
+          ? null
+          : child.ledger().failures().ofAttempt(attempt.message, failure, begun).orElse(null);
       synchronized (this) {
-        unrecorded = true;
-        if (failure == null) {
-          delivered.add(message.id());
-        } else if (retry != null) {
-          failed.put(message.id(), retry);
-        }
+        attempt.delivered = failed == null;
+        attempt.failed = failed;
+        unrecorded.add(attempt);
       }
       onResult.run();
     });
   }
 
   synchronized boolean hasResults() {
-    return unrecorded;
+    return !unrecorded.isEmpty();
   }
 
-  /** Returns the change that enters the results so far in the ledger. */
-  synchronized UnaryOperator<Ledger> takeResults() {
-    Set<MessageId> done = Set.copyOf(delivered);
-    Map<MessageId, PendingMessage> retries = Map.copyOf(failed);
-    failed.clear();
-    unrecorded = false;
-    return ledger -> ledger
-        .remove(message -> done.contains(message.id()))
-        .map(message -> retries.getOrDefault(message.id(), message));
+  /** Has the results so far recorded, and releases the retries that are due. */
+  <T> T record(long now, Function<UnaryOperator<Backlog>, T> recorder) {
+    List<Attempt> ended;
+    synchronized (this) {
+      ended = List.copyOf(unrecorded);
+    }
+    T commit = recorder.apply(backlog -> withDueReleased(withResults(backlog, ended), now));
+    synchronized (this) {
+      unrecorded.subList(0, ended.size()).clear();
+      ended.forEach(attempt -> attempts.remove(attempt.message.receiver(), attempt));
+    }
+    return commit;
+  }
+
+  private static Backlog withResults(Backlog before, List<Attempt> ended) {
+    Backlog backlog = before;
+    for (Attempt attempt : ended) {
+      Attempts failed = attempt.failed;
+      backlog = failed == null
+          ? backlog.remove(attempt.message.label())
+          : backlog.update(attempt.message, message -> message.with(failed));
+    }
+    return backlog;
+  }
+
+  private static Backlog withDueReleased(Backlog backlog, long now) {
+    return backlog.updateAll(
+        backlog.heads(Attempts.RELEASED + 1).takeWhile(head -> head.nextAttempt() <= now),
+        head -> head.with(head.attempts().at(Attempts.RELEASED)));
   }
 
   /** Makes a last attempt for the messages of a terminated child. A failure drops the rest for that receiver. */
-  void drain(List<PendingMessage> last) {
-    Map<String, List<PendingMessage>> byReceiver;
+  void drain(Backlog saved) {
+    Backlog last;
     synchronized (this) {
-      byReceiver = last.stream()
-          .filter(message -> !delivered.contains(message.id()))
-          .collect(Collectors.groupingBy(PendingMessage::receiver));
+      last = withResults(saved, unrecorded);
     }
-    byReceiver.values().forEach(messages -> drain(messages, 0));
+    List<PendingMessage> queued =
+        last.all().stream().filter(PendingMessage::isQueued).toList();
+    node.dropped(child.plan().name(), last.outgoing() - queued.size());
+    queued.stream()
+        .collect(Collectors.groupingBy(PendingMessage::receiver))
+        .values()
+        .forEach(messages -> drain(messages, 0));
   }
 
   private void drain(List<PendingMessage> messages, int next) {
     var unused = node.transport().deliver(messages.get(next)).whenComplete((nothing, failure) -> {
       if (failure != null) {
-        node.droppedMessages().add(child.plan().name(), (long) messages.size() - next);
+        node.dropped(child.plan().name(), messages.size() - next);
       } else if (next + 1 < messages.size()) {
         drain(messages, next + 1);
       }

@@ -3,7 +3,11 @@ package io.supervised.engine.child;
 import io.supervised.engine.bean.ForwardingInstance;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.commit.HeldReply;
+import io.supervised.engine.commit.StateKeeper;
+import io.supervised.engine.ledger.Attempts;
+import io.supervised.engine.ledger.DeliveryLog;
 import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.ledger.Receivers;
 import io.supervised.engine.ledger.StoredValues;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -13,11 +17,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mailbox task that fires the earliest reminder if it is due. The commit of the handler removes or advances the reminder.
+ * Mailbox task that passes the earliest reminder or undeliverable message to its method, if it is due. The commit of that method removes
+ * the entry, or advances a periodic reminder.
  *
- * @param done gets whether a reminder was fired, successfully or not
+ * @param done gets whether a method has run, successfully or not
  */
 record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) implements Delivery {
+
   @Override
   public void refuse(Refusal reason) {
     done.accept(false);
@@ -30,11 +36,8 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
 
   @Override
   public void perform(Instance instance) {
-    Optional<PendingMessage> due = child
-        .ledger()
-        .current()
-        .nextReminder()
-        .filter(reminder -> reminder.attempts().next() <= child.now().toEpochMilli());
+    Optional<PendingMessage> due =
+        child.ledger().current().nextLocal().filter(entry -> entry.nextAttempt() <= now());
     if (due.isEmpty() || host.isStoreRefusing()) {
       done.accept(false);
     } else {
@@ -42,44 +45,72 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
     }
   }
 
-  private void fire(PendingMessage reminder) {
+  private void fire(PendingMessage entry) {
     try {
-      StoredValues values = child.ledger().values();
-      Object message = values.readMessage(reminder.payload());
-      child.committing().awaitOutput();
-      Object result = child
-          .calls()
-          .watched(new Consuming(child, reminder))
-          .invoke(values.receivers().find(message), new Object[] {message});
+      Object result = invoke(entry);
       if (result instanceof HeldReply committed) {
         var unused =
             committed.whenComplete((value, unconfirmed) -> done.accept(unconfirmed == null));
       } else if (result instanceof CompletionStage<?> stage) { // completes within the turn
-        var unused = stage.whenComplete((value, failure) -> ended(reminder, failure));
+        var unused = stage.whenComplete((value, failure) -> ended(entry, failure));
       } else {
         done.accept(true);
       }
     } catch (InvocationTargetException thrown) {
-      ended(reminder, thrown.getTargetException());
+      ended(entry, thrown.getTargetException());
     } catch (IllegalAccessException | RuntimeException | Error failed) {
-      ended(reminder, failed);
+      ended(entry, failed);
     }
   }
 
-  private void ended(PendingMessage reminder, @Nullable Throwable failure) {
+  private @Nullable Object invoke(PendingMessage entry)
+      throws IllegalAccessException, InvocationTargetException {
+    ChildLedger ledger = child.ledger();
+    StoredValues values = ledger.values();
+    Receivers methods = entry.isUndeliverable()
+        ? host.deliveries().undeliverableMethods(child.bean().type())
+        : values.receivers();
+    Object message = values.readMessage(entry.payload(), methods);
+    child.committing().awaitOutput();
+    Instance instance = child.calls().watched(new Consuming(child, entry));
+    if (!entry.isUndeliverable()) {
+      return instance.invoke(methods.find(message), new Object[] {message});
+    }
+    boolean wasTerminating = child.isTerminating();
+    try {
+      Object result = instance.invoke(
+          methods.find(message), new Object[] {message, ledger.failures().causeOf(entry)});
+      ledger.failures().handled(entry);
+      return result;
+    } finally {
+      if (wasTerminating && !child.isTerminating()) {
+        DeliveryLog.LOG.terminationCancelled(child.plan().name());
+        child.committing().reload(); // restarts its work loop and timers
+      }
+    }
+  }
+
+  private void ended(PendingMessage entry, @Nullable Throwable failure) {
     if (failure == null || host.deliveries().isUnconfirmed(failure)) {
       done.accept(failure == null);
       return;
     }
-    PendingMessage retry = child.ledger().afterFailure(reminder, failure);
+    Attempts next = child.ledger().failures().of(entry, failure);
+    long now = now();
     var unused = child
         .requireKeeper()
-        .amend(ledger -> ledger.replace(reminder.id(), retry))
+        .amend(ledger ->
+            ledger.with(backlog -> backlog.update(entry, present -> present.failed(next, now))))
         .thenAccept(outcome -> done.accept(outcome.isSafe()));
   }
 
-  /** If the handler has cancelled or replaced the reminder, the id is gone and the receipt changes nothing. */
-  private record Consuming(LiveChild child, PendingMessage reminder) implements ForwardingInstance {
+  private long now() {
+    return child.now().toEpochMilli();
+  }
+
+  /** If the method has cancelled or replaced the reminder, the id is gone and the receipt changes nothing. */
+  private record Consuming(LiveChild child, PendingMessage entry) implements ForwardingInstance {
+
     @Override
     public Instance instance() {
       return child.committing();
@@ -88,10 +119,20 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
-      return child.committing().commit(method, arguments, (result, thrown) -> {
+      StateKeeper keeper = child.requireKeeper();
+      int requests = child.ledger().terminationRequests();
+      return child.committing().commitEvenIfTerminating(method, arguments, (result, thrown) -> {
+        // What an @Undeliverable method returns to a terminating child must not be deleted with it.
+        if (child.isTerminating()
+            && child.ledger().terminationRequests() == requests
+            && keeper.hasChangedState()) {
+          keeper.ledger().change(ledger -> ledger.withTermination(false));
+        }
         PendingMessage next =
-            reminder.nextOccurrence(child.ledger().nextId(), child.now().toEpochMilli());
-        child.requireKeeper().ledger().change(ledger -> ledger.replace(reminder.id(), next));
+            entry.nextOccurrence(child.ledger().nextId(), child.now().toEpochMilli());
+        keeper
+            .ledger()
+            .change(ledger -> ledger.with(backlog -> backlog.update(entry, any -> next)));
       });
     }
   }

@@ -33,6 +33,9 @@ record TimedRun(LiveChild child, ChildHost host) {
   }
 
   void of(Work work, Instance instance) {
+    if (child.isTerminating()) {
+      return;
+    }
     CallChains.Link before = host.chains().enter(List.of(), child.plan().name());
     try {
       work.on(instance);

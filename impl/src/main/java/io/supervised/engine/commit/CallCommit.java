@@ -160,6 +160,7 @@ public final class CallCommit {
     changes.apply(result, thrown);
     if (changes.isDurable()) {
       child.requireKeeper().replication().writeAndAwait();
+      child.terminateIfFinished();
     }
   }
 
@@ -170,8 +171,12 @@ public final class CallCommit {
     }
     StateKeeper keeper = child.requireKeeper();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
-    if (write.isDone() || mode.concurrent() || !child.mayHoldReply()) {
+    if (write.isDone()
+        || mode.concurrent()
+        || !child.mayHoldReply()
+        || keeper.ledger().get().isFinished()) {
       keeper.replication().await(write);
+      child.terminateIfFinished();
       return result;
     }
     return HeldReply.of(

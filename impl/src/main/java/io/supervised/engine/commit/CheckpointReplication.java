@@ -1,5 +1,6 @@
 package io.supervised.engine.commit;
 
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
@@ -13,6 +14,7 @@ public final class CheckpointReplication {
   private final CommitContext child;
   private final StateWriter writer;
   private final Supplier<Snapshot> checkpoints;
+  private final WorkingLedger ledgers;
 
   /** The state as restored; null once another one was written. */
   private @Nullable Snapshot restored;
@@ -22,7 +24,12 @@ public final class CheckpointReplication {
   private boolean timedOut;
   private boolean closed;
 
-  CheckpointReplication(CommitContext child, StateWriter writer, Supplier<Snapshot> checkpoints) {
+  CheckpointReplication(
+      CommitContext child,
+      StateWriter writer,
+      Supplier<Snapshot> checkpoints,
+      WorkingLedger ledgers) {
+    this.ledgers = ledgers;
     this.child = child;
     this.writer = writer;
     this.checkpoints = checkpoints;
@@ -58,11 +65,12 @@ public final class CheckpointReplication {
     if (!checkpoint.hasSameContent(restored)) {
       restored = null;
     }
+    Ledger ledger = ledgers.read(checkpoint);
     CompletableFuture<WriteOutcome> next = writer
         .write(checkpoint, restored == null)
         .toCompletableFuture()
         .thenApply(outcome -> {
-          child.written(checkpoint, outcome);
+          child.written(ledger, outcome);
           return outcome;
         });
     written = checkpoint;

@@ -1,7 +1,7 @@
 package io.supervised.engine.commit;
 
 import io.supervised.engine.format.FormatGate;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.state.Subject;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.concurrent.Executor;
@@ -20,8 +20,11 @@ public interface CommitContext {
   /** Creates the keeper of such a child. May block and throw. */
   StateKeeper requireKeeper();
 
-  /** A write of a checkpoint has ended. Must not block. */
-  void written(Snapshot checkpoint, WriteOutcome outcome);
+  /** The write of a checkpoint with this ledger has ended. Must not block. */
+  void written(Ledger ledger, WriteOutcome outcome);
+
+  /** Terminates the child if its replicated ledger says so, and blocks until all members know. */
+  void terminateIfFinished();
 
   /** Whether other code may change the state while a call has the turn. */
   boolean hasConcurrentWriters();

@@ -38,7 +38,7 @@ public final class StateKeeper {
   private final CheckpointReplication replication;
 
   private final SnapshotLock snapshots = new SnapshotLock();
-  private final WorkingLedger ledger = new WorkingLedger();
+  private final WorkingLedger ledger;
   private volatile boolean loaded;
 
   /** Null unless the restored state has left something to remember. */
@@ -56,6 +56,7 @@ public final class StateKeeper {
   /** Whether the instance can no longer be trusted, so that the checkpoint is final. */
   private volatile boolean frozen;
 
+  private volatile @Nullable Thread inRollbackCallbacks;
   private volatile @Nullable SnapshotFailure failure;
   private boolean failureLogged;
 
@@ -66,7 +67,8 @@ public final class StateKeeper {
     this.child = child;
     this.rules = rules;
     this.codec = codec;
-    this.replication = new CheckpointReplication(child, writer, () -> checkpoint);
+    this.ledger = new WorkingLedger(writer);
+    this.replication = new CheckpointReplication(child, writer, () -> checkpoint, ledger);
   }
 
   public CheckpointReplication replication() {
@@ -158,7 +160,7 @@ public final class StateKeeper {
         Snapshot state = rules.isStateless()
             ? checkpoint
             : instanceState().take(requireNonNull(subject), with, !pending.isEmpty());
-        return pending.replaceIn(state).begunIn(checkpoint.begun());
+        return ledger.write(pending, state).begunIn(checkpoint.begun());
       } catch (RuntimeException failed) {
         if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
           throw failed;
@@ -288,14 +290,31 @@ public final class StateKeeper {
       try {
         Subject running = requireNonNull(subject);
         if (instanceState().overwrite(child.childName(), running, Ledger.strip(savepoint), codec)) {
+          inRollbackCallbacks = Thread.currentThread();
           StateRules.invoke(running, rules.callbacks().afterRollback());
           return true;
         }
       } catch (Exception | Error failed) {
         CommitLog.LOG.debugf(
             failed, "child '%s' needs a new instance for a rollback", child.childName());
+      } finally {
+        inRollbackCallbacks = null;
       }
       return false;
+    }
+  }
+
+  /** Whether this thread runs the callbacks that follow a rollback. */
+  public boolean isInRollbackCallbacks() {
+    return inRollbackCallbacks == Thread.currentThread();
+  }
+
+  /** Whether the bean's state, without the ledger, differs from the checkpoint or cannot be saved. */
+  public boolean hasChangedState() {
+    try {
+      return !Ledger.strip(snapshot()).hasSameContent(Ledger.strip(checkpoint));
+    } catch (Exception | Error unsaved) {
+      return true;
     }
   }
 
@@ -316,8 +335,7 @@ public final class StateKeeper {
   public CompletableFuture<WriteOutcome> amend(UnaryOperator<Ledger> change) {
     synchronized (snapshots) {
       synchronized (this) {
-        ledger.amend(change);
-        checkpoint = change.apply(Ledger.of(checkpoint)).replaceIn(checkpoint);
+        checkpoint = ledger.amend(change, checkpoint);
       }
     }
     return replication.write();

@@ -155,6 +155,11 @@ public final class HeldChild {
     return row(child).flatMap(row -> row.read(replicated)).or(() -> replicated);
   }
 
+  /** A page that the child's record refers to; no bytes if there is none. */
+  public byte[] readPage(String page) {
+    return new StoredPages(host, segment.number, name).read(page);
+  }
+
   /** Keeps a previous owner from committing a transactional state. The child must have no activation here. */
   public void fence(ChildEntry child) {
     row(child)

@@ -237,11 +237,13 @@ final class HostedSegment extends HostContext {
 
   @Override
   public void rests(String child) {
+    states.rests(child);
     host.children().rests(child);
   }
 
   @Override
   public void restartAfter(String child, Token token, Duration pause) {
+    states.rests(child);
     host.threads().after(pause.toMillis(), () -> supervisor.restartDue(child, token));
   }
 
@@ -275,7 +277,12 @@ final class HostedSegment extends HostContext {
 
   @Override
   public void forgetState(String child, StoredSpec spec, Version version) {
-    states.forget(child, spec, version);
+    ChildEntry entry = supervisor.known(child);
+    if (entry != null && entry.desired() instanceof DesiredState.Ended) {
+      states.forgetTerminated(child, spec, version);
+    } else {
+      states.forgetMoved(child, spec, version);
+    }
   }
 
   @Override

@@ -37,8 +37,9 @@ final class ReplicatingStateWriter implements StateWriter {
     Optional<ChildEntry> saved = states.read(activation.child());
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
     restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
-    Snapshot record = saved.map(entry -> entry.stateOf(activation.life())).orElse(Snapshot.NONE);
-    states.seen(activation, record);
+    Snapshot record =
+        saved.map(entry -> states.recordFor(activation.life(), entry)).orElse(Snapshot.NONE);
+    states.seen(activation.child(), record);
     return record;
   }
 
@@ -48,7 +49,7 @@ final class ReplicatingStateWriter implements StateWriter {
       discardNewerState();
       restoredVersion = null;
     }
-    states.seen(activation, state);
+    states.seen(activation.child(), state);
     Version unchangedSince = restoredVersion;
     return host.askDirectly(
         segment,

@@ -15,7 +15,9 @@ record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates s
   @Override
   public Snapshot open() {
     Version version = reserve(Snapshot.NONE).written();
-    return row.claim(version, states.read(row.child())).stateOf(life);
+    Snapshot record = states.recordFor(life, row.claim(version, states.read(row.child())));
+    states.seen(row.child(), record);
+    return record;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.supervised.engine.hosting;
 import io.supervised.engine.child.ChildReports;
 import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentSupervisor;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
@@ -19,6 +20,15 @@ record SegmentReports(SegmentHost host) implements ChildReports {
   @Override
   public void ended(LiveChild child, Ending ending) {
     tell(child, segment -> segment.ended(child.plan().name(), child.token(), ending));
+  }
+
+  @Override
+  public CompletionStage<Boolean> terminate(LiveChild child) {
+    return host.ask(
+        child.plan().segment(),
+        false,
+        segment ->
+            new SegmentPassivation(segment).terminateItself(child.plan().name(), child.token()));
   }
 
   private void tell(LiveChild child, Consumer<SegmentSupervisor> news) {

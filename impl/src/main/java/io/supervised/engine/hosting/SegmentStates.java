@@ -3,6 +3,8 @@ package io.supervised.engine.hosting;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.ledger.DeliveryLog;
+import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -10,27 +12,33 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateWriter;
 import io.supervised.engine.state.WriteOutcome;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Where the children of a segment leave their states, and find them again. For the thread of the segments, except for reads. */
 final class SegmentStates implements PendingStateWrites.Desk {
 
   private static final long WRITE_AGAIN_MILLIS = 20;
 
+  /** Owns what remains of a terminated child, so that no child takes it for its state. */
+  private static final UUID NO_LIFE = new UUID(0, 1);
+
   private final int segment;
   private final SegmentHost host;
   private final PendingStateWrites kept = new PendingStateWrites(this);
 
-  /** The children that have a record although their bean has no state. */
-  private final Set<String> statelessWithRecord = ConcurrentHashMap.newKeySet();
+  /** The last record that each running activation has read or written. */
+  private final Map<String, Snapshot> running = new ConcurrentHashMap<>();
 
   SegmentStates(int segment, SegmentHost host) {
     this.segment = segment;
@@ -84,10 +92,13 @@ final class SegmentStates implements PendingStateWrites.Desk {
   }
 
   /** Notes that an activation has read or written a record; for any thread. */
-  void seen(StartRequest activation, Snapshot record) {
-    if (!record.isNone() && isStateless(activation.spec())) {
-      statelessWithRecord.add(activation.child());
-    }
+  void seen(String child, Snapshot record) {
+    running.put(child, record);
+  }
+
+  /** The child has no activation here, for now. */
+  void rests(String child) {
+    running.remove(child);
   }
 
   private boolean isStateless(StoredSpec spec) {
@@ -95,17 +106,71 @@ final class SegmentStates implements PendingStateWrites.Desk {
     return bean != null && bean.state().isEmpty();
   }
 
-  /** Deletes the record of a child that was terminated or has moved. */
-  void forget(String child, StoredSpec spec, Version version) {
-    if (statelessWithRecord.remove(child) || !isStateless(spec)) {
-      DesiredState nothing = new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED);
-      var unused = kept.write(child, new ChildEntry(nothing, version, version, null))
-          .thenAccept(outcome -> {
-            if (outcome.isSafe()) {
-              new StoredPages(host, segment, child).removeBefore(version);
-            }
-          });
+  /** Deletes the record of a child that has arrived in another segment. */
+  void forgetMoved(String child, StoredSpec spec, Version version) {
+    if (isStateless(spec)) {
+      withRecord(child, record -> delete(child, spec, version, record, Ledger.EMPTY));
+    } else {
+      delete(child, spec, version, Snapshot.NONE, Ledger.EMPTY);
     }
+  }
+
+  /** Deletes the record of a terminated child, and reports its outbox unless a running activation drains that. */
+  void forgetTerminated(String child, StoredSpec spec, Version version) {
+    Snapshot known = running.get(child);
+    if (known != null) {
+      delete(child, spec, version, known, remainderOf(known));
+      return;
+    }
+    withRecord(child, record -> {
+      host.children().deliveries().dropped(child, PendingWork.of(record).messages());
+      delete(child, spec, version, record, remainderOf(record));
+    });
+  }
+
+  private Ledger remainderOf(Snapshot record) {
+    return host.children().rollout().allows(Ledger.LEVEL)
+        ? Ledger.remainderOf(record)
+        : Ledger.EMPTY;
+  }
+
+  private void withRecord(String child, Consumer<Snapshot> action) {
+    host.threads()
+        .read(
+            () -> read(child)
+                .map(entry -> entry.stateOf(entry.desired().life()))
+                .orElse(Snapshot.NONE),
+            record -> host.threads().execute(() -> action.accept(record)),
+            failed -> {
+              DeliveryLog.LOG.outboxUnknown(child, failed);
+              host.threads().execute(() -> action.accept(Snapshot.NONE));
+            });
+  }
+
+  private void delete(
+      String child, StoredSpec spec, Version version, Snapshot record, Ledger remainder) {
+    boolean startedAgain = kept.inFlight(child)
+        .filter(entry -> entry.written().compareTo(version) > 0)
+        .isPresent();
+    if (startedAgain || (record.isNone() && isStateless(spec))) {
+      return;
+    }
+    DesiredState left = remainder.isEmpty()
+        ? new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED)
+        : new DesiredState.Kept(NO_LIFE, remainder.replaceIn(Snapshot.DROPPED));
+    var unused = kept.write(child, new ChildEntry(left, version, version, null))
+        .thenAccept(outcome -> {
+          if (outcome.isSafe()) {
+            new StoredPages(host, segment, child).removeBefore(version);
+          }
+        });
+  }
+
+  /** The record that an activation starts with. A new child inherits the receipts that its predecessor has left. */
+  Snapshot recordFor(UUID life, ChildEntry stored) {
+    Snapshot own = stored.stateOf(life);
+    UUID writer = stored.desired().life();
+    return writer.equals(life) ? own : remainderOf(stored.stateOf(writer)).replaceIn(own);
   }
 
   void superseded(String child, Version version, ChildEntry by) {

@@ -1,5 +1,6 @@
 package io.supervised.engine.hosting;
 
+import io.supervised.engine.ledger.BacklogPage;
 import io.supervised.engine.ledger.ReceiptKind;
 import io.supervised.engine.ledger.ReceiptPage;
 import io.supervised.engine.registry.DesiredState;
@@ -11,7 +12,7 @@ import io.supervised.engine.segment.SegmentLog;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The entries with the older receipts of one child in one segment. Reads block. */
+/** The entries with the older receipts and the backlog page of one child in one segment. Reads block. */
 record StoredPages(SegmentHost host, int segment, String child) {
   String name(String page) {
     return RegistryLookup.pageName(segment, child, page);
@@ -31,8 +32,12 @@ record StoredPages(SegmentHost host, int segment, String child) {
     host.threads()
         .read(
             () -> {
-              List<String> keys =
-                  Stream.of(ReceiptKind.values()).flatMap(this::keys).toList();
+              List<String> keys = Stream.concat(
+                      Stream.of(ReceiptKind.values())
+                          .flatMap(
+                              kind -> keys(Stream.iterate(0, slot -> slot + 1).map(kind::page))),
+                      keys(BacklogPage.SLOTS.stream()))
+                  .toList();
               host.registry().forget(keys, new TombstoneHorizon(version));
               return keys;
             },
@@ -40,9 +45,9 @@ record StoredPages(SegmentHost host, int segment, String child) {
             failed -> SegmentLog.LOG.debugf(failed, "receipts of '%s' not removed", child));
   }
 
-  private Stream<String> keys(ReceiptKind kind) {
-    return Stream.iterate(0, slot -> slot + 1)
-        .map(slot -> RegistryKey.stateOf(host.reader().key(segment, name(kind.page(slot)))))
+  private Stream<String> keys(Stream<String> pages) {
+    return pages
+        .map(page -> RegistryKey.stateOf(host.reader().key(segment, name(page))))
         .takeWhile(key -> host.registry().stateFrame(key) != null);
   }
 }

@@ -1,5 +1,6 @@
 package io.supervised.engine.ledger;
 
+import io.supervised.ChildFailedException;
 import io.supervised.DeliveryPolicy;
 import io.supervised.NotExecutedException;
 import io.supervised.OutboxFullException;
@@ -8,6 +9,7 @@ import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
+import io.supervised.SupervisedException;
 import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.text.Durations;
 import java.time.Duration;
@@ -86,12 +88,25 @@ public record DeliveryRules(
             .anyMatch(type -> type.isInstance(failure));
   }
 
+  /**
+   * Whether the receiver's handler has thrown a failure. The receiver runs it only after finding no receipt, so no earlier attempt was
+   * applied either. A failure of the engine proves nothing, even if the handler has only passed it on.
+   */
+  public static boolean isRejection(Throwable failure) {
+    return failure instanceof ChildFailedException
+        || !(failure instanceof SupervisedException
+            || String.valueOf(failure.getMessage()).startsWith("SUPV"));
+  }
+
   /** Counts a failure, and schedules the next attempt or parks the delivery. */
   public Attempts afterFailure(Attempts before, String cause, boolean mayPark, long now) {
     int failures = before.failures() + 1;
     long delay = Math.max(
         backoff, Math.min(maxBackoff, backoff << Math.min(before.failures(), MAX_DOUBLINGS)));
     return new Attempts(
-        failures, mayPark && failures >= maxAttempts ? PendingWork.NEVER : now + delay, cause);
+        failures,
+        mayPark && failures >= maxAttempts ? PendingWork.NEVER : now + delay,
+        cause,
+        before.status());
   }
 }

@@ -4,30 +4,78 @@ import io.supervised.Reminder;
 import io.supervised.engine.state.LedgerSection;
 import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.UnreadableStateException;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The reminders, outgoing messages and receipts of one child. Immutable.
  *
- * @param messages reminders and outgoing messages, in the order of their creation
  * @param keys the outcomes of keyed calls
  * @param senders the last sequence number that the child has applied of each stream
+ * @param terminating whether the child has terminated itself, which takes effect once its outbox is empty
  */
-public record Ledger(List<PendingMessage> messages, ReceiptLog keys, ReceiptLog senders) {
-  public static final Ledger EMPTY = new Ledger(List.of(), ReceiptLog.EMPTY, ReceiptLog.EMPTY);
+public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boolean terminating) {
 
-  /** Throws {@link io.supervised.engine.state.UnreadableStateException} if the section is damaged or has a later format. */
+  /** The format level of {@link #terminating}, {@link BacklogPage} and {@link Attempts.Status}. */
+  public static final int LEVEL = 3;
+
+  public static final Ledger EMPTY =
+      new Ledger(Backlog.EMPTY, ReceiptLog.EMPTY, ReceiptLog.EMPTY, false);
+
+  /** Reads a record that needs no page, such as one of a backup. */
   public static Ledger of(Snapshot record) {
+    return of(record, slot -> new byte[0], null);
+  }
+
+  /**
+   * Throws {@link UnreadableStateException} if the section is damaged, has a later format or lacks its page.
+   *
+   * @param pages returns the bytes of a page by its name, or none
+   * @param known a page that need not be read again
+   */
+  public static Ledger of(
+      Snapshot record, Function<String, byte[]> pages, @Nullable BacklogPage known) {
     byte[] section = LedgerSection.of(record);
-    return section == null ? EMPTY : LedgerCodec.read(section);
+    return section == null
+        ? EMPTY
+        : LedgerCodec.read(
+            section,
+            id -> known != null && known.id() == id
+                ? known
+                : LedgerCodec.readPage(id, pages.apply(BacklogPage.slotOf(id))));
+  }
+
+  /**
+   * What outlives the record of a terminated child: its latest receipts of messages. A sender that has missed an acknowledgement sends
+   * again, and the next child of that name must not apply the message a second time.
+   */
+  public static Ledger remainderOf(Snapshot record) {
+    ReceiptLog log = withoutPage(record).senders;
+    long forgotten = Math.max(log.forgottenUntil(), log.chain().newest());
+    return EMPTY.with(
+        ReceiptKind.SENDER, new ReceiptLog(ReceiptLog.Chain.NONE, forgotten, log.tail()));
+  }
+
+  /** What the record alone holds. Empty if it is damaged, which its activation reports. */
+  private static Ledger withoutPage(Snapshot record) {
+    byte[] section = LedgerSection.of(record);
+    try {
+      return section == null
+          ? EMPTY
+          : LedgerCodec.read(section, id -> new BacklogPage(id, Backlog.EMPTY));
+    } catch (UnreadableStateException damaged) {
+      return EMPTY;
+    }
+  }
+
+  /** Whether a record is incomplete without its {@link BacklogPage}. */
+  public static boolean refersToPage(Snapshot record) {
+    return withoutPage(record).backlog.page() != null;
   }
 
   /** The bean's state alone. */
@@ -40,7 +88,7 @@ public record Ledger(List<PendingMessage> messages, ReceiptLog keys, ReceiptLog 
   }
 
   public boolean isEmpty() {
-    return messages.isEmpty() && keys.isEmpty() && senders.isEmpty();
+    return backlog.size() == 0 && keys.isEmpty() && senders.isEmpty() && !terminating;
   }
 
   public ReceiptLog log(ReceiptKind kind) {
@@ -49,92 +97,59 @@ public record Ledger(List<PendingMessage> messages, ReceiptLog keys, ReceiptLog 
 
   public Ledger with(ReceiptKind kind, ReceiptLog log) {
     return kind == ReceiptKind.KEY
-        ? new Ledger(messages, log, senders)
-        : new Ledger(messages, keys, log);
+        ? new Ledger(backlog, log, senders, terminating)
+        : new Ledger(backlog, keys, log, terminating);
   }
 
-  public Ledger add(PendingMessage message) {
-    return with(Stream.concat(messages.stream(), Stream.of(message)));
+  public Ledger with(UnaryOperator<Backlog> change) {
+    return new Ledger(change.apply(backlog), keys, senders, terminating);
   }
 
-  public Ledger remove(Predicate<PendingMessage> which) {
-    return with(messages.stream().filter(which.negate()));
+  public Ledger withTermination(boolean requested) {
+    return new Ledger(backlog, keys, senders, requested);
   }
 
-  public Ledger map(UnaryOperator<PendingMessage> change) {
-    return with(messages.stream().map(change));
+  /** Whether the child's own termination can take effect. */
+  public boolean isFinished() {
+    return terminating && backlog.outgoing() == 0;
   }
 
-  /** Replaces a message if it is still present; null removes it. */
-  public Ledger replace(MessageId id, @Nullable PendingMessage next) {
-    return with(
-        messages.stream().flatMap(each -> Stream.ofNullable(each.id().equals(id) ? next : each)));
+  /** Whether the latest receipts show that the child has applied a message. */
+  public boolean hasRecentlyApplied(MessageId id) {
+    return Receipt.find(senders.receipts(), id.stream())
+        .filter(last -> last.check() >= id.sequence())
+        .isPresent();
   }
 
-  private Ledger with(Stream<PendingMessage> next) {
-    return new Ledger(next.toList(), keys, senders);
+  /** The reminders and outgoing messages, in the order of their creation. */
+  public List<PendingMessage> messages() {
+    return backlog.all();
   }
 
-  public Optional<PendingMessage> find(String label) {
-    return messages.stream().filter(each -> each.label().equals(label)).findFirst();
-  }
-
-  public boolean has(String label) {
-    return find(label).isPresent();
-  }
-
-  /** Resets the attempts of a delivery. A reminder still does not fire before it is due. */
-  public Ledger retry(String label, long now) {
-    return find(label).map(found -> replace(found.id(), found.retried(now))).orElse(this);
-  }
-
-  public Ledger discard(String label) {
-    return remove(each -> each.label().equals(label));
+  public List<PendingMessage> outbox() {
+    return messages().stream().filter(each -> !each.isReminder()).toList();
   }
 
   public List<PendingDelivery> pending() {
-    return messages.stream().map(PendingMessage::describe).toList();
+    return messages().stream().map(PendingMessage::describe).toList();
   }
 
   public List<Reminder> reminders() {
-    return messages.stream()
+    return messages().stream()
         .flatMap(each -> each.asReminder().stream())
         .sorted(Comparator.comparing(Reminder::due))
         .toList();
   }
 
-  /** The reminder with the earliest next attempt. */
-  public Optional<PendingMessage> nextReminder() {
-    return messages.stream()
-        .filter(PendingMessage::isReminder)
-        .min(Comparator.comparingLong(each -> each.attempts().next()));
-  }
-
-  public List<PendingMessage> outbox() {
-    return messages.stream().filter(each -> !each.isReminder()).toList();
-  }
-
-  /** The approximate stored size of the reminders and messages. */
-  public long messageBytes() {
-    return messages.stream().mapToLong(LedgerCodec::estimateSize).sum();
+  /** The earliest reminder or undeliverable message. A terminating child fires no reminder. */
+  public Optional<PendingMessage> nextLocal() {
+    return backlog.nextLocal(!terminating);
   }
 
   public PendingWork work() {
-    if (messages.isEmpty()) {
-      return PendingWork.NONE;
+    if (isFinished()) {
+      return new PendingWork(0, 0, 0);
     }
-    long due = PendingWork.NEVER;
-    int parked = 0;
-    int outgoing = 0;
-    Set<String> receivers = new HashSet<>();
-    for (PendingMessage each : messages) {
-      if (each.isReminder()
-          || receivers.add(each.receiver())) { // later messages wait for the first
-        due = Math.min(due, each.attempts().next());
-      }
-      parked += each.attempts().isParked() ? 1 : 0;
-      outgoing += each.isReminder() ? 0 : 1;
-    }
-    return new PendingWork(due, parked, outgoing);
+    return backlog.size() == 0 ? PendingWork.NONE : backlog.work(!terminating);
   }
 }

@@ -53,9 +53,9 @@ public interface LedgerLog extends BasicLogger {
   @Message(
       id = 3503,
       value =
-          "The outbox of child '%s' is full (%d messages). Retry later, resolve its parked messages, "
+          "The outbox of child '%s' is full for receiver '%s' (%d messages). Retry later, resolve its parked messages, "
               + "or raise @DeliveryPolicy(outboxCapacity)")
-  OutboxFullException outboxFull(String child, int capacity);
+  OutboxFullException outboxFull(String child, String receiver, int messages);
 
   @Message(
       id = 3504,

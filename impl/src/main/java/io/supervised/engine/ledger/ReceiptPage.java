@@ -70,7 +70,7 @@ public record ReceiptPage(int slot, byte[] bytes) {
   public static Snapshot inline(Snapshot record, Function<String, byte[]> reader) {
     Ledger ledger;
     try {
-      ledger = Ledger.of(record);
+      ledger = Ledger.of(record, reader, null).with(backlog -> backlog.basedOn(null));
     } catch (UnreadableStateException reportedByActivation) {
       return record;
     }

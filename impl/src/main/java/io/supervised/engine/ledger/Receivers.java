@@ -1,9 +1,14 @@
 package io.supervised.engine.ledger;
 
+import io.supervised.Undeliverable;
+import io.supervised.engine.stub.Declarations;
+import io.supervised.engine.stub.MethodTable;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +26,26 @@ public record Receivers(Class<?> type, List<Method> methods) {
             .filter(method -> !method.isBridge() && method.getParameterCount() == 1)
             .filter(receives)
             .toList());
+  }
+
+  /** The {@link Undeliverable} methods of a bean. */
+  public static Receivers ofUndeliverable(Class<?> bean) {
+    return new Receivers(
+        bean,
+        MethodTable.of(bean).all().values().stream()
+            .filter(method -> !method.isBridge() && method.getParameterCount() == 2)
+            .filter(method ->
+                Declarations.of(bean, method).onMethod(Undeliverable.class).isPresent())
+            .toList());
+  }
+
+  /** The message types that several of the methods take. */
+  public List<Class<?>> duplicates() {
+    Set<Class<?>> seen = new HashSet<>();
+    return methods.stream()
+        .<Class<?>>map(Receivers::taken)
+        .filter(each -> !seen.add(each))
+        .toList();
   }
 
   /**

@@ -53,5 +53,8 @@ public sealed interface Route {
   interface Receiver {
     /** Throws {@link IllegalArgumentException} if the child does not accept the message. */
     ToChild routeFor(Object message);
+
+    /** The type by which the child is called. */
+    Class<?> type();
   }
 }

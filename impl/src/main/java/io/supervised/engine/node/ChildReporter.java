@@ -57,6 +57,11 @@ final class ChildReporter implements ChildReports, SegmentEvents {
   }
 
   @Override
+  public CompletionStage<Boolean> terminate(LiveChild child) {
+    return node.segments.reports().terminate(child);
+  }
+
+  @Override
   public void ended(LiveChild child, Ending ending) {
     node.host.forget(child);
     node.opening.isThrough(child);

@@ -212,6 +212,10 @@ final class NodeWiring {
         plan.codec(supervision.maxState()),
         full -> scope(full).local(full),
         threads.endings());
+    host.deliveries().lookUpIn(new ReceiverDirectory(this, full -> scope(full).local(full)));
+    StrandedMessages stranded = new StrandedMessages(this);
+    host.deliveries().includeStranded(stranded::problem);
+    watchTimer.every(StrandedMessages.INTERVAL, stranded::check);
     this.heap = new HeapWiring(this);
     this.beans = new BeanComparison(configuration.cluster().name());
     this.past = configuration.admin().isOpen()
@@ -252,6 +256,7 @@ final class NodeWiring {
         placement,
         new MoveRules(loop::state, names, directory, configuration.placement()),
         child -> current.is(child) || calls.router().isAwaitedBy(child),
+        child -> current.is(child) && current.get().orElseThrow().terminateWithCommit(),
         threads.callbacks(),
         configuration.cluster().segments(),
         configuration.calls().maxBytes(),

@@ -185,6 +185,9 @@ public record ChildOperations(
 
   /** Stops a child for good; false if there is none. */
   public boolean terminate(String child) {
+    if (context.terminatesItself().test(child)) {
+      return true;
+    }
     Ask order = (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
     return ask(whatEnds(child), child, order).kind() == Kind.DONE;
   }

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * @param membership knows which nodes there are
  * @param moves which children may be moved where
  * @param within whether the code that runs on this thread is a child's, or one for which that child waits
+ * @param terminatesItself enters the termination in the child's commit, if its own code runs on this thread; false otherwise
  * @param callbacks runs what users do at the ends of operations
  * @param hashed how many segments have their names by the hash
  * @param maxBytes how large one call may be
@@ -28,6 +29,7 @@ public record OperationContext(
     PlacementFeed placement,
     MoveRules moves,
     Predicate<String> within,
+    Predicate<String> terminatesItself,
     Executor callbacks,
     int hashed,
     int maxBytes,

@@ -22,7 +22,8 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
     return node.host()
         .find(child.name())
         .map(live -> new DeliveryOperations(live).list())
-        .orElseGet(() -> Ledger.of(child.storedState()).pending());
+        .orElseGet(
+            () -> Ledger.of(child.storedState(), child.held()::readPage, null).pending());
   }
 
   Optional<Boolean> retry(String id) {

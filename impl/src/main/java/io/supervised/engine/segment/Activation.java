@@ -11,6 +11,7 @@ import io.supervised.engine.child.Exit;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
+import io.supervised.engine.state.LedgerSection;
 import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.WriteOutcome;
@@ -212,6 +213,9 @@ final class Activation {
       return withDueTime(context.writeState(name, stateEntry(state, unchangedSince)));
     }
     boolean endedHere = grant.made(decision.entry().decided().grant());
+    if (endedHere && LedgerSection.of(state) != null) {
+      decision.forgetState(); // again, for the receipt of a message that was running
+    }
     return endedHere
         ? decision
             .allKnow()

@@ -109,9 +109,6 @@ public interface SegmentContext {
   /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */
   default void expireLater(String child, ChildEntry passivated) {}
 
-  /** Reports that a passivated child was terminated with messages in its outbox. */
-  default void messagesDropped(String child, int count) {}
-
   /**
    * Reconstructs the identity of a {@link ChildEntry#isLegacyPassivation legacy passivation}; empty if that is impossible. Completed on the thread
    * of the segments.

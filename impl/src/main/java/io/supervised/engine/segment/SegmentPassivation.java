@@ -10,8 +10,10 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Passivates, activates and expires the children of a segment. Not thread-safe. */
 public record SegmentPassivation(SegmentSupervisor segment) {
@@ -24,15 +26,36 @@ public record SegmentPassivation(SegmentSupervisor segment) {
    * @param passivate false to terminate the child
    */
   public CompletionStage<Reply> stopUnused(String child, Token activation, boolean passivate) {
-    ChildController present = segment.controller(child);
-    if (!segment.mayDecide()
-        || present == null
-        || !present.isWanted()
-        || !present.activation().isRunning()
-        || !present.activation().lastToken().equals(activation)) {
+    ChildController present = running(child, activation);
+    if (present == null) {
       return Reply.of(Kind.UNSETTLED).now();
     }
     return passivate ? passivate(present) : terminate(child);
+  }
+
+  /** Carries out the termination that an activation has committed. Completes with whether all members know. */
+  public CompletionStage<Boolean> terminateItself(String child, Token activation) {
+    ChildController present = segment.controller(child);
+    if (running(child, activation) != null) {
+      return segment
+          .decide(child, name -> name.terminate(UUID.randomUUID(), false))
+          .thenApply(reply -> reply.kind() == Kind.DONE);
+    }
+    return present == null || present.isWanted() || !segment.mayDecide()
+        ? CompletableFuture.completedStage(false)
+        : present.promise(Reply.of(Kind.DONE), false).thenApply(reply -> reply.kind() == Kind.DONE);
+  }
+
+  private @Nullable ChildController running(String child, Token activation) {
+    ChildController present = segment.controller(child);
+    return segment.mayDecide()
+            && present != null
+            && present.isWanted()
+            && present.activation().isRunning()
+            && !present.activation().isOfAnotherLife()
+            && present.activation().lastToken().equals(activation)
+        ? present
+        : null;
   }
 
   private CompletionStage<Reply> passivate(ChildController child) {

@@ -108,7 +108,7 @@ class StoredLedgerTest {
   @Test
   void the_backoff_doubles_up_to_its_limit() {
     assertThat(Stream.iterate(
-                Attempts.startingAt(0),
+                Attempts.startingAt(0, Attempts.Status.NOT_APPLIED),
                 last -> DeliveryRules.DEFAULT.afterFailure(last, "", false, 0))
             .limit(100)
             .map(Attempts::next))

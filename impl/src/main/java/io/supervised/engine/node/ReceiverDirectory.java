@@ -1,0 +1,48 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.state.Snapshot;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Tells the senders of reliable messages what this node knows of their receivers.
+ *
+ * @param shown what users of its supervisor call a child
+ */
+record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> shown)
+    implements NodeDeliveries.Directory {
+
+  @Override
+  public boolean exists(String child) {
+    return parts.directory.exists(child);
+  }
+
+  @Override
+  public boolean isPossible(String child, Class<?> type) {
+    String name = shown.apply(child);
+    List<SupervisedBean> beans = parts.names.beans().stream()
+        .filter(bean -> type.isAssignableFrom(bean.type()))
+        .toList();
+    // Another node may have a bean that this one lacks, and startChild accepts any name.
+    return beans.isEmpty() || beans.stream().anyMatch(bean -> mayHave(bean, name)) || exists(child);
+  }
+
+  private static boolean mayHave(SupervisedBean bean, String name) {
+    return bean.policy()
+        .onDemand()
+        .map(demand -> demand.names().matcher(name).matches())
+        .orElse(true);
+  }
+
+  @Override
+  public Snapshot recordOf(String child) {
+    return new RegistryLookup(parts.registry, parts.names::homeOf)
+        .state(child)
+        .map(DesiredState.Kept::state)
+        .orElse(Snapshot.NONE);
+  }
+}
