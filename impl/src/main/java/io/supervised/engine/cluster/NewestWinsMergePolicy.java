@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.registry.EntryCodec;
 import java.util.List;
+import java.util.function.Consumer;
 import org.infinispan.commons.marshall.WrappedByteArray;
 import org.infinispan.conflict.EntryMergePolicy;
 import org.infinispan.container.entries.CacheEntry;
@@ -13,6 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewestWinsMergePolicy implements EntryMergePolicy<Object, Object> {
 
+  private volatile Consumer<Object> conflicts = key -> {};
+
+  /** From now on, passes the key of each conflict to this listener instead of the previous one. */
+  void onConflict(Consumer<Object> listener) {
+    conflicts = listener;
+  }
+
   @Override
   public @Nullable CacheEntry<Object, Object> merge(
       @Nullable CacheEntry<Object, Object> preferred, List<CacheEntry<Object, Object>> others) {
@@ -22,6 +30,9 @@ final class NewestWinsMergePolicy implements EntryMergePolicy<Object, Object> {
       if (frame != null && EntryCodec.isNewer(frame, frame(newest))) {
         newest = other;
       }
+    }
+    if (newest != null) {
+      conflicts.accept(newest.getKey());
     }
     return newest;
   }

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +24,8 @@ import org.infinispan.topology.ClusterTopologyManager.ClusterManagerStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On the coordinator, repeats a conflict resolution until it has succeeded within one view. Infinispan 16.1 treats one that has failed, or was
- * cancelled by a shutdown, as complete. Thread-safe.
+ * On the coordinator, repeats a conflict resolution until it has succeeded within one view and the replicas agree. Infinispan 16.1 treats one as
+ * complete that has failed, was cancelled by a shutdown, or could not write an entry. Thread-safe.
  */
 final class RetriedResolution {
 
@@ -78,6 +79,9 @@ final class RetriedResolution {
     private final Set<Address> preferred;
     private final Transport transport;
 
+    /** The keys whose replicas have differed in every complete pass; null before the first. */
+    private volatile @Nullable Set<Object> unresolved;
+
     Resolution(
         AdvancedCache<?, ?> cache,
         InternalConflictManager<?, ?> conflicts,
@@ -100,13 +104,20 @@ final class RetriedResolution {
       if (isWanted()) {
         int view = transport.getViewId();
         long begun = System.nanoTime();
+        Set<Object> differing = ConcurrentHashMap.newKeySet();
+        policy().onConflict(differing::add);
         var unused = conflicts
             .resolveConflicts(topology, preferred)
-            .whenComplete((nothing, failure) -> ended(view, begun, failure));
+            .whenComplete((nothing, failure) -> ended(view, begun, differing, failure));
       }
     }
 
-    private void ended(int view, long begun, @Nullable Throwable failure) {
+    private NewestWinsMergePolicy policy() {
+      return (NewestWinsMergePolicy)
+          cache.getCacheConfiguration().clustering().partitionHandling().mergePolicy();
+    }
+
+    private void ended(int view, long begun, Set<Object> differing, @Nullable Throwable failure) {
       if (!isWanted()) {
         return;
       }
@@ -114,11 +125,28 @@ final class RetriedResolution {
           && topologies.getStatus() == ClusterManagerStatus.COORDINATOR
           && transport.getMembers().containsAll(topology.getMembers());
       if (!undisturbed) {
-        retry();
+        schedule(RETRY_MILLIS);
       } else if (failure != null) {
         ClusterLog.LOG.mergeFailed(topology.getMembers(), failure);
         allowAtLeast(2 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-        retry();
+        schedule(RETRY_MILLIS);
+      } else {
+        compared(differing);
+      }
+    }
+
+    /**
+     * The next pass verifies the merged entries. A key that once had equal replicas can differ only by a later write, which its holder repeats
+     * until it is acknowledged. Such keys do not count, or a busy cluster would never finish.
+     */
+    private void compared(Set<Object> differing) {
+      Set<Object> before = unresolved;
+      if (before != null) {
+        differing.retainAll(before);
+      }
+      unresolved = differing;
+      if (!differing.isEmpty()) {
+        schedule(before == null ? 0 : RETRY_MILLIS);
       } else if (current.compareAndSet(this, null)) {
         done.complete(null);
       }
@@ -134,11 +162,11 @@ final class RetriedResolution {
       }
     }
 
-    private void retry() {
+    private void schedule(long delayMillis) {
       Future<?> unused = ComponentRegistry.of(cache)
           .getComponent(
               ScheduledExecutorService.class, KnownComponentNames.TIMEOUT_SCHEDULE_EXECUTOR)
-          .schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+          .schedule(this::attempt, delayMillis, TimeUnit.MILLISECONDS);
     }
   }
 }

@@ -15,13 +15,18 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.infinispan.commands.write.PutKeyValueCommand;
 import org.infinispan.commons.CacheException;
 import org.infinispan.conflict.impl.DefaultConflictManager;
 import org.infinispan.conflict.impl.InternalConflictManager;
 import org.infinispan.conflict.impl.StateReceiver;
+import org.infinispan.context.InvocationContext;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.interceptors.AsyncInterceptorChain;
+import org.infinispan.interceptors.DDAsyncInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +69,36 @@ class MergeStrategyTest {
     failComparisons();
 
     assertEachHasAllEntries();
+  }
+
+  @Test
+  void a_merge_is_repeated_if_the_write_of_one_entry_fails() {
+    AtomicBoolean failed = new AtomicBoolean();
+    for (TestGrid grid : grids) {
+      ComponentRegistry.componentOf(grid.cache(), AsyncInterceptorChain.class)
+          .addInterceptor(new FailingOnce(failed), 0);
+    }
+    failComparisons();
+
+    assertEachHasAllEntries();
+    assertThat(failed).isTrue();
+  }
+
+  private static final class FailingOnce extends DDAsyncInterceptor {
+
+    private final AtomicBoolean failed;
+
+    FailingOnce(AtomicBoolean failed) {
+      this.failed = failed;
+    }
+
+    @Override
+    public Object visitPutKeyValueCommand(InvocationContext context, PutKeyValueCommand write) {
+      if (failed.compareAndSet(false, true)) {
+        throw new CacheException("the write has timed out");
+      }
+      return invokeNext(context, write);
+    }
   }
 
   @Test
