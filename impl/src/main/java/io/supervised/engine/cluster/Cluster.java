@@ -2,6 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
 import io.supervised.engine.call.FrameChannel;
+import io.supervised.engine.cluster.jgroups.GridTransport;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
@@ -16,6 +17,7 @@ import io.supervised.engine.replica.Replicas;
 import io.supervised.engine.text.Durations;
 import io.supervised.engine.tls.Sockets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.infinispan.Cache;
@@ -34,11 +37,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This node's part of the data grid. Life: {@link #connect}, then {@link #startData} once the members have agreed to take the
- * node in, then {@link #close}. Not thread-safe, except for {@link #reached}, {@link #evict} and the queries.
+ * node in, then {@link #close}. Not thread-safe, except for the queries and the methods that return at once.
  */
 public final class Cluster {
 
   private static final int ATTEMPTS = 2;
+
+  /** The grid may need this long to replace a connection, however short the lease is. */
+  private static final Duration LEAST_LINK_SILENCE = Duration.ofSeconds(1);
 
   private final ClusterOptions options;
   private final ClassLoader loader;
@@ -233,7 +239,7 @@ public final class Cluster {
     return grid().channel().members().contains(node);
   }
 
-  /** A control connection to a node was just made: after a cut, the grids need not wait longer to be one again. */
+  /** A control connection to a node was just made: after a cut, the grids need not wait longer to be one again. Returns at once. */
   public void reached(Address life) {
     Connection open = connection;
     if (open != null) {
@@ -247,6 +253,32 @@ public final class Cluster {
     if (open != null) {
       open.grid().channel().forget(NodePorts.of(life));
     }
+  }
+
+  /**
+   * Probes the grid's links to these nodes, unless the grid is the application's. Returns at once.
+   *
+   * @param responding receives the nodes that respond, whenever they change; must not wait
+   */
+  public void probe(List<Member> nodes, Duration lease, Consumer<Set<UUID>> responding) {
+    Duration silence = Collections.max(List.of(lease.dividedBy(3), LEAST_LINK_SILENCE));
+    ownTransport().ifPresent(transport -> transport.probe(nodes, silence, responding));
+  }
+
+  /** Leaves the other nodes' grid until {@link #rejoin}, unless it is the application's. Returns at once. */
+  public void isolate() {
+    ownTransport().ifPresent(transport -> transport.isolate(true));
+  }
+
+  /** Ends an isolation, and merges with the grid of these members. Returns at once. */
+  public void rejoin(List<Member> members) {
+    if (ownTransport().filter(transport -> transport.isolate(false)).isPresent()) {
+      members.forEach(member -> reached(member.address()));
+    }
+  }
+
+  private Optional<GridTransport> ownTransport() {
+    return Optional.ofNullable(connection).flatMap(open -> open.grid().channel().ownTransport());
   }
 
   /** What to say when it has not. */

@@ -12,6 +12,7 @@ import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.tls.Sockets;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -83,9 +84,14 @@ public final class GroupChannel {
 
   /** The control network has just connected to a node. A channel that was given looks after itself. */
   public void reached(NodePorts place) {
-    if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
-      new MergeTrigger(channel, transport).reached(place);
-    }
+    ownTransport().ifPresent(transport -> new MergeTrigger(channel, transport).reached(place));
+  }
+
+  /** Empty for the application's channel. */
+  Optional<GridTransport> ownTransport() {
+    return channel.getProtocolStack().getTransport() instanceof GridTransport transport
+        ? Optional.of(transport)
+        : Optional.empty();
   }
 
   /** The control network has given up an address. A channel that was given has its own discovery. */

@@ -42,6 +42,12 @@ public sealed interface Effect {
   /** Nodes may be at these addresses, which the network does not know yet. */
   record Reach(List<Address> addresses) implements Effect {}
 
+  /** Probe the data grid's links to these nodes; answered by {@link Input.GridReached} if the result changes. */
+  record ProbeGrid(List<Member> nodes) implements Effect {}
+
+  /** Exchange nothing but probes in the data grid until the next {@link MembersChanged}, because the links to these members are broken. */
+  record LeaveGrid(List<Member> unreachable) implements Effect {}
+
   /** The cluster does not take this node. */
   record Refused(String reason) implements Effect {}
 

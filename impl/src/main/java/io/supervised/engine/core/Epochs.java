@@ -63,10 +63,12 @@ final class Epochs {
     if (state.epoch() == null) {
       return Step.of(knowing);
     }
+    Step evicted = LinkWatcher.evicted(knowing);
     return state.setup().available()
+            && evicted.effects().isEmpty()
             && !state.peers().isDead(next.epoch().leader()) // against going over to the dead
         ? goOver(knowing, next)
-        : leftOut(knowing);
+        : evicted.then(Epochs::leftOut);
   }
 
   /**
@@ -85,7 +87,11 @@ final class Epochs {
 
   /** Two parts of a cluster that both went on have met: this node asks the later one to take it in, with all it holds. */
   private static Step goOver(State state, EpochRecord other) {
-    return Step.of(state, new Send(other.epoch().leader(), new Seek(state.self(), false)));
+    Set<NodeId> asked = FormatLevels.of(other) >= LinkWatcher.LEVEL
+        ? other.ids() // each of them must report that it reaches this node
+        : Set.of(other.epoch().leader());
+    Seek seek = new Seek(state.self(), false);
+    return new Step(state, asked.stream().<Effect>map(id -> new Send(id, seek)).toList());
   }
 
   /** A node that was left out in between can find itself named again, by an old message of its own; it is not meant. */

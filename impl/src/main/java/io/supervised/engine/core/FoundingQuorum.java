@@ -144,7 +144,7 @@ final class FoundingQuorum {
   static boolean suffice(State state, Set<NodeId> voters, long sinceAtLeast) {
     Hosts hosts = state.setup().hosts();
     if (state.setup().available() && state.age() > state.timing().lease()) {
-      return true;
+      return !LinkWatcher.isCandidate(state);
     }
     if (hosts.hasDatabase()) {
       return DatabaseArbitration.allowsBootstrap(state, voters);

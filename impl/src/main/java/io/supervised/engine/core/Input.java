@@ -2,6 +2,8 @@ package io.supervised.engine.core;
 
 import io.supervised.Token;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 
 /** Something that happened to a node, and when. */
 public record Input(Time time, Event event) {
@@ -40,6 +42,9 @@ public record Input(Time time, Event event) {
 
   /** The data grid has changed, and with it the consistent hash. */
   public record GridChanged(Placement placement, GridView grid) implements Event {}
+
+  /** These nodes respond to {@link Effect.ProbeGrid}, by their addresses in the data grid. */
+  public record GridReached(Set<UUID> nodes) implements Event {}
 
   /** All that was to run in a segment does now. */
   public record SegmentOpened(int segment, Token token) implements Event {}

@@ -76,6 +76,10 @@ record Lease(
     return new Lease(until, inForce, lost, lapsedAt, number, Long.MIN_VALUE / 2, List.of());
   }
 
+  Lease surrendered() {
+    return new Lease(Time.NEVER, inForce, lost, lapsedAt, number, lastAsked, List.of());
+  }
+
   Lease lapsing(long now) {
     return new Lease(until, false, true, now, number, lastAsked, requests);
   }

@@ -33,6 +33,11 @@ final class LeaseKeeper {
         .then(SegmentHolder::reconcile);
   }
 
+  /** Gives up the lease, so that stopping children do not wait for writes that cannot be acknowledged. */
+  static Step surrender(State state) {
+    return lapse(state.with(state.lease().surrendered()));
+  }
+
   /**
    * The last thing at every input. A lease comes into force only if it lasts until the next one can be there: where witnesses
    * answer slowly, as while many nodes start, children would start and stop with every answer.

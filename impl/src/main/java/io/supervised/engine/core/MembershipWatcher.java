@@ -118,7 +118,9 @@ final class MembershipWatcher {
     long waited = state.mono() - neededSince(state, epoch);
     boolean now = waited >= 0
         && state.mono() >= state.proposer().quietUntil()
-        && waited >= rank(state) * state.timing().stagger();
+        && waited >= rank(state) * state.timing().stagger()
+        && (waited >= state.timing().linkSilentAfter()
+            || !LinkWatcher.isAtFault(state)); // against evictions by the faulty voter
     return now ? Proposer.begin(state) : Step.of(state);
   }
 

@@ -138,6 +138,36 @@ public sealed interface Message {
   /** A user wants the present members to have their shares now, however short a time they have been members. */
   record Rebalance() implements Message {}
 
+  /**
+   * A member reports whom it reaches, both on the control connection and in the data grid. Format level 3.
+   *
+   * @param missing the members that it does not reach
+   * @param candidates the nodes seeking admission that it reaches
+   */
+  record Links(Epoch epoch, Set<NodeId> missing, Set<NodeId> candidates) implements Message {
+
+    /** What a candidate answers. */
+    static final Links REPLY = new Links(Epoch.NONE, Set.of(), Set.of());
+
+    boolean isReply() {
+      return epoch.equals(Epoch.NONE);
+    }
+
+    boolean reaches(NodeId node, boolean isMember) {
+      return isMember ? !missing.contains(node) : candidates.contains(node);
+    }
+
+    boolean hasSameNodes(Links other) {
+      return missing.equals(other.missing) && candidates.equals(other.candidates);
+    }
+  }
+
+  /**
+   * A node has broken links to these members, so it must leave the data grid, and resign if it is a member. Members relay the leader's order,
+   * because the broken link may be the leader's. Format level 3.
+   */
+  record Exclude(Epoch epoch, NodeId node, List<Member> unreachable) implements Message {}
+
   /** The sender has ended: it runs, grants and answers nothing any more. */
   record Farewell() implements Message {}
 }

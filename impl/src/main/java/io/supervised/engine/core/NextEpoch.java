@@ -93,6 +93,7 @@ final class NextEpoch {
     return objection(candidate, members).isEmpty()
         && FormatLevels.objection(candidate, state.epoch()).isEmpty()
         && hasRoom(state, candidate, members)
+        && LinkWatcher.admits(state, candidate, members) // against returns over broken links
         && !HostListAdmission.isOutdated(state, candidate, members) // against lists of the dead
         && HostListAdmission.objection(state, candidate, members).isEmpty();
   }

@@ -120,6 +120,8 @@ public final class Protocol {
       return Neighbourhood.found(state, found.addresses());
     } else if (event instanceof GridChanged changed) {
       return RegistryCatchUp.gridChanged(state, changed.placement(), changed.grid());
+    } else if (event instanceof Input.GridReached reached) {
+      return Step.of(state.with(state.links().inGrid(reached.nodes())));
     } else if (event instanceof SegmentOpened opened) {
       return SegmentHolder.opened(state, opened.segment(), opened.token());
     } else if (event instanceof SegmentClosed closed) {
@@ -151,7 +153,8 @@ public final class Protocol {
             .then(MembershipWatcher::tick)
             .then(Leader::tick)
             .then(ClusterBootstrap::adrift)
-            .then(PartitionMerge::tick);
+            .then(PartitionMerge::tick)
+            .then(LinkWatcher::tick);
       case RESIGNING -> Epochs.beginNewLife(state);
       case GONE -> Step.of(state);
     };
@@ -167,6 +170,10 @@ public final class Protocol {
       return LeaseKeeper.renewed(state, from, renewed, false);
     } else if (message instanceof Message.RenewedWithClaim claimed) {
       return LeaseKeeper.renewed(state, from, claimed.renewed(), true);
+    } else if (message instanceof Message.Links links) {
+      return LinkWatcher.reported(state, from, links);
+    } else if (message instanceof Message.Exclude order) {
+      return LinkWatcher.excluded(state, from, order);
     } else if (message instanceof Seek seek) {
       return ClusterBootstrap.sought(state, seek).then(now -> Neighbourhood.tell(now, from));
     } else if (message instanceof Neighbours neighbours) {

@@ -47,6 +47,8 @@ public final class State {
   private List<NodeId> witnesses = List.of();
   private Claim claim = Claim.NONE;
   private NodeTableView nodeTable = NodeTableView.NONE;
+  private LinkReports links = LinkReports.NONE;
+  private boolean watchesLinks;
 
   /** A node that knows nobody yet. */
   public State(Setup setup, Member self, Time now) {
@@ -84,6 +86,8 @@ public final class State {
     witnesses = other.witnesses;
     claim = other.claim;
     nodeTable = other.nodeTable;
+    links = other.links;
+    watchesLinks = other.watchesLinks;
   }
 
   /** How many segments may be on the move at a time, by this node's own configuration. */
@@ -180,6 +184,15 @@ public final class State {
 
   NodeTableView nodeTable() {
     return nodeTable;
+  }
+
+  LinkReports links() {
+    return links;
+  }
+
+  /** Whether all members report their links. */
+  boolean watchesLinks() {
+    return watchesLinks;
   }
 
   /** Whether members can be at addresses that this node does not know. */
@@ -367,6 +380,10 @@ public final class State {
     return copy(copy -> copy.nodeTable = changed);
   }
 
+  State with(LinkReports changed) {
+    return copy(copy -> copy.links = changed);
+  }
+
   State with(Peers changed) {
     return copy(copy -> copy.peers = changed);
   }
@@ -428,6 +445,7 @@ public final class State {
     copy.witnesses = HostLists.voters(next, setup.hosts());
     copy.claim = claim.generation().equals(next.generation()) ? claim : Claim.of(next.generation());
     copy.announced = next.members();
+    copy.watchesLinks = FormatLevels.of(next) >= LinkWatcher.LEVEL;
     copy.peers = peers.enrolling(next, member -> MembershipWatcher.heardIn(this, member));
     copy.acceptingMembers = acceptingMembers.enrolling(next, mono());
     copy.proposer =
@@ -477,6 +495,7 @@ public final class State {
     fresh.lease = Lease.none(lease.inForce() || lease.lost(), mono());
     fresh.placement = placement;
     fresh.grid = grid;
+    fresh.links = LinkReports.NONE.inGrid(links.grid());
     fresh.announced = announced;
     fresh.draining = draining;
     fresh.remembers = informed || remembers;

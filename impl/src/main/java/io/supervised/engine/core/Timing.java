@@ -50,6 +50,11 @@ public record Timing(long lease, long margin, int driftPermille) {
     return lease + renewEvery();
   }
 
+  /** How long a link may be silent before it is reported, and how long that report must last. */
+  long linkSilentAfter() {
+    return lease / 2;
+  }
+
   /** How long to wait for an answer before asking again. */
   long retry() {
     return lease / 12;

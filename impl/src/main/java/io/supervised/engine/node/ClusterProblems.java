@@ -43,7 +43,8 @@ final class ClusterProblems {
         byNode.put(node, answer);
       }
     }
-    reportMissingNodesOnce(byNode);
+    reportOnce(MembershipProblems.NODE_MISSING, byNode);
+    reportOnce(MembershipProblems.LINK_BROKEN, byNode);
     return new ProblemList(byNode, silent);
   }
 
@@ -55,21 +56,17 @@ final class ClusterProblems {
     return round.copy().completeOnTimeout(previous, wait.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** All members miss the same nodes, except that a new member may know of fewer. */
-  private static void reportMissingNodesOnce(Map<String, List<Problem>> byNode) {
+  /** All members miss the same nodes and links, except that some may know of fewer. */
+  private static void reportOnce(String kind, Map<String, List<Problem>> byNode) {
     String bestInformed = Collections.max(
             byNode.entrySet(),
             Comparator.comparingLong(node -> node.getValue().stream()
-                .filter(ClusterProblems::isMissingNode)
+                .filter(problem -> problem.kind().equals(kind))
                 .mapToLong(Problem::count)
                 .sum()))
         .getKey();
     byNode.replaceAll((node, problems) -> problems.stream()
-        .filter(problem -> node.equals(bestInformed) || !isMissingNode(problem))
+        .filter(problem -> node.equals(bestInformed) || !problem.kind().equals(kind))
         .toList());
-  }
-
-  private static boolean isMissingNode(Problem problem) {
-    return problem.kind().equals(MembershipProblems.NODE_MISSING);
   }
 }

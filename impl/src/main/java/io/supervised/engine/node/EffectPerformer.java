@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Effect.AwaitIdle;
@@ -16,7 +17,9 @@ import io.supervised.engine.core.Effect.Refused;
 import io.supervised.engine.core.Effect.RetryAfter;
 import io.supervised.engine.core.Effect.Send;
 import io.supervised.engine.core.HostLists;
+import io.supervised.engine.core.Input;
 import io.supervised.engine.core.Input.RetryDue;
+import io.supervised.engine.core.LinkWatcher;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
@@ -32,6 +35,7 @@ import io.supervised.engine.recovery.PartitionSnapshot;
 import io.supervised.engine.tiebreak.NodeRegistration;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +61,7 @@ final class EffectPerformer implements Consumer<Effect> {
    */
   record Instruments(
       PeerNetwork network,
+      Cluster grid,
       TieBreakerClient tieBreaker,
       Optional<NodeRegistration> registration,
       LeaseGate gate,
@@ -110,6 +115,14 @@ final class EffectPerformer implements Consumer<Effect> {
       with.network().become(life.self());
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
       with.registration().ifPresent(own -> own.send(heartbeat));
+    } else if (effect instanceof Effect.ProbeGrid probe) {
+      watchLinks(probe.nodes());
+    } else if (effect instanceof Effect.LeaveGrid leave) {
+      with.grid().isolate();
+      Member self = loop.state().self();
+      with.problems()
+          .linksBroken(
+              leave.unreachable().stream().map(other -> List.of(other, self)).toList());
     } else if (effect instanceof Reach reach) {
       with.network().reach(reach.addresses());
     } else if (effect instanceof Refused refused) {
@@ -125,7 +138,16 @@ final class EffectPerformer implements Consumer<Effect> {
     }
   }
 
+  private void watchLinks(List<Member> nodes) {
+    State state = loop.state();
+    Duration lease = Duration.ofMillis(state.self().settings().lease());
+    with.grid().probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
+    with.network().expectSilence(idlePeers(state));
+    with.problems().linksBroken(LinkWatcher.brokenLinks(state));
+  }
+
   private void tell(MembersChanged change) {
+    with.grid().rejoin(change.members());
     with.members().accept(change);
     for (Member member : change.gone()) {
       Departure how = with.departures().of(member);
@@ -154,12 +176,13 @@ final class EffectPerformer implements Consumer<Effect> {
     }
   }
 
-  /** Heartbeats flow only to and from voters. */
+  /** No lease depends on the connection between two non-voters, so they reconnect only once a link report is overdue. */
   private static Set<Address> idlePeers(State state) {
     return state.isWitness(state.self().id())
         ? Set.of()
         : state.members().stream()
-            .filter(member -> !state.isWitness(member.id()))
+            .filter(
+                member -> !state.isWitness(member.id()) && !LinkWatcher.isOverdue(state, member))
             .map(Member::address)
             .collect(Collectors.toSet());
   }

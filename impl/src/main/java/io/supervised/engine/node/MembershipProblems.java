@@ -6,6 +6,7 @@ import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.event.Departure;
 import io.supervised.engine.log.ProblemLog;
+import io.supervised.engine.peer.LinkLog;
 import io.supervised.engine.peer.MembershipLog;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
@@ -21,12 +22,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Reports a lost quorum and missing nodes. With a host list, each host without a member is missing. Without one, the intended size is unknown:
+ * Reports a lost quorum, broken links and missing nodes. With a host list, each host without a member is missing. Without one, the intended size is unknown:
  * a failed node is missing until another node joins, for a day at most. Thread-safe.
  */
 final class MembershipProblems {
 
   static final String NODE_MISSING = "node-missing";
+  static final String LINK_BROKEN = "link-broken";
 
   private static final Duration FORGET_AFTER = Duration.ofDays(1);
 
@@ -35,6 +37,7 @@ final class MembershipProblems {
   private final Map<Address, Vacancy> vacancies = new LinkedHashMap<>();
   private Optional<Problem> noQuorum = Optional.empty();
   private Optional<Problem> listChange = Optional.empty();
+  private Optional<Problem> brokenLinks = Optional.empty();
 
   private record Vacancy(String description, Instant since) {}
 
@@ -51,9 +54,7 @@ final class MembershipProblems {
 
   synchronized void gone(Member member, Departure how) {
     if (listed.isEmpty() ? how != Departure.LEFT : listed.contains(member.address())) {
-      vacancies.put(
-          member.address(),
-          new Vacancy("'" + member.name() + "' at " + NodePorts.of(member.address()), clock.get()));
+      vacancies.put(member.address(), new Vacancy(describe(member), clock.get()));
     }
   }
 
@@ -84,6 +85,27 @@ final class MembershipProblems {
     vacancies.putIfAbsent(host, new Vacancy(NodePorts.of(host).toString(), clock.get()));
   }
 
+  /** Replaces the broken links, each given by its two ends, and logs them if they have changed. */
+  synchronized void linksBroken(List<List<Member>> links) {
+    if (links.isEmpty()) {
+      brokenLinks = Optional.empty();
+      return;
+    }
+    String pairs = links.stream()
+        .map(ends -> describe(ends.get(0)) + " and " + describe(ends.get(1)))
+        .collect(Collectors.joining("; "));
+    String message = LinkLog.LOG.linksBroken(pairs, NodePorts.LIFE_OFFSET);
+    if (brokenLinks.filter(known -> known.message().equals(message)).isEmpty()) {
+      LinkLog.LOG.warn(message);
+      Instant since = brokenLinks.map(Problem::since).orElseGet(clock);
+      brokenLinks = Optional.of(new Problem(LINK_BROKEN, message, links.size(), since));
+    }
+  }
+
+  private static String describe(Member member) {
+    return "'" + member.name() + "' at " + NodePorts.of(member.address());
+  }
+
   synchronized void quorumLost(QuorumEvent event) {
     String message = ProblemLog.LOG.noQuorum(
         event.node().name(), event.members().stream().map(ClusterNode::name).toList());
@@ -102,6 +124,7 @@ final class MembershipProblems {
     List<Problem> problems = new ArrayList<>();
     noQuorum.ifPresent(problems::add);
     listChange.ifPresent(problems::add);
+    brokenLinks.ifPresent(problems::add);
     if (!vacancies.isEmpty()) {
       String nodes =
           vacancies.values().stream().map(Vacancy::description).collect(Collectors.joining(", "));

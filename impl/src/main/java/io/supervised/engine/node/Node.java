@@ -227,6 +227,7 @@ public final class Node {
   private EffectPerformer.Instruments instruments() {
     return new EffectPerformer.Instruments(
         parts.open.network(),
+        parts.open.cluster(),
         parts.tieBreaker,
         parts.open.registration(),
         parts.gate,

@@ -68,7 +68,9 @@ public final class MessageCodec {
   private static final int REBALANCE = 22;
   private static final int NEIGHBOURS = 23;
   private static final int RENEWED_WITH_CLAIM = 24;
-  private static final int LAST = RENEWED_WITH_CLAIM;
+  private static final int LINKS = 25;
+  private static final int EXCLUDE = 26;
+  private static final int LAST = EXCLUDE;
 
   private MessageCodec() {}
 
@@ -147,6 +149,16 @@ public final class MessageCodec {
       out.writeByte(RENEWED_WITH_CLAIM);
       out.epoch(claimed.renewed().epoch());
       out.writeLong(claimed.renewed().number());
+    } else if (message instanceof Message.Links links) {
+      out.writeByte(LINKS);
+      out.epoch(links.epoch());
+      out.list(links.missing(), out::node);
+      out.list(links.candidates(), out::node);
+    } else if (message instanceof Message.Exclude order) {
+      out.writeByte(EXCLUDE);
+      out.epoch(order.epoch());
+      out.node(order.node());
+      out.list(order.unreachable(), out::member);
     } else if (message instanceof Seek seek) {
       out.writeByte(SEEK);
       out.member(seek.member());
@@ -278,6 +290,8 @@ public final class MessageCodec {
       case FAREWELL -> new Farewell();
       case DRAIN -> new Drain(in.flag());
       case REBALANCE -> new Rebalance();
+      case LINKS -> new Message.Links(in.epoch(), in.nodes(), in.nodes());
+      case EXCLUDE -> new Message.Exclude(in.epoch(), in.node(), in.list(in::member));
       default -> throw new IOException("unknown kind " + kind);
     };
   }

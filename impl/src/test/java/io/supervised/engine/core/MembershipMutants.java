@@ -6,10 +6,12 @@ import static io.supervised.engine.core.Mutant.never;
 import static io.supervised.engine.core.Mutant.without;
 import static io.supervised.engine.core.Plan.Family.FOUNDING;
 import static io.supervised.engine.core.Plan.Family.JOINERS;
+import static io.supervised.engine.core.Plan.Family.LINKS;
 import static io.supervised.engine.core.Plan.Family.REGISTRY;
 import static io.supervised.engine.core.Plan.Family.STRAGGLERS;
 import static io.supervised.engine.core.Plan.Family.SWAYED_SURVIVOR;
 import static io.supervised.engine.core.Plan.Family.TIES;
+import static io.supervised.engine.core.Plan.Family.UNLISTED_LINKS;
 
 import java.util.List;
 
@@ -54,5 +56,12 @@ final class MembershipMutants {
       without("two lives at once", "S2 S4"),
       never("growth without a quorum", "S2 S4").foundBy(FOUNDING),
       never("refusals from before", "S2 S4").foundBy(FOUNDING),
-      without("ghosts that are back", "L1").foundBy(REGISTRY));
+      without("ghosts that are back", "L1").foundBy(REGISTRY),
+      // ---- broken links
+      always("broken links", "L4").foundBy(UNLISTED_LINKS),
+      always("broken grid links", "L4").foundBy(LINKS),
+      without("returns over broken links", "L4").foundBy(UNLISTED_LINKS),
+      instead("evictions of the wrong end", "0", "L4").foundBy(LINKS),
+      always("evictions by the faulty voter", "L4").foundBy(LINKS),
+      instead("evictions for pauses", "suspected(state)", "L4").foundBy(LINKS));
 }

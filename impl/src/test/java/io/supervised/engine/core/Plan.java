@@ -25,6 +25,13 @@ record Plan(
     return family == Family.DRAINS && ((seed >> host) & 1) == 1;
   }
 
+  /** From this seed on, nodes report their links. Earlier seeds simulate the earlier formats, and keep their recorded meaning. */
+  static final long FIRST_WITH_LINKS = 1_000_000_000;
+
+  int formatLevel() {
+    return family.cutsLinks() || seed >= FIRST_WITH_LINKS ? LinkWatcher.LEVEL : 1;
+  }
+
   /** When the faults end, in milliseconds of the schedule. */
   static final int HEAL = 2_500;
 
@@ -33,6 +40,7 @@ record Plan(
     return switch (family) {
       case UNLISTED, RELISTING, DATABASE -> seed % 5 == 0 ? HEAL : 1_300;
       case CASCADE -> 6_000;
+      case LINKS, UNLISTED_LINKS -> LinkPlans.HEAL;
       default -> HEAL;
     };
   }
@@ -75,7 +83,9 @@ record Plan(
     /** The process dies, and its address neither answers nor refuses. */
     VANISH,
     /** The hosts in the fault's bits cannot reach the database. */
-    LOSE_DATABASE
+    LOSE_DATABASE,
+    /** The link between two hosts breaks, in the way that the bits select: see {@link Wire#cutLink}. */
+    CUT_LINK
   }
 
   /** What random schedules seldom come to: patterns of faults, with times and places by chance. */
@@ -116,10 +126,18 @@ record Plan(
     /** Nothing fails but the database. */
     OUTAGE,
     /** Hosts restart and minorities are cut off one after another, until only a new bootstrap restores the quorum. */
-    CASCADE;
+    CASCADE,
+    /** Links between listed hosts break, or nodes only pause. */
+    LINKS,
+    /** The same with unlisted nodes, which do not vote. */
+    UNLISTED_LINKS;
+
+    boolean cutsLinks() {
+      return this == LINKS || this == UNLISTED_LINKS;
+    }
 
     boolean hasElasticList() {
-      return this == UNLISTED || this == SURVIVORS || this == RELISTING;
+      return this == UNLISTED || this == SURVIVORS || this == RELISTING || this == UNLISTED_LINKS;
     }
 
     boolean hasDatabase() {

@@ -57,6 +57,7 @@ final class PlanGenerator {
       case FOUNDING -> founding(seed, random);
       case REFOUNDING -> refounding(seed, random);
       case CASCADE -> CascadePlans.plan(seed, random);
+      case LINKS, UNLISTED_LINKS -> LinkPlans.plan(seed, family, random);
       case STORED -> stored(seed, random);
       case UNLISTED, SURVIVORS, RELISTING, DATABASE, CLAIMS, OUTAGE ->
         ElasticPlans.plan(seed, family, random);

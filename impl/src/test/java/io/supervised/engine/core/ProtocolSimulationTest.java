@@ -29,14 +29,20 @@ class ProtocolSimulationTest {
 
   @Test
   void no_schedule_of_faults_makes_two_of_a_child_or_none_for_ever() {
-    assertAllGood(Campaign.run(Plan::of, FIRST, SCHEDULES, THREADS));
+    assertAllGood(Campaign.run(seed -> Plan.of(atEitherLevel(seed)), FIRST, SCHEDULES, THREADS));
   }
 
   @ParameterizedTest
   @EnumSource(Family.class)
   void nor_does_one_that_is_made_for_it(Family family) {
+    int schedules = SimulationSize.of(family.cutsLinks() ? 500 : 2_000);
     assertAllGood(
-        Campaign.run(seed -> Plan.of(seed, family), FIRST, SimulationSize.of(2_000), THREADS));
+        Campaign.run(seed -> Plan.of(atEitherLevel(seed), family), FIRST, schedules, THREADS));
+  }
+
+  /** Blocks of schedules alternate between nodes that report their links and nodes that do not. */
+  private static long atEitherLevel(long seed) {
+    return seed / 16 % 2 == 0 ? Plan.FIRST_WITH_LINKS + seed : seed;
   }
 
   /** Schedules that failed once, in long campaigns. */
@@ -63,7 +69,9 @@ class ProtocolSimulationTest {
         // newcomers took the only informed node for dead when it began a new incarnation
         Plan.of(52L, Family.CASCADE).keeping(0, 2),
         // a delayed request of a refused node retired the list that two hosts still had
-        Plan.of(1039320L, Family.RELISTING).keeping(4));
+        Plan.of(1039320L, Family.RELISTING).keeping(4),
+        // members of the earlier part asked only the leader, so the others never reported a link
+        Plan.of(1000000098L, Family.AVAILABLE).keeping());
   }
 
   @ParameterizedTest

@@ -51,6 +51,9 @@ final class Schedule {
       }
     }
     plan.faults().forEach(world.strikes::schedule);
+    if (plan.family().cutsLinks()) {
+      new LinkInvariants(world).run();
+    }
     world.run(plan.heal());
     world.heal();
     long since = -1;

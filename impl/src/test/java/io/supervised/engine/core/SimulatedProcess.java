@@ -18,6 +18,7 @@ import io.supervised.engine.core.Input.SegmentOpened;
 import io.supervised.engine.core.State.Standing;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,9 @@ final class SimulatedProcess {
   private final Set<NodeId> up = new HashSet<>();
   private final Queue<Runnable> asleep = new ArrayDeque<>();
   private final Set<String> stuck = new HashSet<>();
+  private final Map<UUID, Long> probeAnswered = new HashMap<>();
   private State state;
+  private boolean isolated;
   private Time leaseUntil = Time.NEVER;
   private boolean alive = true;
   private boolean answers;
@@ -76,7 +79,8 @@ final class SimulatedProcess {
             "none",
             "safe",
             "all"),
-        elastic ? Set.of(HostLists.ELASTIC) : Set.of());
+        FormatLevels.announce(
+            elastic ? Set.of(HostLists.ELASTIC) : Set.of(), world.plan.formatLevel()));
     Setup setup = new Setup(
         World.TIMING,
         hosts(),
@@ -172,6 +176,11 @@ final class SimulatedProcess {
 
   boolean answers() {
     return answers;
+  }
+
+  /** Whether it has left the data grid. */
+  boolean isIsolated() {
+    return isolated;
   }
 
   boolean isPaused() {
@@ -415,10 +424,29 @@ final class SimulatedProcess {
       world.closeConnectionsTo(this);
     } else if (effect instanceof Reach reach) {
       learn(reach.addresses());
+    } else if (effect instanceof Effect.ProbeGrid probe) {
+      probe(probe.nodes());
+    } else if (effect instanceof Effect.LeaveGrid) {
+      isolated = true;
     } else if (effect instanceof MembersChanged change) {
+      isolated = false;
       world.invariants.membersChanged(this, change);
     } else if (effect instanceof Effect.Refused refused) {
       throw new Violation("AWAY", this + " is sent away: " + refused.reason());
+    }
+  }
+
+  private void probe(List<Member> nodes) {
+    for (Member node : nodes) {
+      SimulatedProcess there = world.process(node.id());
+      if (there != null && world.wire.carriesProbes(this, there)) {
+        probeAnswered.put(node.data(), world.now());
+      }
+    }
+    probeAnswered.values().removeIf(at -> world.now() - at > World.TIMING.lease() / 2);
+    Set<UUID> responding = Set.copyOf(probeAnswered.keySet());
+    if (!responding.equals(state.links().grid())) {
+      world.after(2, () -> take(new Input.GridReached(responding)));
     }
   }
 

@@ -54,6 +54,7 @@ final class Strikes {
       case ISOLATE -> world.wire.cut((from, to) -> (from == host) != (to == host));
       case TANGLE ->
         world.wire.cut((from, to) -> ((fault.bits() >> (from * world.plan.hosts() + to)) & 3) == 0);
+      case CUT_LINK -> world.wire.cutLink(host, fault.other(), (int) fault.bits());
       case JOIN_UP -> world.wire.cut((from, to) -> false);
       case STOP -> {
         world.stop(host);

@@ -9,14 +9,18 @@ import org.jspecify.annotations.Nullable;
 /** What lies between the hosts of a world: links that can be cut, one way or both, and the database with the tie-breaker's row. */
 final class Wire {
 
+  static final int WAYS_TO_CUT = 7;
+
   private final World world;
   private final boolean[][] cut;
+  private final boolean[][] gridCut;
   private final TieBreaker tieBreaker = new TieBreaker();
   private Plan.Weather weather;
 
   Wire(World world) {
     this.world = world;
     this.cut = new boolean[world.plan.hosts()][world.plan.hosts()];
+    this.gridCut = new boolean[world.plan.hosts()][world.plan.hosts()];
     this.weather = world.plan.weather();
   }
 
@@ -29,8 +33,17 @@ final class Wire {
     for (int from = 0; from < world.plan.hosts(); from++) {
       for (int to = 0; to < world.plan.hosts(); to++) {
         cut[from][to] = from != to && link.isCut(from, to);
+        gridCut[from][to] = cut[from][to];
       }
     }
+  }
+
+  /** Also cuts any combination of the control connection there, the one back, and the data grid's connection. */
+  void cutLink(int one, int other, int way) {
+    int parts = way + 1;
+    cut[one][other] |= (parts & 1) != 0;
+    cut[other][one] |= (parts & 2) != 0;
+    gridCut[one][other] |= (parts & 4) != 0;
   }
 
   boolean isCut(SimulatedProcess from, SimulatedProcess to) {
@@ -128,13 +141,18 @@ final class Wire {
 
   /** Whether both would find each other in one group. */
   boolean areConnected(SimulatedProcess one, SimulatedProcess other) {
-    return one.isAlive()
+    return carriesProbes(one, other)
         && !areInSeparateGrids(one, other)
+        && (one == other || !(one.isIsolated() || other.isIsolated()));
+  }
+
+  boolean carriesProbes(SimulatedProcess one, SimulatedProcess other) {
+    return one.isAlive()
         && other.isAlive()
         && !one.isPaused()
         && !other.isPaused()
-        && !cut[one.host()][other.host()]
-        && !cut[other.host()][one.host()];
+        && !gridCut[one.host()][other.host()]
+        && !gridCut[other.host()][one.host()];
   }
 
   /** Restarted hosts do not know the unlisted nodes, so their data grid merges with the old one only later. */

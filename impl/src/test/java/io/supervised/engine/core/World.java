@@ -42,7 +42,9 @@ final class World {
       Plan.Family.REFOUNDING,
       Plan.Family.STORED,
       Plan.Family.SURVIVORS,
-      Plan.Family.CASCADE);
+      Plan.Family.CASCADE,
+      Plan.Family.LINKS,
+      Plan.Family.UNLISTED_LINKS);
   private static final MoveLimits NO_LIMITS = new MoveLimits(SEGMENTS, 0, 0, 100);
 
   final Plan plan;

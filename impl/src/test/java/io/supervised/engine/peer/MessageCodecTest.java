@@ -110,6 +110,8 @@ class MessageCodecTest {
         new Drain(true),
         new Drain(false),
         new Rebalance(),
+        new Message.Links(EPOCH, Set.of(NODE), Set.of(new NodeId(new UUID(5, 6)))),
+        new Message.Exclude(EPOCH, NODE, List.of(MEMBER)),
         new Farewell());
   }
 
@@ -152,7 +154,7 @@ class MessageCodecTest {
   @Test
   void a_kind_that_a_later_build_has_added_is_no_message_and_no_reason_to_hang_up()
       throws IOException {
-    byte[] frame = MessageCodec.encode(new Message.RenewedWithClaim(new Renewed(EPOCH, 9)));
+    byte[] frame = MessageCodec.encode(new Message.Exclude(EPOCH, NODE, List.of()));
     frame[1]++;
     assertThat(MessageCodec.decode(frame)).isEmpty();
   }

@@ -1,12 +1,19 @@
 package io.supervised.engine.cluster.jgroups;
 
+import io.supervised.engine.core.Member;
 import io.supervised.engine.log.ClusterLog;
+import java.io.DataInput;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
@@ -40,6 +47,8 @@ public final class GridTransport extends TCP {
   private @Nullable PendingConnections first;
   private @Nullable Future<?> looking;
   private long looked;
+  private final LinkProbe probe = new LinkProbe(this);
+  private volatile boolean isolated;
 
   @Override
   public void start() throws Exception {
@@ -78,12 +87,63 @@ public final class GridTransport extends TCP {
 
   @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
+    if (!isolated || to.equals(srv.localAddress())) {
+      transmit(to, data, offset, length);
+    }
+  }
+
+  void transmit(Address to, byte[] data, int offset, int length) throws Exception {
     PendingConnections messages = first;
     if (messages == null || to.equals(srv.localAddress()) || srv.connectionEstablishedTo(to)) {
       super.send(to, data, offset, length);
     } else {
       messages.send(to, Arrays.copyOfRange(data, offset, offset + length));
     }
+  }
+
+  @Override
+  public void receive(Address sender, DataInput in, int length) throws Exception {
+    probe.heard(sender);
+    if (length == LinkProbe.FRAME_BYTES) {
+      probe.received(sender, in.readShort());
+    } else if (isolated) {
+      in.readFully(new byte[length]);
+    } else {
+      super.receive(sender, in, length);
+    }
+  }
+
+  /**
+   * Sends a probe to each node. Returns at once.
+   *
+   * @param silence how long a node may be silent and still count as responding
+   * @param responding receives the nodes that respond, whenever they change; must not wait
+   */
+  public void probe(List<Member> nodes, Duration silence, Consumer<Set<UUID>> responding) {
+    getTimer().execute(() -> probe.round(nodes, silence, responding));
+  }
+
+  /**
+   * While isolated, this node exchanges only probes, as if a network partition had cut it off. JGroups alone keeps a node in the view as long as the
+   * coordinator reaches it.
+   *
+   * @return whether that is a change
+   */
+  public boolean isolate(boolean wanted) {
+    boolean changes = isolated != wanted;
+    isolated = wanted;
+    if (changes && wanted) {
+      membership().probe(member -> true);
+    }
+    return changes;
+  }
+
+  boolean isIsolated() {
+    return isolated;
+  }
+
+  GridMembership membership() {
+    return stack.findProtocol(GridMembership.class);
   }
 
   /**
