@@ -52,6 +52,7 @@ record CampaignOptions(
       --faults=6         faults in each schedule; 1-10 draws their number
       --kinds=all        or some of: %s
       --kinds=all,machine   also, or some of: %s
+      --kinds=link       cuts of single links, which are not among all
       --faketime=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1   if it is elsewhere; for wrong-clock
       --mode=auto        namespaces: fail where they are impossible; processes: the loopback alone
       --nodes=3          2-7 draws their number
@@ -62,6 +63,7 @@ record CampaignOptions(
       --lease=3000       ms, of the nodes; pauses and cuts are chosen around it
       --takeover=fast    or strict     --partition=safe   or available: as the settings of a node
       --encrypted        nodes have a secret
+      --listed=0         only the first so many nodes are on the host list and vote; 0 for all; implies --encrypted
       --replicas=0       copies of each segment with supervised.registry=distributed; 0 for the replicated registry
       --round-trip=0     ms, from node to node and back; beyond 0 it takes the packages vde-switch and vde-wirefilter
       --gap=4000         ms; the longest time between two faults
@@ -128,7 +130,12 @@ record CampaignOptions(
             cluster.nodes(), cuts, cuts && abilities.loss(), cluster.clocks().isPresent()))
         .collect(Collectors.toCollection(TreeSet::new));
     return new ScheduleOptions(
-        cluster.nodes(), faults.most(), possible, cluster.ownership().lease(), gap);
+        cluster.nodes(),
+        cluster.port(),
+        faults.most(),
+        possible,
+        cluster.ownership().lease(),
+        gap);
   }
 
   /** Whether clocks are to be set, and can't be. */
@@ -175,7 +182,8 @@ record CampaignOptions(
         labels(kinds),
         cluster.ownership().lease().toMillis(),
         cluster.ownership().available() ? "available" : "safe",
-        cluster.encrypted() ? "encrypted" : "not encrypted",
+        (cluster.encrypted() ? "encrypted" : "not encrypted")
+            + (cluster.listed() == 0 ? "" : ", " + cluster.listed() + " listed"),
         cluster.replicas() == 0 ? "replicated" : cluster.replicas() + " replicas",
         roundTrip.toMillis(),
         cluster.results().toAbsolutePath());

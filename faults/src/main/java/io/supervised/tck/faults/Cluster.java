@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /** A cluster of real processes that can be harmed, and watched by what they write. */
@@ -39,15 +40,26 @@ final class Cluster implements AutoCloseable {
     this.injector = new ClusterInjector(nodes, options.nodes(), network, log, this::coordinator);
   }
 
-  /** Starts all nodes at once; all that is written goes to the folder, which is empty. */
+  /** Starts all listed nodes at once, and the others once there is a cluster to join; all that is written goes to the folder, which is empty. */
   static Cluster start(ClusterOptions options, Network network, Path folder) throws IOException {
     Witness.open(folder.resolve("witness"), options.names().size());
     EventLog log = EventLog.open(History.file(folder, Life.DRIVER), Life.DRIVER);
     Cluster cluster = new Cluster(options, network, folder, log);
+    int hosts = (int) options.hosts().count();
     for (int node = 1; node <= options.nodes(); node++) {
+      if (node == hosts + 1) {
+        cluster.awaitBootstrap();
+      }
       cluster.nodes.launch(node, "start");
     }
     return cluster;
+  }
+
+  private void awaitBootstrap() {
+    long end = System.nanoTime() + options.patience().toNanos();
+    while (coordinator().isEmpty() && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    }
   }
 
   Set<String> children() {

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What kind of cluster is started.
@@ -24,6 +26,7 @@ import java.util.TreeSet;
  * @param port first of the ports that nodes listen on
  * @param ownership how safe and how fast take-over is
  * @param encrypted whether nodes have a secret
+ * @param listed how many nodes are on the host list; 0 for all
  * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
  * @param calm how long nothing may move before the cluster counts as at rest
  * @param patience how long it may take to come to rest
@@ -42,6 +45,7 @@ record ClusterOptions(
     int port,
     OwnershipOptions ownership,
     boolean encrypted,
+    int listed,
     int replicas,
     Duration calm,
     Duration patience,
@@ -80,6 +84,7 @@ record ClusterOptions(
       "takeover",
       "partition",
       "encrypted",
+      "listed",
       "replicas",
       "calm",
       "patience",
@@ -96,6 +101,10 @@ record ClusterOptions(
   static ClusterOptions of(
       CommandLine line, int nodes, int children, int effectMillis, int counters) {
     int lease = line.number("lease", LEASE, LEAST_LEASE);
+    int listed = line.number("listed", 0, 0);
+    if (listed == 1) {
+      throw new IllegalArgumentException("--listed is 1, but a host list needs two nodes");
+    }
     return new ClusterOptions(
         nodes,
         line.number("children", children, 1),
@@ -105,7 +114,8 @@ record ClusterOptions(
         line.number("heap", 96, 32),
         line.number("port", 19_200, 1024),
         ownership(line),
-        line.yes("encrypted"),
+        line.yes("encrypted") || listed > 0,
+        listed,
         line.number("replicas", 0, 0),
         Duration.ofMillis(line.number("calm", Math.max(LEAST_CALM, lease), 0)),
         Duration.ofMillis(line.number("patience", 60_000, 0)),
@@ -113,6 +123,11 @@ record ClusterOptions(
         Optional.empty(),
         false,
         Path.of(line.text("results", "target/faults")));
+  }
+
+  /** The numbers of the nodes on the host list. */
+  IntStream hosts() {
+    return IntStream.rangeClosed(1, listed == 0 ? nodes : Math.min(listed, nodes));
   }
 
   /** How many ports the nodes of one host have to choose from. */
@@ -155,6 +170,7 @@ record ClusterOptions(
         port,
         ownership,
         encrypted,
+        listed,
         replicas,
         calm,
         patience,
@@ -170,7 +186,9 @@ record ClusterOptions(
    * @param apart whether each node has a host of its own; nodes on one host see whether the others are dead
    */
   SilenceLimit silenceLimit(boolean apart) {
-    return new SilenceLimit(silence, ownership.lease().dividedBy(2), apart ? (nodes + 1) / 2 : 1);
+    Set<String> hosts = hosts().mapToObj(NodeCommand::name).collect(Collectors.toSet());
+    return new SilenceLimit(
+        silence, ownership.lease().dividedBy(2), apart ? (hosts.size() + 1) / 2 : 1, hosts);
   }
 
   private static Counters counters(CommandLine line, int usual) {

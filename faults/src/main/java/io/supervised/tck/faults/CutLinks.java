@@ -42,6 +42,7 @@ final class CutLinks {
         EventKind.LINKS,
         harms.keySet().stream()
             .map(link -> NodeCommand.name(link.from()) + ">" + NodeCommand.name(link.to()))
+            .distinct()
             .sorted()
             .collect(Collectors.joining(",")));
   }

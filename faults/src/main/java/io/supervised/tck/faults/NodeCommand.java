@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How a node's JVM is started: small, on its own host if there is one, with what it says in a file beside its history. The system property {@code faults.jvm} adds JVM options, such as a CDS archive. */
@@ -50,8 +49,7 @@ record NodeCommand(ClusterOptions options, Network network, String cluster, Path
   }
 
   private NodeSettings settings(int node, Life life) {
-    List<String> peers =
-        IntStream.rangeClosed(1, options.nodes()).mapToObj(network::address).toList();
+    List<String> peers = options.hosts().mapToObj(network::address).toList();
     return new NodeSettings(
         cluster,
         life,

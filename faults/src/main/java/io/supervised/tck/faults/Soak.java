@@ -87,7 +87,12 @@ public final class Soak {
         .filter(kind -> kind.isPossible(options.nodes(), cuts, cuts && abilities.loss(), false))
         .collect(Collectors.toSet());
     ScheduleGenerator generator = new ScheduleGenerator(new ScheduleOptions(
-        options.nodes(), FAULTS_A_MINUTE, kinds, options.ownership().lease(), GAP));
+        options.nodes(),
+        options.port(),
+        FAULTS_A_MINUTE,
+        kinds,
+        options.ownership().lease(),
+        GAP));
     List<Schedule.Planned> all = new ArrayList<>();
     for (int minute = 0; minute < minutes; minute++) {
       Duration begin = Duration.ofMinutes(minute);

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * When which nodes could have run all children. A node that could have been a member again, and is none, is taken for one:
- * whoever is slow to take it back has no excuse when it needs it.
+ * whoever is slow to take it back has no excuse when it needs it. A node with a broken link is rightly kept out.
  */
 final class Chances {
 
@@ -33,7 +33,7 @@ final class Chances {
     return chances;
   }
 
-  private static List<Set<String>> groups(List<String> nodes) {
+  static List<Set<String>> groups(List<String> nodes) {
     List<Set<String>> groups = new ArrayList<>(List.of(Set.of()));
     for (String node : nodes) {
       for (Set<String> group : List.copyOf(groups)) {
@@ -46,11 +46,12 @@ final class Chances {
   }
 
   private void follow(Situation now, List<Set<String>> groups) {
-    late.removeIf(node -> !now.isThere(node));
+    late.removeIf(node -> !now.isThere(node) || now.hasBrokenLink(node));
     Set<String> lateBefore = Set.copyOf(late);
     for (Set<String> group : groups) {
-      if (now.suffices(group, limit.leastNodes(), lateBefore)
-          && extend(group, now.span()) > limit.longest().toNanos()) {
+      if (now.suffices(group, limit, lateBefore)
+          && extend(group, now.span()) > limit.longest().toNanos()
+          && now.hasAllMembers(group)) {
         late.addAll(group);
       }
     }

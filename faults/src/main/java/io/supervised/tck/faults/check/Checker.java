@@ -42,6 +42,7 @@ public final class Checker {
             new ProcessEnds(COULD_NOT_JOIN),
             new AtRest(),
             new BriefSilences(silences),
+            new ResolvedLinks(),
             new FlatUsage(growths),
             new CountedOnce(countings),
             new AcknowledgedStays(countings, memory))

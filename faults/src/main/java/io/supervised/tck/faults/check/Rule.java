@@ -11,6 +11,7 @@ public enum Rule {
   S6("an increment ran twice, or although its caller was told that it did not"),
   S9("a node's coming and going was told wrong"),
   L1("children did not come to rest in time, each active once"),
+  L4("two nodes stayed members although their link was cut"),
   SILENCE("a child was silent for longer than the faults of the moment excuse"),
   KEPT("an acknowledged increment was lost"),
   ORDER("calls to a counter fit no order, as Lincheck says"),

@@ -1,7 +1,9 @@
 package io.supervised.tck.faults.check;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * How the nodes stood for a while.
@@ -27,20 +29,49 @@ record Situation(
    * Whether these nodes could run all children without the others: they run, hear each other, and have the quorum even if
    * those that they lack are witnesses.
    *
-   * @param least how many there must be
    * @param late nodes that should be members by now
    */
-  boolean suffices(Set<String> group, int least, Set<String> late) {
-    return group.size() >= least
+  boolean suffices(Set<String> group, SilenceLimit limit, Set<String> late) {
+    Set<String> all = new HashSet<>(members);
+    all.addAll(late);
+    return limit.listedAmong(group).size() >= limit.leastNodes()
         && running.containsAll(group)
         && group.stream().allMatch(one -> group.stream().allMatch(other -> carries(one, other)))
-        && haveQuorum(group, late);
+        && haveQuorum(group, limit.listedAmong(all));
   }
 
   /** Whether a node can exchange messages with any other one. A node that only sends gets no lease, and is rightly evicted. */
   boolean isThere(String node) {
     return running.contains(node)
         && running.stream().anyMatch(other -> !other.equals(node) && areConnected(node, other));
+  }
+
+  /** Whether a group has every running member, as a node needs to be admitted. */
+  boolean hasAllMembers(Set<String> group) {
+    return present().allMatch(group::contains);
+  }
+
+  /** The cut links between running members that both reach a third one. A node that loses packets reaches none. */
+  List<String> cutBetweenMembers() {
+    return present()
+        .flatMap(from -> present()
+            .filter(to -> !carries(from, to) && areBridged(from, to))
+            .map(to -> from + ">" + to))
+        .toList();
+  }
+
+  /** Whether a member is an end of such a link. */
+  boolean hasBrokenLink(String node) {
+    return members.contains(node)
+        && present().anyMatch(other -> !areConnected(node, other) && areBridged(node, other));
+  }
+
+  private boolean areBridged(String one, String other) {
+    return present().anyMatch(third -> areConnected(third, one) && areConnected(third, other));
+  }
+
+  private Stream<String> present() {
+    return members.stream().filter(running::contains);
   }
 
   private boolean areConnected(String one, String other) {
@@ -51,9 +82,8 @@ record Situation(
     return !cut.contains(from + ">" + to);
   }
 
-  private boolean haveQuorum(Set<String> group, Set<String> late) {
-    Set<String> all = new HashSet<>(members);
-    all.addAll(late);
+  private boolean haveQuorum(Set<String> group, Set<String> voters) {
+    Set<String> all = new HashSet<>(voters);
     int votes = Math.min(WITNESSES, all.size());
     Set<String> present = new HashSet<>(all);
     present.retainAll(group);

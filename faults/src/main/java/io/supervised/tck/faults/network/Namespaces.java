@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A network namespace for each node, with the address {@code 10.77.0.<node>}, joined by a bridge. Two runs may use the same
@@ -110,12 +111,12 @@ public final class Namespaces implements Network {
 
   @Override
   public void cut(Link link) {
-    filter(link.to(), "-A", from(address(link.from())));
+    matches(link).forEach(match -> filter(link.to(), "-A", match));
   }
 
   @Override
   public void mend(Link link) {
-    filter(link.to(), "-D", from(address(link.from())));
+    matches(link).forEach(match -> filter(link.to(), "-D", match));
   }
 
   @Override
@@ -134,8 +135,13 @@ public final class Namespaces implements Network {
         "-i", "eth0", "-m", "statistic", "--mode", "random", "--probability", probability);
   }
 
-  private static List<String> from(String address) {
-    return List.of("-s", address);
+  private List<List<String>> matches(Link link) {
+    String from = address(link.from());
+    return link.port() == Link.ALL_PORTS
+        ? List.of(List.of("-s", from))
+        : Stream.of("--dport", "--sport")
+            .map(end -> List.of("-s", from, "-p", "tcp", end, Integer.toString(link.port())))
+            .toList();
   }
 
   private void filter(int node, String change, List<String> match) {

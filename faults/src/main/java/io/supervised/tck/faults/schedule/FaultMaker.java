@@ -1,10 +1,15 @@
 package io.supervised.tck.faults.schedule;
 
+import io.supervised.engine.peer.NodePorts;
+import io.supervised.tck.faults.network.Link;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Draws the details of a fault. */
 final class FaultMaker {
@@ -37,6 +42,7 @@ final class FaultMaker {
       case MUTE -> new NetworkFault.Mute(node(), length());
       case DEAF -> new NetworkFault.Deaf(node(), length());
       case BRIDGE -> bridge();
+      case LINK -> brokenLinks();
       case FLAP ->
         new NetworkFault.Flap(node(), millis(100, 2000), millis(100, 2000), times(MOST_FLAPS));
       case LOSS -> new NetworkFault.Loss(node(), times(MOST_LOSS), length());
@@ -61,6 +67,24 @@ final class FaultMaker {
       side.remove(middle);
     }
     return new NetworkFault.Bridge(middle, side, length());
+  }
+
+  /** Half of these faults stay among the last nodes, which are the unlisted ones, and most outlast the limit of three leases. */
+  private Fault brokenLinks() {
+    int count = options.nodes();
+    int first = count >= 5 && random.nextBoolean() ? (count + 3) / 2 : 1;
+    List<Integer> ends =
+        new ArrayList<>(IntStream.rangeClosed(first, count).boxed().toList());
+    int node = ends.remove(random.nextInt(ends.size()));
+    int[] ports = {Link.ALL_PORTS, options.port(), options.port() + NodePorts.LIFE_OFFSET};
+    int port = ports[random.nextInt(ports.length)];
+    Set<Link> links = new LinkedHashSet<>();
+    for (int left = count >= 5 ? times(2) : 1; left > 0 && !ends.isEmpty(); left--) {
+      Link link = new Link(node, ends.remove(random.nextInt(ends.size())), port);
+      links.addAll(random.nextBoolean() ? List.of(link) : List.of(link, link.back()));
+    }
+    return new NetworkFault.BrokenLinks(
+        links, random.nextInt(4) == 0 ? length() : options.lease().multipliedBy(4));
   }
 
   /** Less than half of the nodes. */

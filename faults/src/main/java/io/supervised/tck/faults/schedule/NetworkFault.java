@@ -62,6 +62,20 @@ sealed interface NetworkFault extends Fault {
     }
   }
 
+  /** Single links between nodes that all others reach. */
+  record BrokenLinks(Set<Link> links, Duration length) implements NetworkFault {
+
+    @Override
+    public FaultKind kind() {
+      return FaultKind.LINK;
+    }
+
+    @Override
+    public List<Step> steps(int nodes) {
+      return cut(kind(), links, length);
+    }
+  }
+
   /** A node is cut off, back, and so on. */
   record Flap(int node, Duration off, Duration on, int times) implements NetworkFault {
 

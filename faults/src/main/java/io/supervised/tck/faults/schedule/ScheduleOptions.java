@@ -8,13 +8,14 @@ import java.util.TreeSet;
 /**
  * What schedules are made of.
  *
+ * @param port of the data grid on every host
  * @param faults in each schedule
  * @param kinds that may be drawn
  * @param lease the length around which pauses and cuts are chosen
  * @param gap the longest time between the beginnings of two faults
  */
 public record ScheduleOptions(
-    int nodes, int faults, Set<FaultKind> kinds, Duration lease, Duration gap) {
+    int nodes, int port, int faults, Set<FaultKind> kinds, Duration lease, Duration gap) {
 
   private static final Duration SHORT_PAUSE = Duration.ofSeconds(5);
   private static final Duration LONG_PAUSE = Duration.ofSeconds(15);

@@ -160,6 +160,18 @@ class SilencesTest {
     }
 
     @Test
+    void the_last_members_have_lost_each_other_while_a_broken_link_kept_a_third_out() {
+      Story story = silent(11_000, 15_000)
+          .told("a", 40, EventKind.NODEUP, "d/1")
+          .told("a", 5000, EventKind.NODEDOWN, "d/1")
+          .told("a", 15_000, EventKind.NODEUP, "d/1");
+      links(story, 4000, "d>a");
+      links(story, 11_000, "a>b,a>d,b>a,d>a");
+      links(story, 14_500, "");
+      excuses(story);
+    }
+
+    @Test
     void there_was_always_something_new() {
       Story story = silent(5000, 11_000);
       links(story, 5000, "a>b,b>a,a>d,d>a");

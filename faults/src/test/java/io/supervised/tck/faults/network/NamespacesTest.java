@@ -25,6 +25,15 @@ class NamespacesTest {
   }
 
   @Test
+  void a_cut_of_one_port_drops_connections_that_either_node_has_made() {
+    network.cut(new Link(1, 2, 19_200));
+    String command =
+        "ip netns exec svf000070n2 iptables -w -A INPUT -s 10.77.0.1 -p tcp %s 19200 -j DROP";
+    assertThat(shell.commands)
+        .containsExactly(String.format(command, "--dport"), String.format(command, "--sport"));
+  }
+
+  @Test
   void loss_spares_the_loopback_of_the_node() {
     network.lose(3, 5);
     assertThat(shell.commands)

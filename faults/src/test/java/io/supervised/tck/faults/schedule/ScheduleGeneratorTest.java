@@ -20,8 +20,8 @@ class ScheduleGeneratorTest {
   private static final int SEEDS = 300;
 
   private static ScheduleGenerator generator(int nodes, Set<FaultKind> kinds) {
-    return new ScheduleGenerator(
-        new ScheduleOptions(nodes, FAULTS, kinds, Duration.ofSeconds(3), Duration.ofSeconds(4)));
+    return new ScheduleGenerator(new ScheduleOptions(
+        nodes, 19_200, FAULTS, kinds, Duration.ofSeconds(3), Duration.ofSeconds(4)));
   }
 
   private static List<Schedule> schedules(int nodes) {
@@ -54,8 +54,8 @@ class ScheduleGeneratorTest {
 
   @Test
   void a_known_seed_makes_the_schedule_that_it_always_made() {
-    ScheduleOptions options =
-        new ScheduleOptions(4, FAULTS, FaultKind.ALL, Duration.ofSeconds(1), Duration.ofSeconds(4));
+    ScheduleOptions options = new ScheduleOptions(
+        4, 19_200, FAULTS, FaultKind.ALL, Duration.ofSeconds(1), Duration.ofSeconds(4));
     assertThat(new ScheduleGenerator(options).schedule(7_300_117)).hasToString("""
         seed 7300117, drawn from kill-all,restart,split,bridge,unplug
           500 ms  Unplug[node=2, length=PT5S]
