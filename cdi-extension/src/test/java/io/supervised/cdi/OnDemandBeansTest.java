@@ -9,6 +9,7 @@ import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.cdi.definition.AnnotatedPolicy;
 import io.supervised.engine.TestPorts;
+import io.supervised.engine.bean.OnDemand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,14 @@ class OnDemandBeansTest {
       assertThat(one.supervisor().localChildren()).containsExactly("first", "third");
       assertThat(write(one, "second")).isEqualTo(2);
     }
+  }
+
+  @Test
+  void the_default_pattern_matches_a_name_with_a_line_separator() {
+    OnDemand rules = AnnotatedPolicy.of(Page.class.getAnnotation(Supervised.class), objection -> {})
+        .onDemand()
+        .orElseThrow();
+    assertThat("a\u2028b").matches(rules.names());
   }
 
   private static int write(Application application, String page) {

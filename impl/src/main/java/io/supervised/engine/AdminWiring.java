@@ -38,10 +38,12 @@ final class AdminWiring {
     Supervisor all =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
+    ClusterOperator operator = MaintenanceWiring.operator(node);
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
         all,
         monitor::calls,
+        operator::activity,
         events,
         health,
         configuration.admin().given(),
@@ -49,7 +51,6 @@ final class AdminWiring {
         monitor::drainedNodes,
         monitor.certificates());
     LockTable locks = MaintenanceWiring.locks(node);
-    ClusterOperator operator = MaintenanceWiring.operator(node);
     JobRoutes jobs = new JobRoutes(operator);
     Routes routes = AdminRoutes.of(context, child -> {
       Map<String, Object> details = new LinkedHashMap<>(LockRoutes.explain(locks, child));

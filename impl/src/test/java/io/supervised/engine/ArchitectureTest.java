@@ -162,7 +162,7 @@ class ArchitectureTest {
         "backup bean call child cluster codec core directory event executor group hosting jdbc lock log memory metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
     uses.put(
         "admin",
-        "admin.cli admin.http backup bean child event ledger lock metrics operator options tls");
+        "admin.cli admin.http backup bean child event ledger lock metrics operator options store tls");
     CompositeArchRule.of(uses.entrySet().stream()
             .map(use -> keepsTo(use.getKey(), use.getValue()))
             .toList())

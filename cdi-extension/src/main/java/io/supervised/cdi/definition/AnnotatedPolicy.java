@@ -50,7 +50,7 @@ public final class AnnotatedPolicy {
       objections.accept("combines onDemand with instances or everyNode: remove one");
     }
     try {
-      Pattern names = Pattern.compile(annotation.names());
+      Pattern names = Pattern.compile(annotation.names(), Pattern.DOTALL);
       Optional<Duration> expiry = unused("expireAfter", annotation.expireAfter(), objections);
       Optional<Duration> sleep = unused("passivateAfter", annotation.passivateAfter(), objections);
       if (expiry.isPresent() && sleep.isPresent()) {

@@ -2,11 +2,13 @@ package io.supervised.engine.admin;
 
 import io.supervised.Supervisor;
 import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.operator.NodeActivity;
 import io.supervised.engine.options.Setting;
 import io.supervised.engine.problem.ProblemList;
 import io.supervised.engine.tls.CertificateMonitor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,12 +18,14 @@ import java.util.function.Supplier;
  *
  * @param cluster the cluster's name
  * @param supervisor sees the children of all named supervisors, by their full names
+ * @param activity asks the nodes, and returns the answers by their names
  * @param problems gathers the problem list within the given time
  */
 public record AdminContext(
     String cluster,
     Supervisor supervisor,
     CallReports calls,
+    Supplier<Map<String, NodeActivity>> activity,
     RecentEvents events,
     Supplier<NodeHealth> health,
     List<Setting> settings,

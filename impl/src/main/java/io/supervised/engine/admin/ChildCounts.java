@@ -2,13 +2,16 @@ package io.supervised.engine.admin;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
+import io.supervised.PassivatedPage;
 import io.supervised.Supervisor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +22,14 @@ final class ChildCounts {
 
   private static final int REST = 10;
 
+  private static final int SCAN_PAGE = 10_000;
+
   private final Supervisor supervisor;
   private final LongSupplier clock;
-  private @Nullable Count last;
-  private long next;
+  private final Cached<Count> count = new Cached<>(this::count);
+
+  /** Separate, because only this count has to read evicted children. */
+  private final Cached<Map<String, Long>> passivatedByBean = new Cached<>(this::countPassivated);
 
   /**
    * A census of the children of one supervisor.
@@ -68,35 +75,77 @@ final class ChildCounts {
     }
   }
 
-  synchronized Count take() {
-    long begun = clock.getAsLong();
-    Count present = last;
-    if (present != null && begun - next < 0) {
-      return present;
+  private final class Cached<T> {
+
+    private final Supplier<T> source;
+    private @Nullable T last;
+    private long next;
+
+    Cached(Supplier<T> source) {
+      this.source = source;
     }
-    Count count = new Count(
+
+    synchronized T get() {
+      long begun = clock.getAsLong();
+      if (last == null || begun - next >= 0) {
+        last = source.get();
+        long ended = clock.getAsLong();
+        next = ended + REST * (ended - begun);
+      }
+      return last;
+    }
+  }
+
+  /** The registry lists a child as active until its node says otherwise, which a node without quorum cannot do or learn. */
+  ChildInfo current(ChildInfo child) {
+    return child.state() != ChildState.ACTIVE || supervisor.hasQuorum()
+        ? child
+        : child.in(ChildState.MOVING).because("the node that answers has no quorum");
+  }
+
+  Count take() {
+    return count.get();
+  }
+
+  private Count count() {
+    Count result = new Count(
         new TreeMap<>(), new TreeMap<>(), new Tally(), supervisor.countPassivatedChildren());
-    supervisor.streamChildren().forEach(child -> {
+    supervisor.streamChildren().map(this::current).forEach(child -> {
       for (Tally tally : List.of(
-          count.nodes().computeIfAbsent(child.node().name(), none -> new Tally()),
-          count.beans().computeIfAbsent(child.bean(), none -> new Tally()),
-          count.all())) {
+          result.nodes().computeIfAbsent(child.node().name(), none -> new Tally()),
+          result.beans().computeIfAbsent(child.bean(), none -> new Tally()),
+          result.all())) {
         tally.add(child);
       }
     });
-    last = count;
-    long ended = clock.getAsLong();
-    next = ended + REST * (ended - begun);
-    return count;
+    return result;
   }
 
-  /** The beans with what there is of each. */
-  List<Map<String, Object>> beans() {
+  private Map<String, Long> countPassivated() {
+    Map<String, Long> beans = new TreeMap<>();
+    String from = null;
+    do {
+      PassivatedPage page = supervisor.passivatedChildren(from, SCAN_PAGE);
+      page.children()
+          .forEach(child -> child.bean().ifPresent(bean -> beans.merge(bean, 1L, Long::sum)));
+      from = page.next().orElse(null);
+    } while (from != null);
+    return beans;
+  }
+
+  /** Returns a row for each bean that has children, passivated ones included, with the fields that {@code calls} gives for its name. */
+  List<Map<String, Object>> beans(Function<String, Map<String, Object>> calls) {
+    Count all = take();
+    Map<String, Long> passivated = all.passivated() == 0 ? Map.of() : passivatedByBean.get();
+    Map<String, Tally> tallies = new TreeMap<>(all.beans());
+    passivated.keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
     List<Map<String, Object>> beans = new ArrayList<>();
-    take().beans().forEach((name, tally) -> {
+    tallies.forEach((name, tally) -> {
       Map<String, Object> bean = new LinkedHashMap<>();
       bean.put("bean", name);
       bean.putAll(tally.fields());
+      bean.putAll(calls.apply(name));
+      bean.put("passivated", passivated.getOrDefault(name, 0L));
       beans.add(bean);
     });
     return beans;

@@ -61,10 +61,7 @@ public record DeliveryRoutes(ClusterOperator cluster) {
     row.put("receiver", delivery.receiver());
     row.put("due", delivery.parked() ? "" : delivery.due());
     row.put(
-        "period",
-        delivery.periodMillis() == 0
-            ? ""
-            : Duration.ofMillis(delivery.periodMillis()).toString());
+        "period", delivery.periodMillis() == 0 ? "" : Duration.ofMillis(delivery.periodMillis()));
     row.put("failures", delivery.failures());
     row.put("lastFailure", delivery.lastFailure());
     return row;

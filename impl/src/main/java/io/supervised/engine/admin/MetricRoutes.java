@@ -11,6 +11,7 @@ import io.supervised.engine.metrics.MethodCalls;
 import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
+import io.supervised.engine.store.StoreFigures;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The routes that report each node's process, each method's calls, and the cluster's calls over time. Thread-safe. */
+/** The routes that report each node's process and store, each method's calls, and the cluster's calls over time. Thread-safe. */
 public final class MetricRoutes {
 
   private static final int THREE_DECIMALS = 1_000;
@@ -59,7 +60,29 @@ public final class MetricRoutes {
       }
       rows.add(row);
     });
-    return Response.of(report(cluster, answers.keySet(), "nodes", rows));
+    Map<String, Object> report = report(cluster, answers.keySet(), "nodes", rows);
+    report.put("stores", stores());
+    return Response.of(report);
+  }
+
+  private List<Map<String, Object>> stores() {
+    List<Map<String, Object>> rows = new ArrayList<>();
+    cluster.activity().forEach((node, activity) -> {
+      StoreFigures store = activity.store();
+      if (store != null) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("node", node);
+        row.put("location", store.location());
+        row.put("onFailure", store.refuses() ? "refuse" : "continue");
+        row.put("failing", store.failing());
+        row.put(
+            "writeLatencyMillis",
+            Traffic.rounded(store.writeLatency().toNanos() / 1e6, THREE_DECIMALS));
+        row.put("backlog", store.backlog());
+        rows.add(row);
+      }
+    });
+    return rows;
   }
 
   private Response methods(Request request) {

@@ -152,9 +152,14 @@ public final class RecentEvents implements EventMemory {
     events.addLast(new Occurrence(last, at, what, child, node.name(), detail, life));
   }
 
-  /** Those after a number, oldest first; of many the newest. */
+  /** The events that follow a number, oldest first, so that a reader can continue from the last one. */
   synchronized List<Occurrence> after(long number, int limit) {
-    return newest(events.stream().filter(event -> event.number() > number).toList(), limit);
+    return events.stream().filter(event -> event.number() > number).limit(limit).toList();
+  }
+
+  /** The newest events, oldest first. */
+  synchronized List<Occurrence> latest(int limit) {
+    return after(last - limit, limit);
   }
 
   /** What happened to a child, and to the nodes and the quorum meanwhile; oldest first, of many the newest. */

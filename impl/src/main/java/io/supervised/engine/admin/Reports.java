@@ -26,13 +26,15 @@ final class Reports {
   private static final int BUSIEST = 8;
 
   private final Supervisor supervisor;
+  private final ChildCounts census;
   private final Traffic traffic;
   private final RecentEvents events;
   private final List<Setting> settings;
 
   Reports(AdminContext node, ChildCounts census) {
     this.supervisor = node.supervisor();
-    this.traffic = new Traffic(supervisor, census, node.calls());
+    this.census = census;
+    this.traffic = new Traffic(supervisor, census, node.calls(), node.activity());
     this.events = node.events();
     this.settings = node.settings();
   }
@@ -65,8 +67,12 @@ final class Reports {
         .and(child -> low(child.name()).contains(low(asked.getOrDefault("name", ""))));
     Map<String, Object> answer = new LinkedHashMap<>();
     if (asked.keySet().stream().anyMatch(List.of("node", "bean", "state", "name")::contains)) {
-      List<ChildInfo> found =
-          supervisor.streamChildren().filter(wanted).limit(limit + 1L).toList();
+      List<ChildInfo> found = supervisor
+          .streamChildren()
+          .map(census::current)
+          .filter(wanted)
+          .limit(limit + 1L)
+          .toList();
       answer.put("children", rows(found.subList(0, Math.min(limit, found.size()))));
       answer.put("more", found.size() > limit);
     } else {
@@ -91,7 +97,9 @@ final class Reports {
   private List<Map<String, Object>> rows(List<ChildInfo> children) {
     Function<String, Map<String, Object>> calls =
         traffic.of(children.stream().map(ChildInfo::name).toList());
-    return children.stream().map(child -> row(child, calls.apply(child.name()))).toList();
+    return children.stream()
+        .map(child -> row(census.current(child), calls.apply(child.name())))
+        .toList();
   }
 
   private static Map<String, Object> row(ChildInfo child, Map<String, Object> calls) {
@@ -162,7 +170,10 @@ final class Reports {
 
   /** What has happened after an event, or lately. */
   List<Map<String, Object>> events(Map<String, String> asked) {
-    return told(events.after(number(asked, "after", 0, Integer.MAX_VALUE), limit(asked)));
+    return told(
+        asked.containsKey("after")
+            ? events.after(number(asked, "after", 0, Integer.MAX_VALUE), limit(asked))
+            : events.latest(limit(asked)));
   }
 
   private static List<Map<String, Object>> told(List<Occurrence> events) {

@@ -6,6 +6,8 @@ import io.supervised.Supervisor;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ChildWork;
 import io.supervised.engine.metrics.LatencyHistogram;
+import io.supervised.engine.operator.NodeActivity;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,19 +15,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Map.Entry;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** How beans and children were called in the last minute, by the figures of all nodes. Thread-safe. */
-record Traffic(Supervisor supervisor, ChildCounts census, CallReports nodes) {
+record Traffic(
+    Supervisor supervisor,
+    ChildCounts census,
+    CallReports nodes,
+    Supplier<Map<String, NodeActivity>> activity) {
 
   static final double P99 = 0.99;
 
   /** The beans with their children and calls. */
   List<Map<String, Object>> beans() {
     Map<String, LatencyHistogram> called = sum(nodes.ask(List.of(), 0)).beans();
-    List<Map<String, Object>> beans = census.beans();
-    beans.forEach(bean -> bean.putAll(fields(called, String.valueOf(bean.get("bean")))));
-    return beans;
+    return census.beans(bean -> fields(called, bean));
   }
 
   /** The calls of each of these children, by its name: what waits and runs, and those of the last minute. */
@@ -54,6 +59,12 @@ record Traffic(Supervisor supervisor, ChildCounts census, CallReports nodes) {
     Totals all = sum(reports);
     Map<String, Object> top = new LinkedHashMap<>(fields(
         all.beans().values().stream().reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus)));
+    Collection<NodeActivity> callers = activity.get().values();
+    long made = callers.stream().mapToLong(NodeActivity::calls).sum();
+    long failed = callers.stream().mapToLong(NodeActivity::failedCalls).sum();
+    top.put("callerCalls", made);
+    top.put("callerErrors", failed);
+    top.put("errorPercent", made == 0 ? 0 : rounded(100.0 * failed / made, 1_000));
     top.put(
         "silentNodes",
         supervisor.nodes().stream()

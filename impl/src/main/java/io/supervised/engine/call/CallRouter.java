@@ -1,8 +1,6 @@
 package io.supervised.engine.call;
 
 import io.supervised.NoSuchChildException;
-import io.supervised.NotExecutedException;
-import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
@@ -18,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +35,7 @@ public final class CallRouter {
   private final DeadlockDetector deadlocks;
   private final Executor callbacks;
   private final CallPlans plans;
-  private final LongAdder unanswered;
+  private final CallerCounts counts;
   private final @Nullable CallIdentity key;
 
   CallRouter(
@@ -58,7 +55,7 @@ public final class CallRouter {
     this.outgoing = outgoing;
     this.deadlocks = deadlocks;
     this.callbacks = callbacks;
-    this.unanswered = new LongAdder();
+    this.counts = new CallerCounts();
     this.key = null;
   }
 
@@ -71,7 +68,7 @@ public final class CallRouter {
     this.outgoing = base.outgoing;
     this.deadlocks = base.deadlocks;
     this.callbacks = base.callbacks;
-    this.unanswered = base.unanswered;
+    this.counts = base.counts;
     this.key = key;
   }
 
@@ -177,15 +174,12 @@ public final class CallRouter {
     }
   }
 
-  /** The number of calls so far that were refused or whose outcome is unknown, except one-way calls. */
-  public long unanswered() {
-    return unanswered.sum();
+  public CallerCounts counts() {
+    return counts;
   }
 
   private void ended(CallTimer timer, String child, Method method, @Nullable Throwable failure) {
-    if (failure instanceof NotExecutedException || failure instanceof OutcomeUnknownException) {
-      unanswered.increment();
-    }
+    counts.ended(child, failure);
     if (timer.isSlow()) {
       NodeId host = cluster.hostOf(child);
       timer.record(child, method, host == null ? "" : cluster.nameOf(host), failure);
@@ -279,8 +273,14 @@ public final class CallRouter {
       @Nullable Duration within,
       UnaryOperator<@Nullable Object> mapping) {
     CallTimer timer = CallTimer.begin();
-    PendingCall call = prepare(child, plans.of(type, method), arguments, within, List.of(), null);
-    outgoing.add(call);
+    PendingCall call;
+    try {
+      call = prepare(child, plans.of(type, method), arguments, within, List.of(), null);
+      outgoing.add(call);
+    } catch (RuntimeException refused) {
+      ended(timer, child, method, refused);
+      throw refused;
+    }
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unused = call.outcome()
         .whenComplete((outcome, never) ->

@@ -24,6 +24,8 @@ public final class AwaitedNodes {
     if (hosts.hasDatabase()) {
       return state.nodeTable().rows().values().stream()
           .map(each -> each.row().address())
+          .filter(address -> !address.equals(state.self().address())) // a former incarnation
+          .distinct()
           .toList();
     }
     if (FoundingQuorum.isUnlisted(state)) {

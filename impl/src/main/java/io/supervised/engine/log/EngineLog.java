@@ -14,6 +14,7 @@ import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.text.DurationText;
+import io.supervised.engine.text.Escapes;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
@@ -83,8 +84,8 @@ public interface EngineLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 13,
-      value = "Node '%s' has stopped its children and is trying to rejoin: it was evicted while"
-          + " unresponsive, or too few members remain")
+      value =
+          "Node '%s' has stopped its children and is trying to rejoin, because it was evicted or the cluster has to form again.")
   void leftOut(String node);
 
   @LogMessage(level = Logger.Level.ERROR)
@@ -119,13 +120,16 @@ public interface EngineLog extends BasicLogger {
           + " while half of the members are unreachable")
   void tieBreakerSilent(String kind, @Cause Throwable cause);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 16,
-      value = "The tie-breaker (%s) is unavailable at startup: %s. The node starts without it. If"
-          + " the cluster splits in half while it is unavailable, neither half runs children."
-          + " Check supervised.quorum.data-source")
-  void tieBreakerNotReady(String kind, String reason, @Cause Throwable cause);
+      value = "The tie-breaker (%s) is unusable: %s. If half of the members become unreachable"
+          + " meanwhile, neither half runs children. Check its table, and the data source of"
+          + " supervised.quorum.data-source or supervised.transport.data-source")
+  String tieBreakerUnusable(String kind, String reason);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 4800, value = "The tie-breaker (%s) is usable again")
+  void tieBreakerUsable(String kind);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
@@ -188,7 +192,7 @@ public interface EngineLog extends BasicLogger {
       id = 28,
       value = "Invalid child name '%s': a name has 1 to %d characters, without control characters"
           + " or unpaired surrogates")
-  IllegalArgumentException noName(@Nullable String name, int most);
+  IllegalArgumentException noName(@FormatWith(Escapes.Name.class) @Nullable String name, int most);
 
   @Message(
       id = 29,

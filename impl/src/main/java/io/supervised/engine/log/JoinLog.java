@@ -22,13 +22,21 @@ public interface JoinLog extends BasicLogger {
   @LogMessage(level = Logger.Level.INFO)
   @Message(
       id = 290,
-      value = "Node '%s' cannot bootstrap cluster '%s' yet and is waiting for the nodes at %s;"
+      value = "Node '%s' cannot bootstrap cluster '%s' yet and is waiting for the nodes at %s%s;"
           + " startup fails after %s")
   void waitsForOthers(
       String node,
       String cluster,
       List<String> places,
+      String detail,
       @FormatWith(DurationText.class) Duration timeout);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          " to admit it or, if they have died, for their rows in table supervised_nodes to expire,"
+              + " which takes about %s (supervised.transport.outage-tolerance)")
+  String orForTheirRows(@FormatWith(DurationText.class) Duration tolerance);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(

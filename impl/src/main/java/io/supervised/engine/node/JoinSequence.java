@@ -9,6 +9,7 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.options.Configuration;
+import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.tiebreak.DatabaseProof;
 import java.time.Duration;
@@ -97,7 +98,10 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     List<String> silent = nodes.silent().stream().map(JoinSequence::configured).toList();
     String cluster = configuration.cluster().name();
     if (!awaited.isEmpty()) {
-      JoinLog.LOG.waitsForOthers(name, cluster, awaited, timeout());
+      String detail = configuration.cluster().discovery() instanceof DatabaseDiscovery database
+          ? JoinLog.LOG.orForTheirRows(database.outageTolerance())
+          : "";
+      JoinLog.LOG.waitsForOthers(name, cluster, awaited, detail, timeout());
     } else if (!silent.isEmpty()) {
       JoinLog.LOG.waitsForSilent(
           name, silent, cluster, configuration.ownership().patience());

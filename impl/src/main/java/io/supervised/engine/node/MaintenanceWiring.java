@@ -52,6 +52,7 @@ public final class MaintenanceWiring {
         parts.plan.codec(parts.configuration.supervision().maxState()),
         parts.formats,
         parts.configuration.cluster().store(),
+        () -> parts.calls.router().counts(),
         parts.threads.callbacks());
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.call.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.core.Input.Tick;
 import io.supervised.engine.core.Member;
@@ -74,14 +75,8 @@ public final class NodeMonitor {
     });
     parts.watchTimer.every(
         UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.endings()));
-    if (parts.host.countsCalls()) {
-      parts.watchTimer.every(
-          NodeMetrics.INTERVAL,
-          () -> parts
-              .host
-              .metrics()
-              .sample(System.nanoTime(), parts.calls.router().unanswered()));
-    }
+    sampleCalls(); // or the first calls would be spread over the time of the join
+    parts.watchTimer.every(NodeMetrics.INTERVAL, this::sampleCalls);
     parts.segments.answerProblemsWith(this::localProblems);
     for (CertificateMonitor certificate : certificates) {
       certificate.check(Instant.now());
@@ -89,10 +84,20 @@ public final class NodeMonitor {
     }
   }
 
+  private void sampleCalls() {
+    long now = System.nanoTime();
+    CallerCounts callers = parts.calls.router().counts();
+    callers.sample(now);
+    if (parts.host.countsCalls()) {
+      parts.host.metrics().sample(now, callers.unanswered());
+    }
+  }
+
   /** Each component that can have problems is listed here. None of them blocks. */
   private List<Problem> localProblems() {
     List<Problem> all = new ArrayList<>(membership.problems());
-    parts.open.registration().flatMap(NodeRegistration::problem).ifPresent(all::add);
+    discoveryProblem().ifPresent(all::add);
+    parts.tieBreaker.problem().ifPresent(all::add);
     parts.open.proof().problem().ifPresent(all::add);
     stores.compare(parts.loop.state().members()).ifPresent(all::add);
     parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
@@ -102,6 +107,10 @@ public final class NodeMonitor {
     all.addAll(unclaimed.problems());
     certificates.forEach(certificate -> certificate.problem().ifPresent(all::add));
     return all;
+  }
+
+  private Optional<Problem> discoveryProblem() {
+    return parts.open.registration().flatMap(NodeRegistration::problem);
   }
 
   /** Returns the problems of all members, waiting for the others for {@code wait} or a second, whichever is shorter. */

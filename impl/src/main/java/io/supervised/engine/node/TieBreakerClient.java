@@ -6,8 +6,10 @@ import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.thread.DaemonThreads;
 import io.supervised.engine.tiebreak.TieBreaker;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -20,14 +22,23 @@ import java.util.function.Consumer;
  */
 final class TieBreakerClient implements AutoCloseable {
 
+  private static final long CHECK_MILLIS = 10_000;
+  private static final long RECHECK_MILLIS = 2_000;
+
   private final Optional<TieBreaker> tieBreaker;
   private final Consumer<Event> answers;
   private final ThreadPoolExecutor thread;
+
+  /** Separate, so that a check that hangs delays no question. */
+  private final Timer checks;
+
   private volatile boolean silent;
+  private volatile Optional<Problem> problem = Optional.empty();
 
   TieBreakerClient(Optional<TieBreaker> tieBreaker, Consumer<Event> answers, String threadName) {
     this.tieBreaker = tieBreaker;
     this.answers = answers;
+    this.checks = new Timer(threadName + "-check");
     this.thread = new ThreadPoolExecutor(
         1,
         1,
@@ -39,18 +50,32 @@ final class TieBreakerClient implements AutoCloseable {
     this.thread.allowCoreThreadTimeOut(true);
   }
 
-  /** Finds out whether the tie-breaker can be asked, while there is time to do something about it. */
+  /** Checks the tie-breaker periodically, so that an operator can repair it before it is needed. */
   void begin() {
-    tieBreaker.ifPresent(asked -> thread.execute(() -> check(asked)));
+    tieBreaker.ifPresent(asked -> checks.after(0, () -> check(asked)));
   }
 
-  private static void check(TieBreaker asked) {
+  private void check(TieBreaker asked) {
     try {
       asked.check();
-    } catch (Exception unreachable) {
-      EngineLog.LOG.tieBreakerNotReady(
-          asked.kind(), String.valueOf(unreachable.getMessage()), unreachable);
+      if (problem.isPresent()) {
+        problem = Optional.empty();
+        EngineLog.LOG.tieBreakerUsable(asked.kind());
+      }
+    } catch (Exception unusable) {
+      if (problem.isEmpty() && !thread.isShutdown()) {
+        String message =
+            EngineLog.LOG.tieBreakerUnusable(asked.kind(), String.valueOf(unusable.getMessage()));
+        problem = Optional.of(new Problem("tie-breaker-failing", message, 1, Instant.now()));
+        EngineLog.LOG.warn(message);
+      }
     }
+    checks.after(problem.isEmpty() ? CHECK_MILLIS : RECHECK_MILLIS, () -> check(asked));
+  }
+
+  /** Present while the checks fail. */
+  Optional<Problem> problem() {
+    return problem;
   }
 
   void ask(Message question) {
@@ -76,5 +101,6 @@ final class TieBreakerClient implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
+    checks.close();
   }
 }

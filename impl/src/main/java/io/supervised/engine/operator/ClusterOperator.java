@@ -34,14 +34,14 @@ public final class ClusterOperator {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final StubClass<NodeOperator> stub = StubClass.of(NodeOperator.class);
-  private final NodeOperator local;
+  private final LocalOperator local;
   private final Supplier<State> state;
   private final ChildNames names;
   private final RegistryLookup registry;
   private final CallRouter router;
 
   public ClusterOperator(
-      NodeOperator local,
+      LocalOperator local,
       Supplier<State> state,
       ChildNames names,
       RegistryLookup registry,
@@ -79,6 +79,13 @@ public final class ClusterOperator {
         .orTimeout(SURVEY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .handle((all, someSilent) -> new TreeMap<>(answers))
         .join();
+  }
+
+  /** As {@link #survey}. Only this node answers while a member may not know the question. */
+  public Map<String, NodeActivity> activity() {
+    return local.formats().allows(3)
+        ? survey(NodeOperator::activity)
+        : Map.of(state.get().self().name(), local.activity());
   }
 
   public JobProgress runJob(String child, String method) {

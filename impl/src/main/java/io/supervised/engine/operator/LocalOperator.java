@@ -1,6 +1,7 @@
 package io.supervised.engine.operator;
 
 import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.call.CallerCounts;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.codec.Codec;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -30,12 +32,20 @@ public record LocalOperator(
     Codec codec,
     FormatGate formats,
     Optional<Store> store,
+    Supplier<CallerCounts> callers,
     Executor executor)
     implements NodeOperator {
 
   @Override
   public NodeFacts facts() {
     return NodeFacts.of(host);
+  }
+
+  @Override
+  public NodeActivity activity() {
+    CallerCounts.Totals calls = callers.get().lastMinute();
+    return new NodeActivity(
+        calls.calls(), calls.failed(), store.flatMap(Store::figures).orElse(null));
   }
 
   @Override

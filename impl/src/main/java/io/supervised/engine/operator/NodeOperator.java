@@ -21,6 +21,9 @@ public interface NodeOperator {
 
   NodeFacts facts();
 
+  /** Needs format level 3. */
+  NodeActivity activity();
+
   /** The last minute of each method; empty, like the history, on a node without an admin endpoint. */
   Optional<List<MethodCalls>> methods();
 

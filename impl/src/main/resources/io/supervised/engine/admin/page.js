@@ -49,7 +49,24 @@ function filterLink(text, field, value) {
   });
 }
 
-function showProblems({cluster, problems, silentNodes, quorum, ready, answeredBy}) {
+/** Merges problems whose messages differ only in the name or address of the node that reports them. */
+function merged(problems) {
+  const groups = new Map();
+  for (const problem of problems) {
+    const key = problem.kind + problem.message.replaceAll(`'${problem.reportedBy}'`, '').replace(/\S+:\d+/, '');
+    const first = groups.get(key);
+    groups.set(key, first ? {
+      ...first,
+      count: first.count + problem.count,
+      reportedBy: first.reportedBy + ', ' + problem.reportedBy,
+      since: [first.since, problem.since].sort()[0],
+    } : problem);
+  }
+  return [...groups.values()];
+}
+
+function showProblems({cluster, problems: reported, silentNodes, quorum, ready, answeredBy}) {
+  const problems = merged(reported);
   const summary = (problems.length || 'No') + (problems.length === 1 ? ' problem' : ' problems');
   const detail = (silentNodes.length ? ` No report from ${silentNodes.join(', ')}.` : '')
     + ` Node ${answeredBy} has ${quorum ? '' : 'no '}quorum${ready ? '' : ' and is not ready'}.`;
@@ -66,24 +83,45 @@ function showProblems({cluster, problems, silentNodes, quorum, ready, answeredBy
   ], problems);
 }
 
-function showTotals(status, top) {
-  update(byId('totals'), [status, top], () => [
+function showTotals(status, top, stores) {
+  const refusing = stores.filter(store => store.failing && store.onFailure === 'refuse').map(store => store.node);
+  const available = status.nodes.filter(row => refusing.includes(row.node)).reduce((rest, row) => rest - row.active, status.active);
+  update(byId('totals'), [status, top, available], () => [
     ['Nodes', count(status.nodes.length)],
     ['Active children', filterLink(count(status.active), 'state', 'ACTIVE')],
     ['Passivated children', filterLink(count(status.passivated), 'state', 'PASSIVATED')],
-    ['Unavailable children', failures(status.children - status.active)],
+    ['Unavailable children', failures(status.children - available)],
     ['Calls, last minute', count(top.calls)],
-    ['Error rate, last minute', figure(top.calls && 100 * top.failed / top.calls) + ' %'],
+    ['Error rate, last minute', figure(top.errorPercent) + ' %'],
   ].map(([label, value]) => make('div', {}, make('dt', {}, label), make('dd', {}, value))));
+}
+
+function nodeStatus(row) {
+  if (row.missing) {
+    return [badge('missing', 'bad'), make('small', {}, 'since ' + time(row.since))];
+  }
+  return row.drained ? badge('drained', 'warn') : row.java ? badge('up', 'good') : badge('no report', 'warn');
+}
+
+function showStores(stores) {
+  byId('stored').hidden = !stores.length;
+  fill('stores', [
+    ['Node', row => row.node],
+    ['Status', row => row.failing ? badge('failing', 'bad') : badge('writing', 'good')],
+    ['Location', row => row.location, 'long'],
+    ['On failure', row => row.onFailure],
+    ['Write latency', row => duration(row.writeLatencyMillis), 'number'],
+    ['Backlog', row => count(row.backlog), 'number'],
+  ], stores);
 }
 
 function showNodes(status, processes) {
   const rows = status.nodes.map(node => ({...node, ...processes.nodes.find(process => process.node === node.node)}));
   fill('nodes', [
-    ['Node', row => [filterLink(row.node, 'node', row.node), row.node === status.answeredBy ? make('small', {}, 'this node') : '']],
-    ['Status', row => row.drained ? badge('drained', 'warn') : row.java ? badge('up', 'good') : badge('no report', 'warn')],
+    ['Node', row => row.missing ? row.node : [filterLink(row.node, 'node', row.node), row.node === status.answeredBy ? make('small', {}, 'this node') : '']],
+    ['Status', nodeStatus],
     ['Address', row => row.address],
-    ['Version', row => row.version || 'unknown'],
+    ['Version', row => row.missing ? '' : row.version || 'unknown'],
     ['Java', row => row.java],
     ['Uptime', row => row.java && uptime(row.uptimeSeconds)],
     ['Heap', row => row.java && [bar(row.heapUsedBytes / row.heapMaxBytes), `${bytes(row.heapUsedBytes)} of ${bytes(row.heapMaxBytes)}`]],
@@ -97,8 +135,9 @@ async function showStatus() {
   const status = await get('status');
   showProblems(status);
   const [processes, top] = await Promise.all([get('nodes'), get('top', {limit: 7})]);
-  showTotals(status, top);
+  showTotals(status, top, processes.stores);
   showNodes(status, processes);
+  showStores(processes.stores);
   fill('calls', [CHILD_COLUMN, ['Node', row => row.node], ...CALLS, BUSY], top.children, 'No calls');
 }
 
@@ -109,7 +148,12 @@ function offerBeans(rows) {
 
 async function showBeans() {
   const [beans, {methods, silentNodes}] = await Promise.all([get('beans'), get('methods')]);
-  fill('beans', [['Bean', row => filterLink(row.bean, 'bean', row.bean), 'long'], ...COUNTS, ...CALLS, BUSY], beans, 'No active children');
+  fill('beans', [
+    ['Bean', row => filterLink(row.bean, 'bean', row.bean), 'long'],
+    ['Children', row => count(row.children + row.passivated), 'number'],
+    ['Passivated', row => count(row.passivated), 'number'],
+    ...COUNTS.slice(1), ...CALLS, BUSY,
+  ], beans, 'No children');
   fill('methods', [['Method', row => row.bean + '.' + row.method, 'long'], ...CALLS, BUSY], methods, 'No calls');
   note('silent', silentNodes.length
     && `Charts and methods exclude ${silentNodes.join(', ')}: no response, no admin endpoint, or an older version.`);
@@ -139,13 +183,13 @@ async function showParked() {
   fill('parked', [CHILD_COLUMN, ['Parked', row => count(row.parked), 'number']], children);
 }
 
-/** Lists children, passivated ones included, unless the query changes in the meantime. */
+/** Lists children, passivated ones last, unless the query changes in the meantime. */
 async function listChildren(table, hint, currentQuery) {
   const query = currentQuery();
   const queries = query.state || query.node ? [query] : [query, {...query, state: 'PASSIVATED'}];
   const pages = await Promise.all(queries.map(each => get('children', each)));
   if (JSON.stringify(query) === JSON.stringify(currentQuery())) {
-    const rows = pages.flatMap(page => page.children).sort((one, other) => one.child.localeCompare(other.child, 'en', {numeric: true}));
+    const rows = pages.flatMap(page => page.children.sort((one, other) => one.child.localeCompare(other.child, 'en', {numeric: true})));
     fill(table, CHILD_COLUMNS, rows, 'No matching children');
     byId(hint).hidden = !pages.some(page => page.more);
     offerBeans(rows);

@@ -29,6 +29,7 @@ public class AdminEndpointTest {
               "endpoint-test",
               null,
               (children, busiest) -> Map.of(),
+              Map::of,
               new RecentEvents(Clock.systemUTC()),
               () -> NodeHealth.ABSENT,
               List.of(),

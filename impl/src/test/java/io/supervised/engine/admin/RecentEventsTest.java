@@ -41,6 +41,8 @@ class RecentEventsTest {
         .containsExactly("started", "node down", "moved");
     assertThat(events.about("x", 1)).extracting(Occurrence::number).containsExactly(4L);
     assertThat(events.after(2, 10)).extracting(Occurrence::number).containsExactly(3L, 4L);
+    assertThat(events.after(0, 2)).extracting(Occurrence::number).containsExactly(1L, 2L);
+    assertThat(events.latest(2)).extracting(Occurrence::number).containsExactly(3L, 4L);
   }
 
   @Test

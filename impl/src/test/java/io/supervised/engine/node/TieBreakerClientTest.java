@@ -15,6 +15,7 @@ import io.supervised.engine.core.Message.Prepare;
 import io.supervised.engine.core.Message.Promise;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.tiebreak.TieBreaker;
 import java.io.IOException;
 import java.util.List;
@@ -102,17 +103,18 @@ class TieBreakerClientTest {
         .asString()
         .startsWith("WARN")
         .contains("test", "not there");
+    assertThat(questions.problem().map(Problem::kind)).contains("tie-breaker-failing");
     tieBreaker.broken = false;
     questions.ask(prepare(5));
-    await().atMost(SOON).until(() -> posted.size() == 1);
+    await().atMost(SOON).until(() -> posted.size() == 1 && questions.problem().isEmpty());
   }
 
   @Test
   void a_tie_breaker_that_is_there_at_the_start_is_nothing_to_talk_about() {
     questions.begin();
     questions.ask(prepare(5));
-    await().atMost(SOON).until(() -> posted.size() == 1);
-    assertThat(tieBreaker.checked).isEqualTo(1);
+    await().atMost(SOON).until(() -> posted.size() == 1 && tieBreaker.checked > 0);
+    assertThat(questions.problem()).isEmpty();
     assertThat(log.with("SUPV00014", "SUPV00016")).isEmpty();
   }
 

@@ -25,10 +25,15 @@ final class RestoreCommand extends BackupFileCommand {
           "Accept a cluster that has children, and overwrite those that the backup contains.")
   boolean replace;
 
+  private volatile boolean showedProgress;
+
   @Override
   public Integer call() throws IOException {
     verify(file);
     String answer = upload();
+    if (showedProgress) {
+      root().err.println("100% restored");
+    }
     print(answer);
     return hasField(answer, "skipped", "0") ? ExitCodes.OK : ExitCodes.FAILED;
   }
@@ -52,6 +57,7 @@ final class RestoreCommand extends BackupFileCommand {
   private void printProgress() {
     String percent = client().get(Target.of("api", "restore")).replaceAll("\\D", "");
     if (!percent.isEmpty()) {
+      showedProgress = true;
       root().err.println(percent + "% restored");
     }
   }

@@ -2,6 +2,7 @@ package io.supervised.engine.admin.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.supervised.engine.text.Escapes;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The encoded path and query of a request, relative to the endpoint's URL. */
 record Target(String encoded) {
 
-  /** A path of these segments, each of which may contain any character. */
+  /** A path of these segments, each of which may contain any character, also as the escape that tables print. */
   static Target of(String... segments) {
     if (List.of(segments).contains("")) {
       throw new CommandFailure(ExitCodes.USAGE, "A name must not be empty");
@@ -28,7 +29,7 @@ record Target(String encoded) {
   }
 
   private static String encode(String text) {
-    String encoded = URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    String encoded = URLEncoder.encode(Escapes.unescape(text), UTF_8).replace("+", "%20");
     return text.equals(".") || text.equals("..") ? encoded.replace(".", "%2E") : encoded;
   }
 }

@@ -1,12 +1,18 @@
 package io.supervised.engine.admin.http;
 
+import io.supervised.engine.text.Durations;
+import io.supervised.engine.text.Escapes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class TextTable {
 
   private static final int WIDEST = 60;
+
+  /** Fields that hold sentences instead of names, which nobody pastes into a command. */
+  private static final Set<String> PROSE =
+      Set.of("detail", "error", "failure", "lastFailure", "message", "reason", "why");
+
+  /** A field whose name ends with its unit is printed with a suitable unit in each cell instead. */
+  private static final Pattern UNIT = Pattern.compile("(Bytes|Millis|Seconds|^millis|^seconds)$");
+
+  private static final long MIB = 1 << 20;
+  private static final long GIB = 1 << 30;
 
   private TextTable() {}
 
@@ -28,7 +44,7 @@ public final class TextTable {
     } else if (value instanceof Collection<?> rows) {
       out.append(table(rows));
     } else {
-      out.append(cell(value)).append('\n');
+      out.append(cell("", value)).append('\n');
     }
     return out.toString();
   }
@@ -38,7 +54,7 @@ public final class TextTable {
       out.append(out.toString().endsWith("\n\n") ? "" : "\n");
       out.append(name).append(":\n").append(table(rows)).append('\n');
     } else if (!isNothing(member)) {
-      out.append(String.format("%-12s %s%n", name, cell(member)));
+      out.append(String.format("%-12s %s%n", title(name), cell(name, member)));
     }
   }
 
@@ -56,7 +72,8 @@ public final class TextTable {
         all.add(members);
         members.forEach((key, member) -> {
           String name = String.valueOf(key);
-          int width = Math.max(name.length(), Math.min(WIDEST, cell(member).length()));
+          int width =
+              Math.max(title(name).length(), Math.min(WIDEST, cell(name, member).length()));
           widths.merge(name, width, Math::max);
           if (member instanceof Number
               && !name.equals(widths.keySet().iterator().next())) {
@@ -70,29 +87,60 @@ public final class TextTable {
             "%" + (numbers.contains(column.getKey()) ? "" : "-") + column.getValue() + "s")
         .collect(Collectors.joining("  "));
     StringBuilder out = new StringBuilder();
-    line(out, form, widths.keySet().stream());
-    all.forEach(row -> line(out, form, widths.keySet().stream().map(row::get)));
+    line(out, form, widths.keySet().stream().map(TextTable::title));
+    all.forEach(row ->
+        line(out, form, widths.keySet().stream().map(name -> cell(name, row.get(name)))));
     return out.toString();
   }
 
-  private static void line(StringBuilder out, String form, Stream<?> cells) {
-    out.append(String.format(form, cells.map(TextTable::cell).toArray()).stripTrailing())
-        .append('\n');
+  private static void line(StringBuilder out, String form, Stream<String> cells) {
+    out.append(String.format(form, cells.toArray()).stripTrailing()).append('\n');
   }
 
-  /** Texts of users may hold line breaks, and what makes a terminal do things. */
-  private static String cell(@Nullable Object value) {
+  private static String title(String name) {
+    return switch (name) {
+      case "millis", "seconds" -> "duration";
+      case "runningMillis" -> "runningFor";
+      default -> UNIT.matcher(name).replaceFirst("");
+    };
+  }
+
+  /** Users' text may contain line breaks and terminal control sequences. */
+  private static String cell(String name, @Nullable Object value) {
+    Matcher unit = UNIT.matcher(name);
     if (value == null) {
       return "";
-    }
-    if (value instanceof Map<?, ?> members) {
+    } else if (value instanceof Map<?, ?> members) {
       return members.entrySet().stream()
-          .map(member -> cell(member.getKey()) + " " + cell(member.getValue()))
+          .map(member ->
+              cell("", member.getKey()) + " " + cell(member.getKey() + "", member.getValue()))
           .collect(Collectors.joining(", "));
+    } else if (value instanceof Collection<?> items) {
+      return items.stream().map(item -> cell(name, item)).collect(Collectors.joining(", "));
+    } else if (value instanceof Duration duration) {
+      return Durations.format(duration);
+    } else if (value instanceof Number amount && unit.find()) {
+      return measure(amount, unit.group().toLowerCase(Locale.ROOT));
     }
-    if (value instanceof Collection<?> items) {
-      return items.stream().map(TextTable::cell).collect(Collectors.joining(", "));
+    return PROSE.contains(name)
+        ? value.toString().replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ")
+        : Escapes.escape(value.toString());
+  }
+
+  private static String measure(Number amount, String unit) {
+    return switch (unit) {
+      case "seconds" -> Durations.format(Duration.ofSeconds(amount.longValue()));
+      case "millis" -> Durations.format(Duration.ofNanos(Math.round(amount.doubleValue() * 1e6)));
+      default -> size(amount.longValue());
+    };
+  }
+
+  private static String size(long bytes) {
+    if (bytes < MIB) {
+      return bytes + " B";
     }
-    return value.toString().replaceAll("\\p{Cntrl}+|[\\x{80}-\\x{9f}\\p{Cf}]+", " ");
+    return bytes < GIB
+        ? bytes / MIB + " MiB"
+        : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / GIB);
   }
 }

@@ -22,6 +22,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,6 +160,30 @@ class CommandRunnerTest {
         .hasMessageContaining("not empty");
     assertThatThrownBy(() -> client.download(Target.of("broken")).readAllBytes())
         .isInstanceOf(IOException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--json", "--limit=1000"})
+  void following_events_continues_after_the_last_one_and_reports_a_gap(String option)
+      throws IOException {
+    routes.get("/api/events", Permission.READ, request -> {
+      received.add(request.parameters());
+      Map<String, Object> event = new LinkedHashMap<>();
+      event.put("number", 12);
+      event.put("detail", "rejected {\"number\":471100}\u2028471100");
+      return received.size() == 1 ? Response.of(List.of(event)) : Response.error(503, "enough");
+    });
+    start(Optional.empty());
+    run("events", "--follow", "--after=4", option);
+    assertThat(received).extracting(query -> query.get("after")).containsExactly("4", "12");
+    assertThat(output.toString(UTF_8)).startsWith("7 events");
+  }
+
+  @Test
+  void a_name_may_be_given_as_a_table_prints_it() throws IOException {
+    start(Optional.empty());
+    run("terminate", "a\\u{200C}b");
+    assertThat(received).containsExactly(Map.of("name", "a\u200cb"));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.supervised.engine.admin.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,5 +44,23 @@ class WritersTest {
     assertThat(TextTable.of(status))
         .isEqualTo(String.format("%-12s %s%n%nnodes:%nnode%na%nnode-b%n", "cluster", "shop")
             .replace("\r", ""));
+  }
+
+  @Test
+  void a_table_escapes_the_invisible_characters_of_a_name() {
+    assertThat(TextTable.of(List.of(Map.of("child", "a\u200cb\n"))))
+        .isEqualTo("child\na\\u{200C}b\\u{A}\n");
+  }
+
+  @Test
+  void a_table_prints_sizes_and_durations_with_units_and_json_does_not() {
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("uptimeSeconds", 66L);
+    row.put("heapMaxBytes", 384L << 20);
+    row.put("meanMillis", 0.25);
+    row.put("period", Duration.ofMinutes(90));
+    assertThat(TextTable.of(List.of(row)))
+        .isEqualToNormalizingWhitespace("uptime heapMax mean period 1m 6s 384 MiB 0.25ms 1h 30m");
+    assertThat(Json.of(row)).contains("\"uptimeSeconds\":66,", "\"period\":\"PT1H30M\"");
   }
 }

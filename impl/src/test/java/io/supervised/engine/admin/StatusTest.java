@@ -1,0 +1,111 @@
+package io.supervised.engine.admin;
+
+import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.admin.ShopCluster.command;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.SupervisedException;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.Patience;
+import io.supervised.engine.TestNodes;
+import io.supervised.engine.TestPorts;
+import io.supervised.engine.admin.ShopCluster.Order;
+import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.options.OwnershipOptions;
+import io.supervised.engine.peer.DatabaseDiscovery;
+import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.tiebreak.JdbcNodeTable;
+import io.supervised.engine.tiebreak.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("nodes")
+class StatusTest {
+
+  private static final String CLUSTER = "status-test";
+  private static final Duration LEASE = Duration.ofSeconds(1);
+
+  private volatile boolean outage;
+
+  @Test
+  void a_database_outage_that_stops_all_children_is_reported_as_such() throws SQLException {
+    try (TestDatabase database = new TestDatabase();
+        TestNodes nodes = new TestNodes(CLUSTER)) {
+      ClusterSupervisor node = startWithDiscoveryIn(database, nodes);
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(command(node, "status", "--check"))
+              .contains("\"active\":1")
+              .doesNotContain("exit"));
+
+      outage = true;
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(command(node, "status", "--check"))
+              .contains("SUPV01162")
+              .doesNotContain("\"active\":1")
+              .endsWith("exit 1"));
+      assertThat(command(node, "status")).doesNotContain("exit");
+      assertThat(command(node, "children")).doesNotContain("ACTIVE");
+      assertThatThrownBy(() ->
+              node.child(Order.class, "order").within(Duration.ofMillis(50)).call(Order::card))
+          .isInstanceOf(SupervisedException.class);
+      assertThat(command(node, "top")).contains("\"errorPercent\":100");
+      outage = false;
+    }
+  }
+
+  private ClusterSupervisor startWithDiscoveryIn(TestDatabase database, TestNodes nodes) {
+    DataSource source = TestDatabase.sourceOf(() -> {
+      if (outage) {
+        throw new SQLException("Connection refused");
+      }
+      return database.source().getConnection();
+    });
+    DatabaseDiscovery discovery = new DatabaseDiscovery(
+        FreePlaces.draw(1).get(0), new JdbcNodeTable(() -> source, CLUSTER), LEASE.multipliedBy(4));
+    return nodes.start(
+        nodes
+            .configuration()
+            .in(new ClusterOptions(CLUSTER, discovery, 16, false, Patience.START))
+            .with(new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.empty()))
+            .with(new AdminOptions(
+                TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false))
+            .named("north"),
+        SupervisedBean.of("order", Order.class, InstanceFactory.of(Order::new)));
+  }
+
+  @Test
+  void the_reports_cover_the_stores_callers_and_passivated_children_of_all_nodes(
+      @TempDir Path folder) {
+    try (ShopCluster cluster = new ShopCluster(CLUSTER)) {
+      ClusterSupervisor asked = cluster.start("north", folder.resolve("north"), Order::new);
+      ClusterSupervisor other = cluster.start("south", folder.resolve("south"), Order::new);
+      ShopCluster.passivatedCart(other, "cart-1", 1);
+      assertThatThrownBy(ShopCluster.order(other, "shipped")::cancel)
+          .isInstanceOf(IOException.class);
+
+      await().atMost(SOON).untilAsserted(() -> {
+        assertThat(command(asked, "top")).contains("\"callerCalls\":2,\"callerErrors\":1,");
+        assertThat(command(asked, "beans"))
+            .containsPattern("\"cart\",\"children\":0[^}]*\"passivated\":1");
+        assertThat(command(asked, "nodes"))
+            .containsPattern(
+                "\"south\",\"location\":[^}]*\"continue\",\"failing\":false[^}]*\"backlog\":0");
+      });
+    }
+  }
+}
