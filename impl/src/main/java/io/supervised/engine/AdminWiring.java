@@ -59,7 +59,7 @@ final class AdminWiring {
     });
     jobs.addTo(routes);
     new DeliveryRoutes(operator).addTo(routes);
-    new MetricRoutes(operator).addTo(routes);
+    new MetricRoutes(operator, monitor::missingNodes).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(

@@ -11,6 +11,7 @@ import io.supervised.engine.metrics.MethodCalls;
 import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
+import io.supervised.engine.problem.MissingNode;
 import io.supervised.engine.store.StoreFigures;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The routes that report each node's process and store, each method's calls, and the cluster's calls over time. Thread-safe. */
 public final class MetricRoutes {
@@ -30,9 +32,11 @@ public final class MetricRoutes {
   private static final int THREE_DECIMALS = 1_000;
 
   private final ClusterOperator cluster;
+  private final Supplier<List<MissingNode>> missing;
   private final ClusterHistory history = new ClusterHistory();
 
-  public MetricRoutes(ClusterOperator cluster) {
+  public MetricRoutes(ClusterOperator cluster, Supplier<List<MissingNode>> missing) {
+    this.missing = missing;
     this.cluster = cluster;
   }
 
@@ -61,8 +65,17 @@ public final class MetricRoutes {
       rows.add(row);
     });
     Map<String, Object> report = report(cluster, answers.keySet(), "nodes", rows);
+    report.put("missing", missing.get().stream().map(MetricRoutes::row).toList());
     report.put("stores", stores());
     return Response.of(report);
+  }
+
+  private static Map<String, Object> row(MissingNode node) {
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("node", node.name());
+    row.put("address", node.address());
+    row.put("since", node.since().truncatedTo(ChronoUnit.SECONDS));
+    return row;
   }
 
   private List<Map<String, Object>> stores() {

@@ -6,6 +6,7 @@ import io.supervised.OutboxFullException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.text.DurationText;
+import io.supervised.engine.text.Escapes;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,7 +147,8 @@ public interface LedgerLog extends BasicLogger {
       value =
           "Delivery '%s' (%s) of child '%s' failed, and is retried with backoff. Correct the cause "
               + "below")
-  void deliveryFailed(String id, String type, String child, @Cause Throwable cause);
+  void deliveryFailed(
+      @FormatWith(Escapes.Name.class) String id, String type, String child, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -154,7 +156,12 @@ public interface LedgerLog extends BasicLogger {
       value =
           "Delivery '%s' (%s) of child '%s' is parked after %d attempts. Correct the cause below, "
               + "then retry or discard it on the child's page")
-  void parked(String id, String type, String child, int attempts, @Cause Throwable cause);
+  void parked(
+      @FormatWith(Escapes.Name.class) String id,
+      String type,
+      String child,
+      int attempts,
+      @Cause Throwable cause);
 
   @Message(
       id = 3518,

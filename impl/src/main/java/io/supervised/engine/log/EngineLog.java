@@ -73,9 +73,9 @@ public interface EngineLog extends BasicLogger {
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 11,
-      value = "Node '%s' has lost quorum: too few of the members %s respond. Its children are"
+      value = "Node '%s' has lost quorum: %s. Its children are"
           + " stopped until it regains quorum, and its view of the cluster may be stale")
-  void quorumLost(String node, List<ClusterNode> members);
+  void quorumLost(String node, String cause);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 12, value = "Node '%s' has regained quorum; members: %s")
@@ -85,8 +85,9 @@ public interface EngineLog extends BasicLogger {
   @Message(
       id = 13,
       value =
-          "Node '%s' has stopped its children and is trying to rejoin, because it was evicted or the cluster has to form again.")
-  void leftOut(String node);
+          "Node '%s' has stopped its children and is trying to rejoin, because it was evicted or the cluster has to form again."
+              + " The cause: %s")
+  void leftOut(String node, String cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(id = 6, value = "The cluster event listener failed; later events are still delivered")

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -53,6 +54,7 @@ final class EffectPerformer implements Consumer<Effect> {
   private final Instruments with;
   private final CompletableFuture<Void> joined;
   private boolean quorumLost;
+  private String lossCause = "";
 
   /**
    * What it works with.
@@ -71,6 +73,7 @@ final class EffectPerformer implements Consumer<Effect> {
       PartitionSnapshot absence,
       DepartureTracker departures,
       MembershipProblems problems,
+      Function<List<ClusterNode>, String> quorumLoss,
       Consumer<MembersChanged> members) {}
 
   /**
@@ -110,7 +113,9 @@ final class EffectPerformer implements Consumer<Effect> {
     } else if (effect instanceof DuplicateResolved duplicate) {
       tell(duplicate);
     } else if (effect instanceof NewLife life) {
-      EngineLog.LOG.leftOut(nodeName);
+      EngineLog.LOG.leftOut(
+          nodeName,
+          quorumLost ? lossCause : with.quorumLoss().apply(nodes(loop.state().members())));
       with.absence().leftOut();
       with.network().become(life.self());
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
@@ -193,10 +198,11 @@ final class EffectPerformer implements Consumer<Effect> {
         new QuorumEvent(loop.state().self().asNode(), nodes(loop.state().members()));
     if (!quorum) {
       quorumLost = true;
-      with.problems().quorumLost(event);
+      lossCause = with.quorumLoss().apply(event.members());
+      with.problems().quorumLost(nodeName, lossCause);
       with.segments().lapsed();
       with.absence().quorumLost(lives());
-      EngineLog.LOG.quorumLost(nodeName, event.members());
+      EngineLog.LOG.quorumLost(nodeName, lossCause);
       with.events().ofNode(listener -> listener.quorumLost(event));
     } else if (quorumLost) {
       quorumLost = false;

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,46 +36,28 @@ final class EventHistorySync {
   private final CallExchange calls;
   private final Supplier<State> state;
   private final Timer timer;
-  private final Duration longest;
-  private final LongSupplier clock;
   private final Set<NodeId> answered = new HashSet<>(); // for the thread of the listener alone
   private @Nullable NodeId life; // that they have answered
-  private @Nullable Long ticked;
   private boolean quorum;
 
-  /**
-   * What a node has to do with the memories of others.
-   *
-   * @param lease half of it is a standstill: a shorter one stops no child
-   * @param clock monotonic, in nanoseconds
-   */
   EventHistorySync(
       EventDispatcher events,
       DepartureTracker departures,
       CallExchange calls,
       Supplier<State> state,
-      Timer timer,
-      Duration lease,
-      LongSupplier clock) {
+      Timer timer) {
     this.events = events;
     this.departures = departures;
     this.calls = calls;
     this.state = state;
     this.timer = timer;
-    this.longest = lease.dividedBy(2);
-    this.clock = clock;
     calls.receivePast(this::receive);
   }
 
-  /** Called many times in a lease, on one thread: if not, the process did not run. */
-  void tick() {
-    long now = clock.getAsLong();
-    Duration time = ticked == null ? Duration.ZERO : Duration.ofNanos(now - ticked);
-    ticked = now;
-    if (time.compareTo(longest) > 0) {
-      events.ofNode(listener -> listener.stoodStill(state.get().self().asNode(), time));
-      exchange();
-    }
+  /** Records that the process did not run, and fetches what has happened meanwhile. */
+  void paused(Duration time) {
+    events.ofNode(listener -> listener.stoodStill(state.get().self().asNode(), time));
+    exchange();
   }
 
   /** Records a failed scheduled run, and soon sends it to the others, since the registry does not show it. */

@@ -1,6 +1,5 @@
 package io.supervised.engine.node;
 
-import io.supervised.ClusterNode;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
@@ -9,8 +8,8 @@ import io.supervised.engine.log.ProblemLog;
 import io.supervised.engine.peer.LinkLog;
 import io.supervised.engine.peer.MembershipLog;
 import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.problem.MissingNode;
 import io.supervised.engine.problem.Problem;
-import io.supervised.event.QuorumEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,12 +33,10 @@ final class MembershipProblems {
 
   private List<Address> listed;
   private final Supplier<Instant> clock;
-  private final Map<Address, Vacancy> vacancies = new LinkedHashMap<>();
+  private final Map<Address, MissingNode> vacancies = new LinkedHashMap<>();
   private Optional<Problem> noQuorum = Optional.empty();
   private Optional<Problem> listChange = Optional.empty();
   private Optional<Problem> brokenLinks = Optional.empty();
-
-  private record Vacancy(String description, Instant since) {}
 
   /**
    * Starts with all listed hosts missing.
@@ -54,7 +51,9 @@ final class MembershipProblems {
 
   synchronized void gone(Member member, Departure how) {
     if (listed.isEmpty() ? how != Departure.LEFT : listed.contains(member.address())) {
-      vacancies.put(member.address(), new Vacancy(describe(member), clock.get()));
+      vacancies.put(
+          member.address(),
+          new MissingNode(member.name(), NodePorts.of(member.address()).toString(), clock.get()));
     }
   }
 
@@ -82,7 +81,7 @@ final class MembershipProblems {
   }
 
   private void expect(Address host) {
-    vacancies.putIfAbsent(host, new Vacancy(NodePorts.of(host).toString(), clock.get()));
+    vacancies.putIfAbsent(host, new MissingNode("", NodePorts.of(host).toString(), clock.get()));
   }
 
   /** Replaces the broken links, each given by its two ends, and logs them if they have changed. */
@@ -106,9 +105,8 @@ final class MembershipProblems {
     return "'" + member.name() + "' at " + NodePorts.of(member.address());
   }
 
-  synchronized void quorumLost(QuorumEvent event) {
-    String message = ProblemLog.LOG.noQuorum(
-        event.node().name(), event.members().stream().map(ClusterNode::name).toList());
+  synchronized void quorumLost(String node, String cause) {
+    String message = ProblemLog.LOG.noQuorum(node, cause);
     noQuorum = Optional.of(new Problem("no-quorum", message, 1, clock.get()));
   }
 
@@ -116,18 +114,29 @@ final class MembershipProblems {
     noQuorum = Optional.empty();
   }
 
-  synchronized List<Problem> problems() {
+  synchronized List<MissingNode> missing() {
+    forgetOldVacancies();
+    return List.copyOf(vacancies.values());
+  }
+
+  private void forgetOldVacancies() {
     if (listed.isEmpty()) {
       Instant oldest = clock.get().minus(FORGET_AFTER);
       vacancies.values().removeIf(vacancy -> vacancy.since().isBefore(oldest));
     }
+  }
+
+  synchronized List<Problem> problems() {
+    forgetOldVacancies();
     List<Problem> problems = new ArrayList<>();
     noQuorum.ifPresent(problems::add);
     listChange.ifPresent(problems::add);
     brokenLinks.ifPresent(problems::add);
     if (!vacancies.isEmpty()) {
-      String nodes =
-          vacancies.values().stream().map(Vacancy::description).collect(Collectors.joining(", "));
+      String nodes = vacancies.values().stream()
+          .map(node ->
+              node.name().isEmpty() ? node.address() : "'" + node.name() + "' at " + node.address())
+          .collect(Collectors.joining(", "));
       problems.add(new Problem(
           NODE_MISSING,
           ProblemLog.LOG.nodesMissing(nodes),

@@ -19,6 +19,7 @@ import io.supervised.engine.directory.Directory;
 import io.supervised.engine.directory.PlacementExplainer;
 import io.supervised.engine.directory.RebalancePlanner;
 import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.log.ShutdownConsole;
 import io.supervised.engine.operation.ChildOperations;
 import io.supervised.engine.operation.RegistrarClient;
 import io.supervised.engine.options.AdminOptions;
@@ -56,10 +57,15 @@ public final class Node {
   final NodeWiring parts;
 
   private final NodeMonitor monitor;
+  private final ShutdownConsole console = new ShutdownConsole();
+
+  /** Runs only the tick that renews the lease, so that no scan and no child's timer can delay it. */
+  private final Timer leaseTimer;
 
   private Node(NodeWiring parts, Optional<ReloadingContext> adminTls) {
     this.monitor = new NodeMonitor(parts, adminTls);
     this.parts = parts;
+    this.leaseTimer = new Timer("supervised-" + parts.name + "-lease");
   }
 
   /** Takes a place among the nodes, as a stranger to them; when it throws, nothing is left open. */
@@ -146,7 +152,7 @@ public final class Node {
         new EffectPerformer(parts.name, parts.loop, instruments(), joined),
         this::see,
         "supervised-" + parts.name + "-loop");
-    parts.timer.every(
+    leaseTimer.every(
         parts.configuration.ownership().lease().dividedBy(TICKS_IN_A_LEASE), this::tick);
     parts.open.network().open();
     parts.tieBreaker.begin();
@@ -237,6 +243,7 @@ public final class Node {
         parts.absence,
         parts.open.departures(),
         monitor.membership,
+        monitor::quorumLoss,
         this::membersChanged);
   }
 
@@ -250,7 +257,7 @@ public final class Node {
   }
 
   private void tick() {
-    parts.past.ifPresent(EventHistorySync::tick);
+    monitor.pauses.tick().ifPresent(pause -> parts.past.ifPresent(past -> past.paused(pause)));
     parts.open.network().search(!parts.loop.state().hasQuorum());
     parts.loop.post(new Tick());
   }
@@ -259,11 +266,13 @@ public final class Node {
   public void leave() {
     ClusterNode self = parts.directory.localNode();
     LeaveSequence leaving = leaving();
+    console.restore();
     leaving.handOver();
     leaving.stopChildren();
     leaving.endCalls();
     leaving.depart();
     close();
+    console.restore(); // the hook may have run in the meantime
     EngineLog.LOG.left(self, parts.configuration.cluster().name());
   }
 
@@ -304,6 +313,7 @@ public final class Node {
     parts.handovers.close();
     parts.registry.close();
     parts.timer.close();
+    leaseTimer.close();
     parts.loop.close();
     parts.tieBreaker.close();
     parts.threads.close();

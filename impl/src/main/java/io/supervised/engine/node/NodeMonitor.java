@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.ClusterNode;
 import io.supervised.engine.call.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.core.Input.Tick;
@@ -8,8 +9,10 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.metrics.NodeMetrics;
+import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.HostsDiscovery;
+import io.supervised.engine.problem.MissingNode;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.problem.ProblemList;
 import io.supervised.engine.rollout.UnclaimedStates;
@@ -37,9 +40,11 @@ public final class NodeMonitor {
   private static final Duration COMPARE_DATABASES = Duration.ofSeconds(5);
 
   final MembershipProblems membership;
+  final PauseDetector pauses;
 
   private final NodeWiring parts;
   private final NodeSurvey survey;
+  private final QuorumDiagnosis diagnosis;
   private final RestoreMonitor restores = new RestoreMonitor();
   private final StoreComparison stores = new StoreComparison();
   private final ClusterProblems problems;
@@ -55,6 +60,13 @@ public final class NodeMonitor {
     Discovery discovery = parts.configuration.cluster().discovery();
     this.membership = new MembershipProblems(
         discovery instanceof HostsDiscovery ? discovery.addresses() : List.of(), Instant::now);
+    this.pauses = new PauseDetector(parts.configuration.ownership().lease(), System::nanoTime);
+    this.diagnosis = new QuorumDiagnosis(
+        pauses,
+        this::discoveryProblem,
+        discovery instanceof DatabaseDiscovery database
+            ? database.outageTolerance()
+            : Duration.ZERO);
     this.survey = new NodeSurvey(parts.name, parts.loop::state, parts.registrars);
     this.problems = new ClusterProblems(survey, this::localProblems);
     Duration notice = parts.configuration.admin().certificateWarning();
@@ -91,6 +103,16 @@ public final class NodeMonitor {
     if (parts.host.countsCalls()) {
       parts.host.metrics().sample(now, callers.unanswered());
     }
+  }
+
+  /** Explains a loss of quorum at the moment that it happens. */
+  String quorumLoss(List<ClusterNode> members) {
+    return diagnosis.cause(members, Instant.now());
+  }
+
+  /** Returns the nodes of this node's problem {@code node-missing}. */
+  public List<MissingNode> missingNodes() {
+    return membership.missing();
   }
 
   /** Each component that can have problems is listed here. None of them blocks. */

@@ -219,14 +219,7 @@ final class NodeWiring {
     this.heap = new HeapWiring(this);
     this.beans = new BeanComparison(configuration.cluster().name());
     this.past = configuration.admin().isOpen()
-        ? Optional.of(new EventHistorySync(
-            events,
-            open.departures(),
-            calls,
-            loop::state,
-            timer,
-            configuration.ownership().lease(),
-            System::nanoTime))
+        ? Optional.of(new EventHistorySync(events, open.departures(), calls, loop::state, timer))
         : Optional.empty(); // nobody remembers anything
   }
 

@@ -126,7 +126,7 @@ function showNodes(status, processes) {
     ['Uptime', row => row.java && uptime(row.uptimeSeconds)],
     ['Heap', row => row.java && [bar(row.heapUsedBytes / row.heapMaxBytes), `${bytes(row.heapUsedBytes)} of ${bytes(row.heapMaxBytes)}`]],
     ...COUNTS,
-  ], rows, 'No nodes');
+  ], [...rows, ...processes.missing.map(node => ({...node, missing: true}))], 'No nodes');
   note('certificates', status.certificates.map(each => `The ${each.certificate} certificate expires on ${time(each.expires)} UTC.`).join(' '));
   [filter.elements.node, byId('target')].forEach(select => options(select, rows.map(row => row.node)));
 }

@@ -55,7 +55,7 @@ class StatusTest {
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(command(node, "status", "--check"))
-              .contains("SUPV01162")
+              .containsPattern("SUPV01162[^\"]*supervised.transport.outage-tolerance")
               .doesNotContain("\"active\":1")
               .endsWith("exit 1"));
       assertThat(command(node, "status")).doesNotContain("exit");

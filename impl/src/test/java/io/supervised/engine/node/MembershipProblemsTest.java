@@ -7,6 +7,7 @@ import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.event.Departure;
+import io.supervised.engine.problem.MissingNode;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,9 @@ class MembershipProblemsTest {
     pods.gone(b, Departure.SILENT);
     pods.gone(member("c"), Departure.LEFT);
     assertThat(pods.problems()).extracting(Problem::count).containsExactly(2L);
+    assertThat(pods.missing())
+        .containsExactly(
+            new MissingNode("a", "a:17800", now), new MissingNode("b", "b:17800", now));
     pods.joined(member("d"));
     assertThat(pods.problems()).extracting(Problem::count).containsExactly(1L);
     now = now.plus(Duration.ofDays(2));
