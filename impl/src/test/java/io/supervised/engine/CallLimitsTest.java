@@ -83,11 +83,11 @@ class CallLimitsTest {
   @Test
   void the_nearest_deadline_counts() {
     Child<Slow> slow = nodes.other().child(Slow.class, "slow");
-    deadlineIs("PT0.1S", () -> slow.run(Slow::byMethod));
-    deadlineIs("PT0.3S", () -> slow.run(Slow::byType));
-    deadlineIs("PT0.05S", () -> slow.within(Duration.ofMillis(50)).run(Slow::byMethod));
+    deadlineIs("100ms", () -> slow.run(Slow::byMethod));
+    deadlineIs("300ms", () -> slow.run(Slow::byType));
+    deadlineIs("50ms", () -> slow.within(Duration.ofMillis(50)).run(Slow::byMethod));
     Child<Gate> gate = nodes.other().child(Gate.class, "gate");
-    deadlineIs("PT7S", () -> gate.run(g -> g.hold("the deadline of the node")));
+    deadlineIs("7s", () -> gate.run(g -> g.hold("the deadline of the node")));
     Gate.open("the deadline of the node");
   }
 

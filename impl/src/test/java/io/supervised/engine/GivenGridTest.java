@@ -168,7 +168,7 @@ class GivenGridTest {
     ClusterOptions options = nodes.options();
     ClusterOptions hasty = new ClusterOptions(
         options.name(), options.discovery(), options.segments(), false, Duration.ofSeconds(12));
-    refused("b", lone.under(hasty), "SUPV00214", "[a]", "PT12S");
+    refused("b", lone.under(hasty), "SUPV00214", "[a]", "12s");
     allIsWell(12, a);
   }
 
