@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Sends signals to processes. One that is gone is no mistake. */
-final class Signals {
+public final class Signals {
 
-  static final String KILL = "-KILL";
-  static final String STOP = "-STOP";
-  static final String CONTINUE = "-CONT";
+  public static final String KILL = "-KILL";
+  public static final String STOP = "-STOP";
+  public static final String CONTINUE = "-CONT";
 
   /** Makes a JVM write down its threads. */
   static final String QUIT = "-QUIT";
@@ -27,7 +27,7 @@ final class Signals {
   private Signals() {}
 
   /** Sends to all in one go, and returns when it is done. */
-  static void send(String signal, long... pids) {
+  public static void send(String signal, long... pids) {
     List<String> command = new ArrayList<>(List.of("kill", signal));
     for (long pid : pids) {
       command.add(Long.toString(pid));

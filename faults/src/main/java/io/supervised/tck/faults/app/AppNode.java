@@ -20,6 +20,9 @@ public final class AppNode {
   /** The bean name of the connection pool. */
   public static final String DATA_SOURCE = "database";
 
+  /** The bean name of a second, small pool for discovery. */
+  public static final String DISCOVERY_DATA_SOURCE = "discovery";
+
   static final String REPLY = "reply: ";
   static final String FAILURE = "failure: ";
 
