@@ -109,7 +109,8 @@ final class SegmentStates implements PendingStateWrites.Desk {
   /** Deletes the record of a child that has arrived in another segment. */
   void forgetMoved(String child, StoredSpec spec, Version version) {
     if (isStateless(spec)) {
-      withRecord(child, record -> delete(child, spec, version, record, Ledger.EMPTY));
+      withRecordBefore(
+          version, child, record -> delete(child, spec, version, record, Ledger.EMPTY));
     } else {
       delete(child, spec, version, Snapshot.NONE, Ledger.EMPTY);
     }
@@ -122,7 +123,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
       delete(child, spec, version, known, remainderOf(known));
       return;
     }
-    withRecord(child, record -> {
+    withRecordBefore(version, child, record -> {
       host.children().deliveries().dropped(child, PendingWork.of(record).messages());
       delete(child, spec, version, record, remainderOf(record));
     });
@@ -134,10 +135,12 @@ final class SegmentStates implements PendingStateWrites.Desk {
         : Ledger.EMPTY;
   }
 
-  private void withRecord(String child, Consumer<Snapshot> action) {
+  /** A later record is that of the next child of the name. */
+  private void withRecordBefore(Version version, String child, Consumer<Snapshot> action) {
     host.threads()
         .read(
             () -> read(child)
+                .filter(entry -> entry.written().compareTo(version) < 0)
                 .map(entry -> entry.stateOf(entry.desired().life()))
                 .orElse(Snapshot.NONE),
             record -> host.threads().execute(() -> action.accept(record)),

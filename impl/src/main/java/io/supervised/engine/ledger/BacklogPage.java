@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * A copy of a large {@link Backlog} that is stored beside the record, so that a commit writes only the changes since. Pages alternate
  * between two slots, and the record refers to a page only after it is replicated.
  *
- * @param id random and positive, except that its lowest bit is the slot
+ * @param id positive and random, except for its lowest bit, which is the slot
  */
 public record BacklogPage(long id, Backlog content) {
 
