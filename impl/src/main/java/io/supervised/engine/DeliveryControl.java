@@ -1,17 +1,27 @@
 package io.supervised.engine;
 
 import io.supervised.engine.node.NodeDeliveryProbe;
+import io.supervised.engine.node.NodeTimerProbe;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Gives the test kit access to a supervisor's {@link NodeDeliveryProbe}. */
+/** Gives the test kit access to a supervisor's {@link NodeDeliveryProbe} and {@link NodeTimerProbe}. */
 public final class DeliveryControl {
 
   private DeliveryControl() {}
 
-  /** Must be called before the node starts, so that no child sees another clock. */
+  /** Replaces only the clock of deliveries. */
   public static void useClock(ClusterSupervisor supervisor, InstantSource clock) {
-    supervisor.slot.beforeJoin(node -> new NodeDeliveryProbe(node).useClock(clock));
+    useClocks(supervisor, clock, InstantSource.system());
+  }
+
+  /** Must be called before the node starts, so that no child sees another clock. */
+  public static void useClocks(
+      ClusterSupervisor supervisor, InstantSource deliveries, InstantSource timers) {
+    supervisor.slot.beforeJoin(node -> {
+      new NodeDeliveryProbe(node).useClock(deliveries);
+      new NodeTimerProbe(node).useClock(timers);
+    });
   }
 
   /** Empty unless the node is running. */

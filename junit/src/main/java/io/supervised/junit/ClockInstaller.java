@@ -21,7 +21,7 @@ class ClockInstaller implements Extension {
   void install(
       @Observes @Priority(0) @Initialized(ApplicationScoped.class) Object event,
       BeanManager beans) {
-    DeliveryControl.useClock(
-        beans.createInstance().select(ClusterSupervisor.class).get(), clock);
+    DeliveryControl.useClocks(
+        beans.createInstance().select(ClusterSupervisor.class).get(), clock, clock::timerInstant);
   }
 }

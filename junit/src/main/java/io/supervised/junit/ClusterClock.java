@@ -1,29 +1,53 @@
 package io.supervised.junit;
 
-import io.supervised.engine.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** The system clock plus an offset. All nodes share it, so that a jump reaches them at the same instant. Thread-safe. */
+/**
+ * The time of a test cluster. Timers see the system clock plus the time that has elapsed, and deliveries also see the jumps. All nodes share
+ * it, so that a change reaches them at the same instant. Thread-safe.
+ */
 final class ClusterClock implements InstantSource {
 
   private static final Duration LONGEST_JUMP = ChronoUnit.MILLENNIA.getDuration();
 
-  private final AtomicReference<Duration> offset = new AtomicReference<>(Duration.ZERO);
+  private Duration jumped = Duration.ZERO;
+  private Duration elapsed = Duration.ZERO;
+  private @Nullable Instant stoppedAt;
 
-  void advance(Duration time) {
+  synchronized void advance(Duration time) {
     if (time.isNegative() || time.compareTo(LONGEST_JUMP) > 0) {
       throw new IllegalArgumentException(
-          "Cannot advance the time by " + Durations.format(time) + ". Pass 0 to 1,000 years");
+          "Cannot advance the time by " + time + ". Pass 0 to 1,000 years");
     }
-    offset.accumulateAndGet(time, Duration::plus);
+    jumped = jumped.plus(time);
+  }
+
+  /** From here on only {@link #step} moves the time. */
+  synchronized void stop() {
+    stoppedAt = Instant.now();
+  }
+
+  synchronized void step(Duration time) {
+    elapsed = elapsed.plus(time);
+  }
+
+  synchronized void resume() {
+    if (stoppedAt != null) {
+      elapsed = elapsed.minus(Duration.between(stoppedAt, Instant.now()));
+      stoppedAt = null;
+    }
+  }
+
+  synchronized Instant timerInstant() {
+    return (stoppedAt == null ? Instant.now() : stoppedAt).plus(elapsed);
   }
 
   @Override
-  public Instant instant() {
-    return Instant.now().plus(offset.get());
+  public synchronized Instant instant() {
+    return timerInstant().plus(jumped);
   }
 }

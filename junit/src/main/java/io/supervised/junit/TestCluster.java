@@ -1,10 +1,12 @@
 package io.supervised.junit;
 
+import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeDeliveryProbe.Progress;
 import io.supervised.engine.text.Durations;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ public final class TestCluster {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SETTLING = Duration.ofSeconds(5);
+  private static final Duration LONGEST_LAPSE = ChronoUnit.CENTURIES.getDuration();
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String name = "test-" + UUID.randomUUID();
@@ -82,11 +85,42 @@ public final class TestCluster {
   }
 
   /**
+   * Lets time pass on all nodes as it would in production, without waiting for it. The clock steps from one due time to the next, and
+   * stands still until the work of that instant has ended, including the reliable messages and one-way calls that it causes.
+   *
+   * <p>This covers reminders, the backoff of failed deliveries, {@link io.supervised.Every}, {@link io.supervised.Cron}, scheduled
+   * tasks, passivation and expiry, also those that are set meanwhile. Work that is due at the same instant runs in any order. Deadlines,
+   * leases and restart delays use real time. Each step takes a few milliseconds; {@link #advanceTime} skips a long period at once.
+   *
+   * @param time zero to 100 years
+   * @throws IllegalArgumentException if the time is out of range
+   * @throws AssertionError if a call or the work of one instant is still in progress after a minute
+   */
+  public synchronized void elapse(Duration time) {
+    if (time.isNegative() || time.compareTo(LONGEST_LAPSE) > 0) {
+      throw new IllegalArgumentException("Cannot let " + time + " elapse. Pass 0 to 100 years");
+    }
+    // A child that is failing over has no timers yet. The wait is bounded, because some children
+    // cannot start.
+    var unused = await(SETTLING, () -> once(members().allMatch(this::seesAllChildrenActive)));
+    new TimeLapse(clock, this::probes, PATIENCE).run(time);
+  }
+
+  private boolean seesAllChildrenActive(TestNode node) {
+    List<String> hosts = members().map(TestNode::name).toList();
+    return node.supervisor().children().stream()
+        .filter(child -> child.state() != ChildState.GIVEN_UP)
+        .allMatch(child ->
+            child.state() == ChildState.ACTIVE && hosts.contains(child.node().name()));
+  }
+
+  /**
    * Moves the time forward on all nodes, including those started later, and then waits as {@link #awaitDeliveries()} does.
    *
    * <p>The jump applies to reminders, the backoff of failed deliveries, the retention of idempotency keys and
    * {@link io.supervised.ChildContext#now()}. As after an outage, a periodic reminder fires once per jump, and handlers see the time
-   * after the jump. Other timers, passivation, deadlines and leases use real time, which also keeps passing for reminders.
+   * after the jump. Other timers, passivation, deadlines and leases use real time, which also keeps passing for reminders. Use
+   * {@link #elapse} to run everything in the order of its due times.
    *
    * @param time zero to 1,000 years
    * @throws IllegalArgumentException if the time is out of range

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * This node's part in the calls of the cluster: those it makes, and those that come to it. Thread-safe.
@@ -155,6 +156,11 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   /** Whether one-way calls of this node have yet to reach a mailbox, so that they would be lost if it left. */
   public boolean hasUndelivered() {
     return outgoing.hasUndelivered();
+  }
+
+  /** The children to which this node has made one-way calls without a deadline that have not ended. */
+  public Stream<String> oneWayReceivers() {
+    return outgoing.oneWayReceivers();
   }
 
   /** A child runs on this node now. */

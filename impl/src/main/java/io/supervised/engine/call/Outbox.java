@@ -279,6 +279,11 @@ final class Outbox {
     });
   }
 
+  synchronized boolean hasOneWayCalls() {
+    return Stream.concat(waiting.values().stream(), sent.values().stream())
+        .anyMatch(PendingCall::limitsDeliveryOnly);
+  }
+
   /** Whether a one-way call without a deadline has yet to reach a mailbox. */
   synchronized boolean hasUndelivered() {
     return Stream.concat(

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The calls that this node has under way, in an {@link Outbox} for each child. Thread-safe. */
@@ -62,6 +63,10 @@ final class Outgoing implements CallTransport {
   /** Whether any calls of this node are under way. */
   boolean hasAny() {
     return !outboxes.isEmpty();
+  }
+
+  Stream<String> oneWayReceivers() {
+    return outboxes.values().stream().filter(Outbox::hasOneWayCalls).map(Outbox::child);
   }
 
   boolean hasUndelivered() {

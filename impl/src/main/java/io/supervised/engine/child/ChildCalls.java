@@ -32,6 +32,7 @@ final class ChildCalls {
   private final AsyncResults results = new AsyncResults();
   private final @Nullable RecentCalls recent; // if they are counted
 
+  private volatile long lastUse; // when the last use began, or the activation
   private boolean mayHoldReply; // of the call that has the turn
 
   /** No calls yet. */
@@ -39,6 +40,7 @@ final class ChildCalls {
     this.child = child;
     this.host = host;
     this.log = log;
+    this.lastUse = host.timerClock().nanoTime();
     this.recent = host.countsCalls() ? host.metrics().newActivation(child.bean().name()) : null;
     this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
   }
@@ -153,7 +155,7 @@ final class ChildCalls {
     Running begun = running.begin(call.isConcurrent(), onOurThread);
     host.callRuns(); // in this order: whoever looks meanwhile finds the call, or is told of it
     if (call.isUse()) {
-      running.isUse(begun);
+      lastUse = host.timerClock().nanoTime();
     }
     if (!call.isConcurrent()) {
       mayHoldReply = call.acceptsHeldReply();
@@ -226,9 +228,9 @@ final class ChildCalls {
     return results.count() > (mailbox.isTurnExtended() ? 1 : 0);
   }
 
-  /** When the child was last used, by {@link System#nanoTime}; empty while something is at work. */
+  /** When the child was last used, by {@link TimerClock#nanoTime}; empty while something is at work. */
   OptionalLong unusedSince() {
-    return areAtWork(0) ? OptionalLong.empty() : OptionalLong.of(running.lastUse());
+    return areAtWork(0) ? OptionalLong.empty() : OptionalLong.of(lastUse);
   }
 
   /** Reports calls that take too long, each once, and replaces the child if one takes longer than that; whether any run. */

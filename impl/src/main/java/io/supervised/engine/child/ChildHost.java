@@ -36,6 +36,7 @@ public final class ChildHost {
   private final ChildThreads threads;
   private final RunPermit permission;
   private final ChildReports reports;
+  private final TimerClock timerClock;
   private final Clock clock;
   private final Codec states;
   private volatile Rollout rollout = Rollout.NONE;
@@ -73,7 +74,8 @@ public final class ChildHost {
     this.threads = threads;
     this.permission = permission;
     this.reports = reports;
-    this.clock = clock;
+    this.timerClock = new TimerClock(clock);
+    this.clock = timerClock.withZone(clock.getZone());
     this.since = clock.instant();
     this.states = states;
     this.deliveries = new NodeDeliveries(children.values(), clock, states);
@@ -329,6 +331,14 @@ public final class ChildHost {
 
   FailureLog failures() {
     return failures;
+  }
+
+  public TimerClock timerClock() {
+    return timerClock;
+  }
+
+  Collection<LiveChild> all() {
+    return children.values();
   }
 
   Clock clock() {

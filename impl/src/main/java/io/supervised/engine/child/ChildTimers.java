@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an activation runs by the clock, in its turn among the calls. Thread-safe. */
@@ -33,6 +34,7 @@ final class ChildTimers {
   private volatile Map<String, Timed> periodic = Map.of();
   private Set<Timed> due = Set.of(); // under the lock; most children never have any
   private @Nullable ChildEventQueue told; // the same
+  private volatile boolean begun;
   private volatile boolean over;
 
   ChildTimers(LiveChild child, ChildHost host) {
@@ -57,6 +59,7 @@ final class ChildTimers {
         .map(each -> new CronTimer(each, child, run(), host.threads(), host.clock()))
         .toList();
     ticking.forEach(timer -> timer.begin(host.since()));
+    begun = true;
     if (over) {
       end();
     }
@@ -120,6 +123,23 @@ final class ChildTimers {
     ticking.forEach(CronTimer::end);
   }
 
+  /** How long it takes until each timer of the application is due; zero or less until it has run. */
+  Stream<Duration> waits() {
+    if (!begun) {
+      return Stream.of(Duration.ZERO);
+    }
+    return Stream.concat(
+        allDue().stream().filter(Timed::isUse).map(Timed::remaining),
+        ticking.stream().flatMap(timer -> timer.remaining().stream()));
+  }
+
+  void clockChanged() {
+    allDue().forEach(Timed::clockChanged);
+    if (begun) {
+      ticking.forEach(CronTimer::clockChanged);
+    }
+  }
+
   private synchronized List<Timed> allDue() {
     return List.copyOf(due);
   }
@@ -151,6 +171,8 @@ final class ChildTimers {
     private final Source source;
     private final @Nullable Duration period;
     private @Nullable ScheduledFuture<?> next;
+    private long dueNanos;
+    private boolean waiting; // for its time, and not yet for its turn
     private boolean cancelled;
 
     Timed(Work work, @Nullable Duration period, Source source) {
@@ -167,7 +189,10 @@ final class ChildTimers {
     private synchronized Timed after(Duration delay) {
       if (!cancelled) {
         add(this); // first: who ends all looks at these after it has said so
-        begin(Math.max(0, delay.toMillis()));
+        long millis = Math.max(0, delay.toMillis());
+        dueNanos = host.timerClock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        waiting = true;
+        begin(millis);
       }
       if (over) {
         cancel();
@@ -177,9 +202,38 @@ final class ChildTimers {
 
     private void begin(long millis) {
       try {
-        next = host.threads().later(() -> child.take(this), millis);
+        next = host.threads().later(this::fire, millis);
       } catch (RejectedExecutionException ended) {
         ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
+      }
+    }
+
+    private void fire() {
+      if (takeTurn()) {
+        child.take(this);
+      }
+    }
+
+    /** A simulated clock may have stood still, and the timer then waits again. */
+    private synchronized boolean takeTurn() {
+      if (!waiting || cancelled) {
+        return false;
+      } else if (host.timerClock().isSimulated() && remaining().toNanos() > 0) {
+        clockChanged();
+        return false;
+      }
+      waiting = false;
+      return true;
+    }
+
+    private synchronized Duration remaining() {
+      return Duration.ofNanos(dueNanos - host.timerClock().nanoTime());
+    }
+
+    private synchronized void clockChanged() {
+      if (waiting && !cancelled && next != null) {
+        next.cancel(false);
+        begin(remaining().plusNanos(999_999).toMillis());
       }
     }
 

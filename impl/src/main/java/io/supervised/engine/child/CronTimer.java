@@ -62,6 +62,17 @@ final class CronTimer implements Delivery {
     }
   }
 
+  /** How long it takes until the next tick; zero or less until that has begun. */
+  synchronized Optional<Duration> remaining() {
+    return over
+        ? Optional.empty()
+        : method.times().next(done).map(tick -> Duration.between(clock.instant(), tick));
+  }
+
+  synchronized void clockChanged() {
+    after(Duration.ZERO);
+  }
+
   /** Up to when ticks have run. No clock that was far ahead, here or on another node, keeps them from running for long. */
   private synchronized Instant done() {
     Instant now = clock.instant();
@@ -82,6 +93,9 @@ final class CronTimer implements Delivery {
 
   private synchronized void after(Duration wait) {
     if (!over) {
+      if (next != null) {
+        next.cancel(false); // a step of the clock must not begin a second series of waits
+      }
       try {
         next = threads.later(this::look, Math.max(0, wait.toMillis()));
       } catch (RejectedExecutionException ended) {

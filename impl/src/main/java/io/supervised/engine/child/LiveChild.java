@@ -355,11 +355,11 @@ public final class LiveChild implements ChildContext, Callee, Movable {
             .policy()
             .onDemand()
             .flatMap(OnDemand::unused)
-            .filter(limit -> System.nanoTime() - since.getAsLong() >= limit.toNanos())
+            .filter(limit -> host.timerClock().nanoTime() - since.getAsLong() >= limit.toNanos())
             .isPresent();
   }
 
-  /** When it was last used, by {@link System#nanoTime}; empty if it is at work, holds a resource or does not run. */
+  /** When it was last used, by {@link TimerClock#nanoTime}; empty if it is at work, holds a resource or does not run. */
   public OptionalLong unusedSince() {
     return isRunning()
             && resources.isEmpty()

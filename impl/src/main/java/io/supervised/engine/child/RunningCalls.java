@@ -11,7 +11,6 @@ final class RunningCalls {
 
   private volatile @Nullable Set<Running> beside; // null before the first
   private volatile @Nullable Running alone; // a field of its own, since most calls are of that kind
-  private volatile long lastUse = System.nanoTime();
 
   /** A call that runs. */
   static final class Running {
@@ -105,16 +104,6 @@ final class RunningCalls {
       consumer.accept(call);
     }
     beside().forEach(consumer);
-  }
-
-  /** The call is one for which the child is there. */
-  void isUse(Running call) {
-    lastUse = call.since;
-  }
-
-  /** When the last use began, or the activation, by {@link System#nanoTime}. */
-  long lastUse() {
-    return lastUse;
   }
 
   /** Whether one has taken so long at least. */

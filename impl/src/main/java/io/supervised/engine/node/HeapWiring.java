@@ -47,6 +47,10 @@ final class HeapWiring {
             .noneMatch(problem -> PREVENT_EVICTION.contains(problem.kind()));
   }
 
+  DueWakeup wakeup() {
+    return wakeup;
+  }
+
   /** To be called once the registry is open. */
   void start() {
     if (parts.configuration.supervision().memoryLimit() != SupervisionOptions.NO_MEMORY_LIMIT) {

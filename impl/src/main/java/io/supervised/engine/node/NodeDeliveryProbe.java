@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAccumulator;
 
 /** Controls and observes a node's reminders and reliable messages for a test. Thread-safe. */
 public record NodeDeliveryProbe(Node node) {
@@ -23,8 +24,10 @@ public record NodeDeliveryProbe(Node node) {
    * @param due the children of the cluster whose replicated record has a delivery that is due
    * @param ledgers change with each delivery
    * @param locallyIdle covers changes on this node that are not replicated yet
+   * @param nextDue the earliest due time of any delivery in epoch milliseconds, or {@link PendingWork#NEVER}
    */
-  public record Progress(Set<String> due, Map<String, ByteBuffer> ledgers, boolean locallyIdle) {
+  public record Progress(
+      Set<String> due, Map<String, ByteBuffer> ledgers, boolean locallyIdle, long nextDue) {
 
     public boolean isIdle() {
       return locallyIdle && due.isEmpty();
@@ -49,6 +52,7 @@ public record NodeDeliveryProbe(Node node) {
     children.values().removeIf(entry -> !canDeliver(entry));
     Set<String> due = new TreeSet<>();
     Map<String, ByteBuffer> ledgers = new HashMap<>();
+    LongAccumulator nextDue = new LongAccumulator(Math::min, PendingWork.NEVER);
     children.forEach((key, entry) -> {
       Snapshot record = node.parts
           .registry
@@ -60,14 +64,16 @@ public record NodeDeliveryProbe(Node node) {
         ledgers.put(key, ByteBuffer.wrap(ledger));
       }
       // The entry of a passivated child includes the backoff after a failed start.
-      if ((entry.isPassivated() ? entry.work() : PendingWork.of(record)).due() <= now) {
+      long time = (entry.isPassivated() ? entry.work() : PendingWork.of(record)).due();
+      nextDue.accumulate(time);
+      if (time <= now) {
         due.add(RegistryKey.name(key));
       }
     });
-    return new Progress(due, ledgers, deliveries.isIdle());
+    return new Progress(due, ledgers, deliveries.isIdle(), nextDue.get());
   }
 
-  private static boolean canDeliver(ChildEntry entry) {
+  static boolean canDeliver(ChildEntry entry) {
     return entry.isPassivated()
         || (entry.runs()
             && entry

@@ -60,11 +60,17 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
 
   @Override
   public Optional<Instant> dueTime(String child, ChildEntry entry) {
+    return Stream.concat(entry.due().stream(), nextTick(child, entry).stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  /** The next cron tick for which the child would be activated. */
+  public Optional<Instant> nextTick(String child, ChildEntry entry) {
     return entry.history().ticks().isEmpty()
-        ? entry.due()
-        : Stream.concat(
-                entry.due().stream(),
-                children.beansOf(child, entry).flatMap(bean -> nextTicks(bean, entry)))
+        ? Optional.empty()
+        : children
+            .beansOf(child, entry)
+            .flatMap(bean -> nextTicks(bean, entry))
             .min(Comparator.naturalOrder());
   }
 
@@ -91,10 +97,12 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
     return segment.wake(child).thenApply(reply -> !ChildOperations.isOpen(reply));
   }
 
-  /** Cron ticks follow the system clock, even if a test has advanced that of the reminders. */
+  /** Cron ticks follow the clock of the timers, even if a test has advanced that of the reminders. */
   private boolean isDue(String child, ChildEntry entry) {
     return entry.due().filter(time -> !time.isAfter(clock.get())).isPresent()
-        || dueTime(child, entry).filter(time -> !time.isAfter(Instant.now())).isPresent();
+        || dueTime(child, entry)
+            .filter(time -> !time.isAfter(host.timerClock().instant()))
+            .isPresent();
   }
 
   private boolean mayRetry(String child) {

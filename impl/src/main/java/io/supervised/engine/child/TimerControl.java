@@ -1,0 +1,40 @@
+package io.supervised.engine.child;
+
+import io.supervised.engine.bean.OnDemand;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lets a test step through the timers, cron ticks and idle limits of a node's active children. Thread-safe. */
+public record TimerControl(ChildHost host) {
+
+  /** Fires the timers that are due after a step of the {@link TimerClock}. */
+  public void clockChanged() {
+    host.all().forEach(child -> child.timers().clockChanged());
+  }
+
+  /** Enters how long it takes until each child has something to do; zero or less while it is at work. */
+  public void collectWaits(Map<String, Duration> waits) {
+    for (LiveChild child : host.all()) {
+      Stream<Duration> own = child.calls().areRunning()
+          ? Stream.of(Duration.ZERO)
+          : Stream.concat(child.timers().waits(), untilUnused(child).stream());
+      own.min(Comparator.naturalOrder())
+          .ifPresent(wait -> waits.put(child.plan().name(), wait));
+    }
+  }
+
+  private Optional<Duration> untilUnused(LiveChild child) {
+    long now = host.timerClock().nanoTime();
+    return child
+        .bean()
+        .policy()
+        .onDemand()
+        .flatMap(OnDemand::unused)
+        .flatMap(limit -> child.unusedSince().stream()
+            .mapToObj(since -> limit.minusNanos(now - since))
+            .findAny());
+  }
+}

@@ -1,0 +1,44 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.child.TimerControl;
+import io.supervised.engine.registry.RegistryKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+
+/** Controls and observes a node's timers, cron ticks and passivation for a test. Thread-safe. */
+public record NodeTimerProbe(Node node) {
+
+  public void useClock(InstantSource clock) {
+    node.parts.host.timerClock().follow(clock);
+  }
+
+  /** Begins what is due after a step of the clock. */
+  public void clockChanged() {
+    new TimerControl(node.parts.host).clockChanged();
+    node.parts.onDemand.endUnused();
+  }
+
+  /** How long it takes until each child has something to do; zero or less while it is at work, or a one-way call to it is pending. */
+  public Map<String, Duration> waits() {
+    Map<String, Duration> waits = new HashMap<>();
+    new TimerControl(node.parts.host).collectWaits(waits);
+    Instant now = node.parts.host.timerClock().instant();
+    node.parts.registry.forEach((key, entry) -> {
+      if (NodeDeliveryProbe.canDeliver(entry)) { // the child may be passivated, or about to start
+        String child = RegistryKey.name(key);
+        node.parts
+            .heap
+            .wakeup()
+            .nextTick(child, entry)
+            .ifPresent(tick -> waits.merge(
+                child, Duration.between(now, tick), BinaryOperator.minBy(Duration::compareTo)));
+      }
+    });
+    node.parts.calls.oneWayReceivers().forEach(child -> waits.put(child, Duration.ZERO));
+    return waits;
+  }
+}
