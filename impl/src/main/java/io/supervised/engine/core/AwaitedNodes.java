@@ -55,6 +55,10 @@ public final class AwaitedNodes {
    * @param names what a user calls an address
    */
   public String whatIsMissing(Function<Address, String> names) {
+    if (LinkWatcher.isCandidate(state)) {
+      return "a running cluster responds, but admits this node only when every member reaches it;"
+          + " check routes and firewalls between the nodes that SUPV04700 names";
+    }
     if (hosts.hasDatabase()) {
       return "the other nodes in table supervised_nodes are "
           + addresses().stream().map(names).toList()
