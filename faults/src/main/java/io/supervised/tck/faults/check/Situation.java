@@ -34,10 +34,17 @@ record Situation(
   boolean suffices(Set<String> group, SilenceLimit limit, Set<String> late) {
     Set<String> all = new HashSet<>(members);
     all.addAll(late);
-    return limit.listedAmong(group).size() >= limit.leastNodes()
+    return haveEnoughHosts(limit.listedAmong(group), all, limit)
         && running.containsAll(group)
         && group.stream().allMatch(one -> group.stream().allMatch(other -> carries(one, other)))
         && haveQuorum(group, limit.listedAmong(all));
+  }
+
+  /** Members without a lease admit no node, and a bootstrap of an even number of hosts needs one more than a lease. */
+  private static boolean haveEnoughHosts(Set<String> hosts, Set<String> all, SilenceLimit limit) {
+    int least = limit.leastNodes();
+    return hosts.stream().filter(all::contains).count() >= least
+        || (hosts.size() >= least && hosts.size() > limit.listed().size() - least);
   }
 
   /** Whether a node can exchange messages with any other one. A node that only sends gets no lease, and is rightly evicted. */

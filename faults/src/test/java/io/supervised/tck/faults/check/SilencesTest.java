@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.tck.faults.history.EventKind;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -169,6 +170,23 @@ class SilencesTest {
       links(story, 11_000, "a>b,a>d,b>a,d>a");
       links(story, 14_500, "");
       excuses(story);
+    }
+
+    @Test
+    void one_member_and_one_evicted_node_are_too_few_to_bootstrap_four_hosts() {
+      Story story = silent(7000, 15_000)
+          .told("b", 40, EventKind.NODEUP, "a/1")
+          .told("b", 40, EventKind.NODEUP, "d/1")
+          .pause("d", 1000, 9000)
+          .told("b", 3000, EventKind.NODEDOWN, "d/1")
+          .kill("a", 7000)
+          .told("b", 7010, EventKind.NODEDOWN, "a/1");
+      Set<String> hosts = Set.of("a", "b", "d", "e");
+
+      Report report = story.check(new SilenceLimit(LIMIT.longest(), LIMIT.pause(), 2, hosts));
+
+      assertThat(report.violations()).isEmpty();
+      assertThat(complains(story).nodes()).as("with three hosts").containsExactly("b", "d");
     }
 
     @Test
