@@ -9,6 +9,7 @@ import io.supervised.cdi.definition.Alternatives;
 import io.supervised.cdi.definition.AnnotatedPolicy;
 import io.supervised.cdi.definition.AnnotatedState;
 import io.supervised.cdi.definition.AnnotationWarnings;
+import io.supervised.cdi.definition.CalledMethods;
 import io.supervised.cdi.definition.Schedules;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.inject.CreationContext;
@@ -201,6 +202,8 @@ final class Deployment {
       AnnotationWarnings.log(bean.type(), rolesEnforced);
       StateTypes.doubts(bean.type(), allowed)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
+      StateTypes.doubts(CalledMethods.of(bean.type()), allowed)
+          .forEach(doubt -> ExtensionLog.LOG.signatureInDoubt(type, doubt));
       bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
       if (bean.state().isPresent()
           && TransactionalBeans.isTracked(requireNonNull(types.get(bean.type())).type())) {

@@ -19,13 +19,16 @@ import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 /** An application in a Weld container of its own, with a class loader and a configuration of its own. */
 public final class Application implements AutoCloseable {
 
-  private final ClassLoader loader =
-      new URLClassLoader(new URL[0], Application.class.getClassLoader());
+  private final ClassLoader loader;
   private final SmallRyeConfig config;
   private final SeContainer container;
 
   private Application(
-      Map<String, String> settings, List<? extends Extension> extensions, Class<?>... beans) {
+      ClassLoader classes,
+      Map<String, String> settings,
+      List<? extends Extension> extensions,
+      Class<?>... beans) {
+    loader = new URLClassLoader(new URL[0], classes);
     config = new SmallRyeConfigBuilder()
         .withSources(new PropertiesConfigSource(settings, "test", 400))
         .build();
@@ -54,6 +57,16 @@ public final class Application implements AutoCloseable {
       Map<String, String> settings,
       List<? extends Extension> extensions,
       Class<?>... beans) {
+    return start(port, settings, extensions, Application.class.getClassLoader(), beans);
+  }
+
+  /** The same with classes that the tests' own loader lacks. */
+  public static Application start(
+      int port,
+      Map<String, String> settings,
+      List<? extends Extension> extensions,
+      ClassLoader classes,
+      Class<?>... beans) {
     Map<String, String> all = new HashMap<>();
     all.put("supervised.cluster.name", "extension-test");
     all.put("supervised.transport.port", Integer.toString(port));
@@ -62,7 +75,7 @@ public final class Application implements AutoCloseable {
     all.put("supervised.call.deadline", "PT1M");
     all.put("supervised.node.start-timeout", "PT2M");
     all.putAll(settings);
-    return new Application(all, extensions, beans);
+    return new Application(classes, all, extensions, beans);
   }
 
   public <T> T get(Class<T> type) {

@@ -28,10 +28,13 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,6 +67,7 @@ class CheckpointTest {
         Large.class,
         Durable.class,
         Counted.class,
+        NeverSaved.class,
         Doubtful.class);
     log.close();
     warnings = log.lines();
@@ -189,7 +193,7 @@ class CheckpointTest {
   void no_voluntary_stop_drops_a_state_that_cannot_be_saved(Class<? extends Account> type) {
     String name = "unsaved" + type.getSimpleName();
     Account account = child(type, name);
-    account.spoil(true);
+    account.outgrow(true);
     account.add();
 
     // Without checkpoints only a snapshot in the child's turn shows it, which a busy machine
@@ -202,9 +206,26 @@ class CheckpointTest {
     assertThatThrownBy(() -> supervisor.move(name, supervisor.localNode().name()))
         .hasMessageContaining("SUPV01700");
 
-    account.spoil(false);
+    account.outgrow(false);
     supervisor.restartChild(name);
     assertThat(account.add()).isEqualTo(2);
+  }
+
+  @Test
+  void a_call_that_leaves_an_unsupported_value_is_rolled_back() {
+    Account account = child(Account.class, "unsupported");
+    account.add();
+
+    assertThatThrownBy(account::spoil).hasMessageContainingAll("SUPV01605", "attachment");
+
+    assertThat(account.add()).isEqualTo(2);
+  }
+
+  @Test
+  void no_call_is_acknowledged_if_even_the_initial_state_is_unsupported() {
+    assertThatThrownBy(child(NeverSaved.class, "never")::add)
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("SUPV00331");
   }
 
   @Test
@@ -258,6 +279,7 @@ class CheckpointTest {
         .satisfiesExactlyInAnyOrder(
             line -> assertThat(line).contains("SUPV01800", "'orders.line'"),
             line -> assertThat(line).contains("SUPV01800", "'event'"),
+            line -> assertThat(line).contains("SUPV01810", "result of lines()"),
             line -> assertThat(line).contains("SUPV01801", "poll"));
   }
 
@@ -268,7 +290,7 @@ class CheckpointTest {
         .hasMessageNotContaining("read()");
   }
 
-  @Supervised(onDemand = true, names = "(?!.*[lL]arge|durable).*", shutdownTimeout = "PT1M")
+  @Supervised(onDemand = true, names = "(?!.*[lL]arge|durable|never).*", shutdownTimeout = "PT1M")
   static class Account {
     @Inject
     ChildContext self;
@@ -318,14 +340,18 @@ class CheckpointTest {
       }
     }
 
-    void spoil(boolean spoilt) {
-      attachment = spoilt ? new Line() : null;
+    void spoil() {
+      add();
+      attachment = new Line();
+    }
+
+    void outgrow(boolean tooLarge) {
+      attachment = tooLarge ? new byte[2 << 20] : null;
     }
 
     @Atomic
     void spoilAtomically() {
-      add();
-      spoil(true);
+      spoil();
     }
 
     CompletionStage<Integer> addAtGate() {
@@ -437,6 +463,20 @@ class CheckpointTest {
 
     @Every("PT1S")
     void poll() {}
+
+    CompletionStage<Stream<String>> lines() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  @Supervised(onDemand = true, names = "never")
+  static class NeverSaved {
+    @Keep
+    Queue<String> jobs = new PriorityQueue<>(Comparator.comparing(String::length));
+
+    void add() {
+      jobs.add("job");
+    }
   }
 
   @TransactionalState

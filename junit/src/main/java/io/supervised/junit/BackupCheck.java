@@ -19,6 +19,7 @@ import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.rollout.UnclaimedStates;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.state.StateDifferences;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.state.UnreadableStateException;
 import io.supervised.engine.stub.StubClass;
@@ -62,8 +63,16 @@ public final class BackupCheck {
    * @param states how many states were loaded
    * @param unknownFields the stored fields that the classes lack, as {@code bean: path} for a state, where a rename without {@code
    *     FormerNames} shows here, and as {@code bean: class path} for a message or result
+   * @param guessedClasses the stored classes that were matched by their simple name or their fields alone, as {@code bean: stored ->
+   *     current}; {@code FormerNames} on the current class confirms a match
    */
-  public record Result(long states, Set<String> unknownFields) {}
+  public record Result(long states, Set<String> unknownFields, Set<String> guessedClasses) {
+
+    /** A result without guessed classes. */
+    public Result(long states, Set<String> unknownFields) {
+      this(states, unknownFields, Set.of());
+    }
+  }
 
   private BackupCheck(List<Class<?>> types, List<String> allowed, List<String> ignored) {
     this.types = types;
@@ -105,7 +114,10 @@ public final class BackupCheck {
       throw new AssertionError(
           run.failed + " states in " + backup + " do not load:" + run.failures);
     }
-    return new Result(run.loaded, Collections.unmodifiableSet(run.unknown));
+    return new Result(
+        run.loaded,
+        Collections.unmodifiableSet(run.unknown),
+        Collections.unmodifiableSet(run.guessed));
   }
 
   private static Supervised annotation(Class<?> type) {
@@ -130,6 +142,7 @@ public final class BackupCheck {
     private final Map<String, String> beanOfChild = new HashMap<>();
     private final Map<String, List<PendingMessage>> outboxes = new TreeMap<>();
     private final Set<String> unknown = new TreeSet<>();
+    private final Set<String> guessed = new TreeSet<>();
     private final StringBuilder failures = new StringBuilder();
     private final Codec codec;
     private long loaded;
@@ -160,10 +173,22 @@ public final class BackupCheck {
           .toList();
       StateRules.of(type, annotation.durability(), Duration.ZERO, annotation.stateVersion())
           .ifPresent(rules -> names.forEach(name -> beans.put(name, rules)));
-      names.forEach(name -> deployed.put(
-          name,
-          new Deployed(
-              type, new StoredValues(type, codec, field -> unknown.add(name + ": " + field)))));
+      names.forEach(name ->
+          deployed.put(name, new Deployed(type, new StoredValues(type, codec, differences(name)))));
+    }
+
+    private StoredValues.Differences differences(String bean) {
+      return new StoredValues.Differences() {
+        @Override
+        public void unknownField(String field) {
+          unknown.add(bean + ": " + field.replaceAll("\\[\\d+]", "[]"));
+        }
+
+        @Override
+        public void guessedClass(String stored, String local) {
+          guessed.add(bean + ": " + stored + " -> " + local);
+        }
+      };
     }
 
     void check(SavedChild child) {
@@ -259,9 +284,9 @@ public final class BackupCheck {
         return;
       }
       try {
-        rules
-            .check(child, state, codec)
-            .forEach(path -> unknown.add(bean + ": " + path.replaceAll("\\[\\d+]", "[]")));
+        StateDifferences found = rules.check(child, state, codec);
+        found.unknownFields().forEach(differences(bean)::unknownField);
+        found.guessedClasses().forEach(differences(bean)::guessedClass);
         loaded++;
       } catch (UnreadableStateException unreadable) {
         fail(child, String.valueOf(unreadable.getMessage()));

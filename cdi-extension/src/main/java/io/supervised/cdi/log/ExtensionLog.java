@@ -128,6 +128,10 @@ public interface ExtensionLog extends BasicLogger {
   void stateInDoubt(String bean, String doubt);
 
   @LogMessage(level = Logger.Level.WARN)
+  @Message(id = 1810, value = "A method of %s may be impossible to call: %s")
+  void signatureInDoubt(String bean, String doubt);
+
+  @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 1801,
       value =

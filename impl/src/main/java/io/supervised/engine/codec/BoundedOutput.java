@@ -51,6 +51,10 @@ final class BoundedOutput extends OutputStream {
     return overflown;
   }
 
+  int remaining() {
+    return limit - count;
+  }
+
   byte[] toByteArray() {
     return Arrays.copyOf(bytes, count);
   }

@@ -1,22 +1,26 @@
 package io.supervised.engine.codec;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.format.FormatGate;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns arguments, results and exceptions of calls into bytes and back. Thread-safe.
  *
- * <p>Values may be anything serializable, records, optionals, what stands for a child, and what is made of these; they arrive as copies, and references
+ * <p>Values may be plain objects if the codec has a {@link FieldFormat}, and anything serializable, records, optionals, what stands for a child, and what is made of these; they arrive as copies, and references
  * that the values of one call share stay shared. Only objects of classes on the {@link AllowList} are written or read.
  */
 public final class Codec {
 
   private final Forms forms;
-  private final ClassLoader loader;
+  private final FormatGate formats;
+  private final @Nullable Function<StateSerialization, FieldFormat> byField;
+  private final Codec serializing;
   private final int maxBytes;
   private final Immutability immutability;
   private final ValueWriter valueWriter;
@@ -36,29 +40,55 @@ public final class Codec {
    * @param references knows what stands for children
    */
   public Codec(AllowList allowed, ClassLoader loader, int maxBytes, References references) {
+    this(
+        new Forms(allowed, new RecordTypes(), references, loader),
+        maxBytes,
+        () -> FormatGate.CURRENT,
+        null);
+  }
+
+  private Codec(
+      Forms forms,
+      int maxBytes,
+      FormatGate formats,
+      @Nullable Function<StateSerialization, FieldFormat> byField) {
     if (maxBytes < 1) {
       throw new IllegalArgumentException("maxBytes must be positive, but is " + maxBytes);
     }
-    this.loader = loader;
+    this.formats = formats;
+    this.byField = byField;
     this.maxBytes = maxBytes;
-    this.forms = new Forms(allowed, new RecordTypes(), references);
+    this.forms = forms;
+    this.serializing = byField == null ? this : new Codec(forms, maxBytes, formats, null);
+    FieldFormat fields =
+        byField == null ? null : byField.apply(new StateSerialization(serializing));
     this.immutability = new Immutability(forms, maxBytes / MOST_TEXTS_OF_ONE_CALL);
-    this.valueWriter = new ValueWriter(forms, maxBytes);
-    this.valueReader = new ValueReader(forms, loader);
+    this.valueWriter = new ValueWriter(forms, maxBytes, fields);
+    this.valueReader = new ValueReader(forms, fields, null);
     ExceptionAdapter adapter = ServiceLoader.load(
             ExceptionAdapter.class, Codec.class.getClassLoader())
         .findFirst()
         .orElse(null);
     this.thrownWriter = new ThrownWriter(forms, maxBytes, adapter);
-    this.thrownReader = new ThrownReader(forms, loader, adapter);
+    this.thrownReader = new ThrownReader(forms, adapter);
   }
 
   Forms forms() {
     return forms;
   }
 
-  ClassLoader loader() {
-    return loader;
+  FormatGate formats() {
+    return formats;
+  }
+
+  /** The same codec with Java serialization alone. */
+  Codec serializing() {
+    return serializing;
+  }
+
+  /** The same codec for a node, which writes only what the cluster's format level permits, and objects by field where it can. */
+  public Codec with(FormatGate gate, Function<StateSerialization, FieldFormat> format) {
+    return new Codec(forms, maxBytes, gate, format);
   }
 
   int maxBytes() {
@@ -67,7 +97,7 @@ public final class Codec {
 
   /** The same codec with another size limit. */
   public Codec withMaxBytes(int maxBytes) {
-    return new Codec(forms.allowed(), loader, maxBytes, forms.references());
+    return new Codec(forms, maxBytes, formats, byField);
   }
 
   /**

@@ -17,13 +17,41 @@ interface CodecMessages {
 
   CodecMessages MESSAGES = Messages.getBundle(MethodHandles.lookup(), CodecMessages.class);
 
-  @Message(
-      id = 330,
-      value = "%s cannot be serialized: class %s is neither Serializable nor a record. Implement"
-          + " Serializable, use a record, mark the field transient, or send only the data that"
-          + " the receiver needs")
+  /** How the message of {@link #tooLarge} begins. */
+  String TOO_LARGE = "SUPV00332";
+
+  @Message(id = 330, value = "%s cannot be serialized: class %s is not Serializable. %s")
   SerializationException notSerializable(
-      @Pos(2) @Param String typeName, @Pos(1) @Param String path);
+      @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Pos(3) String advice);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "A class of the JDK, its subclass or an inner class cannot be stored by field either. Pass only the data"
+              + " that the receiver needs, mark the field transient, or make a nested class static")
+  String notByField();
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "Java serialization applies here, because the object is part of an exception or of a class with its own"
+              + " serial form, or because the cluster is below format level 3. Implement Serializable in the class and all its"
+              + " superclasses, use a record, or move the object out of that class")
+  String insideSerialForm();
+
+  @Message(
+      id = 339,
+      value =
+          "%s cannot be serialized: class %s would lose the fields of a superclass that is not Serializable. %s")
+  SerializationException inherited(
+      @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Pos(3) String advice);
+
+  @Message(
+      id = 341,
+      value =
+          "%s cannot be serialized: the content of this %s refers back to it, but it can only be created after its"
+              + " content. Refer to it by an id, or make it an ordinary class or a mutable collection")
+  SerializationException cycle(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 
   @Message(
       id = 331,
@@ -40,8 +68,9 @@ interface CodecMessages {
 
   @Message(
       id = 333,
-      value = "%s cannot be serialized: its object graph, which includes class %s, is more than %d"
-          + " references deep. Hold the objects in a list or an array instead")
+      value =
+          "%s cannot be serialized: its object graph, which includes class %s, is more than %d"
+              + " references deep. That is the limit of Java serialization, and of all values below format level 3. Hold the objects in a list or an array instead")
   SerializationException tooDeep(
       @Pos(2) @Param String typeName, @Pos(1) @Param String path, @Pos(3) int limit);
 

@@ -6,5 +6,6 @@ package io.supervised.engine.codec;
  * @param allowed the classes that may be written and read
  * @param records how records that are not serializable are taken apart
  * @param references what stands for children
+ * @param loader sees the classes of the application
  */
-record Forms(AllowList allowed, RecordTypes records, References references) {}
+record Forms(AllowList allowed, RecordTypes records, References references, ClassLoader loader) {}

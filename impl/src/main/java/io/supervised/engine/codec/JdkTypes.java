@@ -50,6 +50,13 @@ final class JdkTypes {
       .flatMap(names -> names)
       .collect(Collectors.toUnmodifiableSet());
 
+  /** The values of Kotlin's standard library. Its collection classes are internal, so no signature can name them. */
+  private static final Set<String> KOTLIN =
+      in("kotlin.", """
+      Pair Triple Unit ranges.CharRange ranges.IntRange ranges.LongRange collections.EmptyList collections.EmptyMap collections.EmptySet
+      collections.builders.SerializedCollection collections.builders.SerializedMap enums.EnumEntriesSerializationProxy
+      comparisons.NaturalOrderComparator comparisons.ReverseOrderComparator""").collect(Collectors.toUnmodifiableSet());
+
   private static final Set<String> PACKAGES_OF_EXCEPTIONS = Set.of(
       "java.io",
       "java.lang",
@@ -68,6 +75,7 @@ final class JdkTypes {
   /** Whether a class, which is no array, may be read. */
   static boolean allow(Class<?> type) {
     return NAMES.contains(type.getName())
+        || KOTLIN.contains(type.getName())
         || type.getPackageName().startsWith("java.time")
         || isException(type);
   }

@@ -6,6 +6,7 @@ import io.supervised.SerializationException;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the objects of one call stumbled over while they were written. The first obstacle counts; later ones follow from it. */
@@ -17,7 +18,11 @@ final class Obstacle {
   enum Kind {
     NOT_SERIALIZABLE,
     CODE,
-    NOT_ALLOWED
+    NOT_ALLOWED,
+    PLAIN,
+    INHERITED,
+    CYCLE,
+    TOO_DEEP
   }
 
   private record Finding(Kind kind, String typeName, Predicate<Object> recognizer) {}
@@ -51,7 +56,20 @@ final class Obstacle {
   @Nullable
   IOException stop(@Nullable Object[] values) {
     IOException exception = lastException;
-    return exception == null || ObstaclePath.leadsTo(values, exception) ? null : exception;
+    return exception == null || ObstaclePath.contains(values, object -> object == exception)
+        ? null
+        : exception;
+  }
+
+  /** The first value that contains the obstacle, if that is known; {@code otherwise} if not. */
+  int indexIn(@Nullable Object[] values, int otherwise) {
+    Finding found = first;
+    return found == null || (found.kind() != Kind.CYCLE && found.kind() != Kind.INHERITED)
+        ? otherwise
+        : IntStream.range(0, values.length)
+            .filter(at -> ObstaclePath.contains(values[at], found.recognizer()))
+            .findFirst()
+            .orElse(otherwise);
   }
 
   /**
@@ -67,7 +85,12 @@ final class Obstacle {
     }
     String path = ObstaclePath.find(root, start, first.recognizer());
     return switch (first.kind()) {
-      case NOT_SERIALIZABLE -> MESSAGES.notSerializable(first.typeName(), path);
+      case NOT_SERIALIZABLE ->
+        MESSAGES.notSerializable(first.typeName(), path, MESSAGES.notByField());
+      case PLAIN -> MESSAGES.notSerializable(first.typeName(), path, MESSAGES.insideSerialForm());
+      case INHERITED -> MESSAGES.inherited(first.typeName(), path, MESSAGES.insideSerialForm());
+      case CYCLE -> MESSAGES.cycle(first.typeName(), path);
+      case TOO_DEEP -> MESSAGES.tooDeep(first.typeName(), path, StreamFilter.MAX_DEPTH);
       case CODE -> MESSAGES.code(first.typeName(), path);
       case NOT_ALLOWED -> BoundTypes.refused(first.typeName(), path);
     };

@@ -50,8 +50,8 @@ final class ObstaclePath {
   }
 
   /** Whether an object is found in another one. */
-  static boolean leadsTo(Object root, Object wanted) {
-    return new ObstaclePath().search(root, "", object -> object == wanted) != null;
+  static boolean contains(@Nullable Object root, Predicate<Object> wanted) {
+    return new ObstaclePath().search(root, "", wanted) != null;
   }
 
   private @Nullable Place search(@Nullable Object root, String start, Predicate<Object> wanted) {
@@ -120,7 +120,7 @@ final class ObstaclePath {
     }
   }
 
-  private static @Nullable Object valueOf(Field field, Object object) {
+  static @Nullable Object valueOf(Field field, Object object) {
     try {
       return field.get(object);
     } catch (IllegalAccessException e) {

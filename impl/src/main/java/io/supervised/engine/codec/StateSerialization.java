@@ -3,7 +3,10 @@ package io.supervised.engine.codec;
 import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
+import java.io.Serializable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +16,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of a {@link Codec} that the state format builds on: the allow-list, child references and Java serialization. Thread-safe. */
 public record StateSerialization(Codec codec) {
+  private static final Set<String> SERIAL_MEMBERS = Set.of(
+      "writeObject",
+      "readObject",
+      "writeReplace",
+      "readResolve",
+      "writeExternal",
+      "serialPersistentFields");
+
+  /** The codec of this record uses Java serialization alone, which is what stored frames hold. */
+  public StateSerialization {
+    codec = codec.serializing();
+  }
+
+  /** A field of a class with the default serial form that either a stored frame or this release lacks. */
+  public record FieldChange(Class<?> type, String field, boolean removed) {}
+
   /** Stands for a value of a frame that needs a class which is missing or not allowed. */
   public record MissingClass(String name) {}
 
@@ -34,6 +53,43 @@ public record StateSerialization(Codec codec) {
                 && Stream.of(at.getDeclaredFields())
                     .filter(SignatureClosure::isSerialized)
                     .noneMatch(Field::isSynthetic));
+  }
+
+  /** Whether the objects of a class are stored by field. */
+  public static boolean isByField(Class<?> type) {
+    return isPlain(type) && !hasCustomForm(type);
+  }
+
+  static boolean hasCustomForm(Class<?> type) {
+    return Serializable.class.isAssignableFrom(type)
+        && hierarchy(type).stream().anyMatch(at -> declaresAny(at, SERIAL_MEMBERS));
+  }
+
+  static boolean declaresAny(Class<?> type, Set<String> members) {
+    return Stream.concat(
+            Stream.of(type.getDeclaredMethods()).map(Method::getName),
+            Stream.of(type.getDeclaredFields()).map(Field::getName))
+        .anyMatch(members::contains);
+  }
+
+  /** The transient instance fields that the source of a class and its superclasses declares. */
+  public static List<Field> transientFields(Class<?> type) {
+    return hierarchy(type).stream()
+        .flatMap(at -> Stream.of(at.getDeclaredFields()))
+        .filter(field -> Modifier.isTransient(field.getModifiers())
+            && !Modifier.isStatic(field.getModifiers())
+            && !field.isSynthetic())
+        .toList();
+  }
+
+  /** Whether an object is a view such as {@code keySet()}, which is stored as a copy. */
+  public static boolean isView(Object object) {
+    return CollectionViews.include(object);
+  }
+
+  /** Whether all members can read what a format level adds. */
+  public boolean allowsLevel(int level) {
+    return codec.formats().allows(level);
   }
 
   /** A class and its superclasses, without {@code Object} and {@code Record}. */
@@ -67,7 +123,7 @@ public record StateSerialization(Codec codec) {
   /** Loads a class without initializing it; empty if it is missing. */
   public Optional<Class<?>> load(String name) {
     try {
-      return Optional.of(Class.forName(name, false, codec.loader()));
+      return Optional.of(Class.forName(name, false, codec.forms().loader()));
     } catch (ClassNotFoundException | LinkageError missing) {
       return Optional.empty();
     }
@@ -94,13 +150,17 @@ public record StateSerialization(Codec codec) {
         return references().resolve(reference);
       }
     };
-    Forms forms = new Forms(codec.forms().allowed(), codec.forms().records(), observing);
-    return new ValueWriter(forms, maxBytes()).write(new Object[] {value}, path);
+    Forms forms = new Forms(
+        codec.forms().allowed(),
+        codec.forms().records(),
+        observing,
+        codec.forms().loader());
+    return new ValueWriter(forms, maxBytes(), null).write(new Object[] {value}, path);
   }
 
   /** As {@link Codec#decode}, for a frame that another release may have written: a value can be a {@link MissingClass}. */
-  public @Nullable Object[] decode(byte[] frame, String path) {
-    return new ValueReader(codec.forms(), codec.loader(), true)
+  public @Nullable Object[] decode(byte[] frame, String path, Consumer<FieldChange> changes) {
+    return new ValueReader(codec.forms(), null, changes)
         .read(new TaggedReader(frame, 0, frame.length), path);
   }
 
@@ -110,6 +170,14 @@ public record StateSerialization(Codec codec) {
 
   public SerializationException tooLarge(Class<?> type, String path) {
     return MESSAGES.tooLarge(type.getTypeName(), path, maxBytes());
+  }
+
+  public static boolean isTooLarge(SerializationException refusal) {
+    return String.valueOf(refusal.getMessage()).startsWith(CodecMessages.TOO_LARGE);
+  }
+
+  public SerializationException notWritten(Class<?> type, String path, Throwable cause) {
+    return MESSAGES.notWritten(type.getTypeName(), path, cause, cause);
   }
 
   public SerializationException tooDeep(String type, String path, int limit) {

@@ -12,14 +12,47 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Enumeration;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.stream.Stream;
 
-/** Finds declared types in the state of a bean whose values the {@link Codec} will probably refuse. */
+/** Finds declared types in the state and the methods of a bean whose values will probably be refused, or not restored in full. */
 public final class StateTypes {
+
+  /** JDK types whose implementations are code or resources. */
+  private static final List<Class<?>> NOT_DATA = List.of(
+      AutoCloseable.class,
+      Iterator.class,
+      Enumeration.class,
+      Runnable.class,
+      Callable.class,
+      Future.class,
+      CompletionStage.class,
+      Executor.class,
+      Path.class);
+
+  private static final Set<Class<?>> QUEUES = Set.of(
+      ArrayBlockingQueue.class,
+      LinkedBlockingDeque.class,
+      LinkedBlockingQueue.class,
+      LinkedTransferQueue.class,
+      PriorityBlockingQueue.class);
+
   private final AllowList allowed;
   private final Set<Type> seen = new HashSet<>();
   private final List<String> doubts = new ArrayList<>();
@@ -28,7 +61,7 @@ public final class StateTypes {
     this.allowed = allowed;
   }
 
-  /** One sentence for each such type, with its path and the remedy. */
+  /** One sentence for each such type in the state, with its path and the remedy. */
   public static List<String> doubts(Class<?> bean, AllowList allowed) {
     StateTypes types = new StateTypes(allowed);
     SignatureClosure.tolerantly(() -> {
@@ -41,6 +74,25 @@ public final class StateTypes {
               && method.getParameterCount() == 0)
           .forEach(method -> types.check(method.getGenericReturnType(), "snapshot()"));
     });
+    return types.doubts;
+  }
+
+  /** The same for the parameters and results of some methods. */
+  public static List<String> doubts(Collection<Method> methods, AllowList allowed) {
+    StateTypes types = new StateTypes(allowed);
+    methods.forEach(method -> SignatureClosure.tolerantly(() -> {
+      Type[] parameters = method.getGenericParameterTypes();
+      for (int at = 0; at < parameters.length; at++) {
+        types.check(parameters[at], "parameter " + (at + 1) + " of " + method.getName() + "()");
+      }
+      Type result = method.getGenericReturnType();
+      if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {
+        result = result instanceof ParameterizedType stage
+            ? stage.getActualTypeArguments()[0]
+            : Object.class;
+      }
+      types.check(result, "result of " + method.getName() + "()");
+    }));
     return types.doubts;
   }
 
@@ -74,37 +126,73 @@ public final class StateTypes {
     } else if (type.isPrimitive()
         || type.isEnum()
         || type == Child.class
+        || type == Void.class
+        || QUEUES.contains(type)
+        || type.getName().equals("kotlin.collections.ArrayDeque")
         || JdkTypes.allow(type)
         || type.isAnnotationPresent(Supervised.class)) {
       return;
+    } else if (JdkTypes.include(type)) {
+      checkJdk(type, path);
     } else if (Modifier.isAbstract(type.getModifiers())) {
       checkAbstract(type, path);
-    } else if (!Serializable.class.isAssignableFrom(type) && !StateSerialization.isPlain(type)) {
-      doubts.add("'" + path + "' holds " + type.getName()
-          + ", which is not Serializable. Implement Serializable, or use a record");
-    } else if (!hasCustomForm(type)) {
-      fields(type)
-          .filter(SignatureClosure::isSerialized)
-          .forEach(field -> check(field.getGenericType(), path + "." + field.getName()));
+    } else if (StateSerialization.isByField(type)) {
+      checkFields(type, path);
+    } else if (!Serializable.class.isAssignableFrom(type)) {
+      doubt(
+          path,
+          type,
+          "which is an inner class or extends a class of the JDK, and is not Serializable. Make it a static class that holds the data in its own fields");
+    } else if (!StateSerialization.hasCustomForm(type)) {
+      checkFields(type, path);
+    }
+  }
+
+  private void checkFields(Class<?> type, String path) {
+    if (StateSerialization.isByField(type)
+        && Stream.of(type.getDeclaredConstructors())
+            .noneMatch(each -> each.getParameterCount() == 0)) {
+      StateSerialization.transientFields(type).stream()
+          .filter(field -> !field.getType().isPrimitive())
+          .findFirst()
+          .ifPresent(
+              field -> doubt(
+                  path,
+                  type,
+                  "whose transient field " + field.getName()
+                      + " is null in a copy. If it has an initial value, add a constructor without parameters"));
+    }
+    fields(type)
+        .filter(SignatureClosure::isSerialized)
+        .forEach(field -> check(field.getGenericType(), path + "." + field.getName()));
+  }
+
+  private void checkJdk(Class<?> type, String path) {
+    boolean refused = Modifier.isAbstract(type.getModifiers())
+        ? (type.getPackageName().equals("java.util.function")
+                || NOT_DATA.stream().anyMatch(other -> other.isAssignableFrom(type)))
+            && !allowed.mayAllowSubclassOf(type)
+        : !Serializable.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type);
+    if (refused) {
+      doubt(
+          path,
+          type,
+          "which cannot be serialized. Use plain data instead, such as a record, a list or a string, or mark the field transient");
     }
   }
 
   private void checkAbstract(Class<?> type, String path) {
-    if (JdkTypes.include(type)) {
-      return;
-    }
     if (type.isSealed()) {
       Stream.of(type.getPermittedSubclasses()).forEach(subclass -> check(subclass, path));
     } else if (!allowed.mayAllowSubclassOf(type)) {
-      doubts.add(
-          "'" + path + "' holds " + type.getName()
-              + ", of which no implementation is known to be allowed. Seal it, or list them in supervised.serialization.allow");
+      doubt(
+          path,
+          type,
+          "of which no implementation is known to be allowed. Seal it, or list them in supervised.serialization.allow");
     }
   }
 
-  static boolean hasCustomForm(Class<?> type) {
-    return Stream.of(type.getDeclaredMethods())
-        .map(Method::getName)
-        .anyMatch(Set.of("writeObject", "writeReplace", "writeExternal")::contains);
+  private void doubt(String path, Class<?> type, String reason) {
+    doubts.add("'" + path + "' holds " + type.getName() + ", " + reason);
   }
 }

@@ -7,18 +7,29 @@ import java.io.InvalidClassException;
 import java.io.ObjectStreamClass;
 import java.io.ObjectStreamField;
 import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads stored values, whose classes may have been removed or may have gained methods since. */
 final class StoredValueInput extends ValueInput {
-  private final AllowList allowed;
+  private static final Set<String> WRITERS = Set.of("writeObject", "writeReplace", "writeExternal");
 
-  StoredValueInput(InputStream in, ClassLoader loader, Forms forms, StreamFilter filter)
+  private final AllowList allowed;
+  private final Consumer<StateSerialization.FieldChange> changes;
+
+  StoredValueInput(
+      InputStream in,
+      Forms forms,
+      StreamFilter filter,
+      Consumer<StateSerialization.FieldChange> changes)
       throws IOException {
-    super(in, loader, forms, filter);
+    super(in, forms, filter);
+    this.changes = changes;
     this.allowed = forms.allowed();
   }
 
@@ -56,10 +67,13 @@ final class StoredValueInput extends ValueInput {
         }
       }
       ObjectStreamClass local = ObjectStreamClass.lookup(type);
+      if (local != null && !JdkTypes.include(type) && !StateSerialization.hasCustomForm(type)) {
+        compare(type, names(stored), names(local));
+      }
       return local != null
               && local.getSerialVersionUID() != stored.getSerialVersionUID()
               && Arrays.toString(local.getFields()).equals(Arrays.toString(stored.getFields()))
-              && !StateTypes.hasCustomForm(type)
+              && !StateSerialization.declaresAny(type, WRITERS)
               && Stream.of(type.getDeclaredFields())
                   .noneMatch(field -> field.getName().equals("serialVersionUID"))
           ? local
@@ -71,13 +85,30 @@ final class StoredValueInput extends ValueInput {
 
   @Override
   protected @Nullable Object resolveObject(Object object) throws IOException {
-    return object instanceof RecordShape shape
-        ? new RecordShape(
-            shape.type(),
-            Stream.of(shape.names())
-                .map(name -> currentName(shape.type(), name))
-                .toArray(String[]::new))
-        : super.resolveObject(object);
+    if (!(object instanceof RecordShape shape)) {
+      return super.resolveObject(object);
+    }
+    Class<?> type = shape.type();
+    List<String> names =
+        Stream.of(shape.names()).map(name -> currentName(type, name)).toList();
+    if (type.isRecord()) {
+      compare(
+          type,
+          names,
+          Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList());
+    }
+    return new RecordShape(type, names.toArray(String[]::new));
+  }
+
+  private static List<String> names(ObjectStreamClass description) {
+    return Stream.of(description.getFields()).map(ObjectStreamField::getName).toList();
+  }
+
+  private void compare(Class<?> type, List<String> stored, List<String> local) {
+    Stream.concat(stored.stream(), local.stream())
+        .filter(field -> stored.contains(field) != local.contains(field))
+        .forEach(field -> changes.accept(
+            new StateSerialization.FieldChange(type, field, stored.contains(field))));
   }
 
   private static String currentName(Class<?> type, String stored) {

@@ -3,6 +3,7 @@ package io.supervised.engine.codec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.ObjectInputStream;
 import java.io.StreamCorruptedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +91,11 @@ final class TaggedReader {
 
   int remaining() {
     return in.remaining();
+  }
+
+  boolean isJavaStream() {
+    return in.remaining() >= Short.BYTES
+        && in.getShort(in.position()) == ObjectInputStream.STREAM_MAGIC;
   }
 
   /** The bytes that are left. */

@@ -9,14 +9,9 @@ final class ThrownInput extends ValueInput {
 
   private final @Nullable Throwable cause;
 
-  ThrownInput(
-      InputStream in,
-      ClassLoader loader,
-      Forms forms,
-      StreamFilter filter,
-      @Nullable Throwable cause)
+  ThrownInput(InputStream in, Forms forms, StreamFilter filter, @Nullable Throwable cause)
       throws IOException {
-    super(in, loader, forms, filter);
+    super(in, forms, filter);
     this.cause = cause;
   }
 

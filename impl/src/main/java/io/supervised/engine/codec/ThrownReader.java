@@ -18,12 +18,10 @@ final class ThrownReader {
   private static final int MAX_DEPTH = 32;
 
   private final Forms forms;
-  private final ClassLoader loader;
   private final @Nullable ExceptionAdapter adapter;
 
-  ThrownReader(Forms forms, ClassLoader loader, @Nullable ExceptionAdapter adapter) {
+  ThrownReader(Forms forms, @Nullable ExceptionAdapter adapter) {
     this.forms = forms;
-    this.loader = loader;
     this.adapter = adapter;
   }
 
@@ -95,12 +93,12 @@ final class ThrownReader {
   private @Nullable Throwable restored(byte[] serialized, @Nullable String message, Links links) {
     StreamFilter filter = new StreamFilter(forms.allowed(), serialized.length);
     ByteArrayInputStream bytes = new ByteArrayInputStream(serialized);
-    try (ThrownInput in = new ThrownInput(bytes, loader, forms, filter, links.cause())) {
+    try (ThrownInput in = new ThrownInput(bytes, forms, filter, links.cause())) {
       Object read = in.readObject();
       if (read instanceof Map<?, ?> description && adapter != null) {
-        read = adapter.rebuild(description, message, links.cause(), loader);
+        read = adapter.rebuild(description, message, links.cause(), forms.loader());
       } else if (read instanceof Throwable thrown && bytes.available() > 0 && adapter != null) {
-        adapter.restoreTransient(thrown, (Map<?, ?>) in.readObject(), loader);
+        adapter.restoreTransient(thrown, (Map<?, ?>) in.readObject(), forms.loader());
       }
       return read instanceof Throwable thrown && filter.refused() == null
           ? links.addedTo(thrown)

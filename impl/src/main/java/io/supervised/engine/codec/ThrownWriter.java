@@ -159,6 +159,7 @@ final class ThrownWriter {
         for (Object value : values) {
           stream.writeObject(value);
         }
+        stream.verify(values.toArray());
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
         return new byte[0];
       }

@@ -24,14 +24,11 @@ class ValueInput extends ObjectInputStream {
       "double", double.class,
       "void", void.class);
 
-  private final ClassLoader loader;
   private final Forms forms;
   private final StreamFilter filter;
 
-  ValueInput(InputStream in, ClassLoader loader, Forms forms, StreamFilter filter)
-      throws IOException {
+  ValueInput(InputStream in, Forms forms, StreamFilter filter) throws IOException {
     super(in);
-    this.loader = loader;
     this.forms = forms;
     this.filter = filter;
     setObjectInputFilter(filter);
@@ -47,7 +44,7 @@ class ValueInput extends ObjectInputStream {
   protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
     String name = description.getName();
     Class<?> known = PRIMITIVES.containsKey(name) ? PRIMITIVES.get(name) : Surrogates.find(name);
-    return known == null ? Class.forName(name, false, loader) : known;
+    return known == null ? Class.forName(name, false, forms.loader()) : known;
   }
 
   @Override

@@ -14,19 +14,26 @@ import org.jspecify.annotations.Nullable;
  * here it can still be told where that is.
  */
 class ValueOutput extends ObjectOutputStream {
-  /* A reference from inside a record back to it is read as null, whether it is serializable or not: a record can't refer to
-   * itself before it is made. Java serialization does the same. */
 
   private final BoundedOutput bytes;
   private final Forms forms;
   private final Obstacle obstacle;
+  private final SerialCheck check;
 
   ValueOutput(BoundedOutput out, Forms forms, Obstacle obstacle) throws IOException {
     super(out);
     this.bytes = out;
     this.forms = forms;
     this.obstacle = obstacle;
+    this.check = new SerialCheck(forms, obstacle);
     enableReplaceObject(true);
+  }
+
+  /** Throws if the values that were written would not be restored exactly. */
+  void verify(@Nullable Object[] values) throws IOException {
+    if (!obstacle.isFound() && !bytes.isOverflown()) {
+      check.verify(values);
+    }
   }
 
   @Override
@@ -41,6 +48,7 @@ class ValueOutput extends ObjectOutputStream {
     if (reference != null) {
       return reference;
     }
+    check.written(object);
     Class<?> type = object.getClass();
     if (object instanceof SerializedLambda lambda) {
       throw obstacle.found(
@@ -62,7 +70,9 @@ class ValueOutput extends ObjectOutputStream {
     OptionalSurrogate surrogate = OptionalSurrogate.of(object);
     if (surrogate == null) {
       throw obstacle.found(
-          Kind.NOT_SERIALIZABLE, type.getTypeName(), candidate -> candidate == object);
+          StateSerialization.isPlain(type) ? Kind.PLAIN : Kind.NOT_SERIALIZABLE,
+          type.getTypeName(),
+          candidate -> candidate == object);
     }
     return surrogate;
   }

@@ -7,23 +7,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
 import java.util.BitSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link ValueWriter} writes; whatever is wrong with the bytes becomes a {@link SerializationException}. */
 final class ValueReader {
 
   private final Forms forms;
-  private final ClassLoader loader;
-  private final boolean stored;
+  private final @Nullable FieldFormat byField;
+  private final @Nullable Consumer<StateSerialization.FieldChange> changes;
 
-  ValueReader(Forms forms, ClassLoader loader) {
-    this(forms, loader, false);
-  }
-
-  ValueReader(Forms forms, ClassLoader loader, boolean stored) {
-    this.stored = stored;
+  /** With {@code changes}, the reader is for stored frames, which another release may have written. */
+  ValueReader(
+      Forms forms,
+      @Nullable FieldFormat byField,
+      @Nullable Consumer<StateSerialization.FieldChange> changes) {
     this.forms = forms;
-    this.loader = loader;
+    this.byField = byField;
+    this.changes = changes;
   }
 
   @Nullable
@@ -34,6 +35,16 @@ final class ValueReader {
       BitSet objects = readShortForms(in, values);
       if (objects.isEmpty()) {
         in.end();
+      } else if (byField != null && !in.isJavaStream()) {
+        @Nullable Object[] read = byField.read(in.rest().readAllBytes(), what);
+        if (read.length != objects.cardinality()) {
+          throw new StreamCorruptedException(
+              read.length + " objects for " + objects.cardinality() + " marks");
+        }
+        int next = 0;
+        for (int at = objects.nextSetBit(0); at >= 0; at = objects.nextSetBit(at + 1)) {
+          values[at] = read[next++];
+        }
       } else {
         readObjects(in, values, objects, what);
       }
@@ -66,9 +77,9 @@ final class ValueReader {
     int at = objects.nextSetBit(0);
     Throwable failure = null;
     InputStream rest = in.rest();
-    try (ValueInput stream = stored
-        ? new StoredValueInput(rest, loader, forms, filter)
-        : new ValueInput(rest, loader, forms, filter)) {
+    try (ValueInput stream = changes != null
+        ? new StoredValueInput(rest, forms, filter, changes)
+        : new ValueInput(rest, forms, filter)) {
       for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
         at = next;
         values[at] = stream.readValue();

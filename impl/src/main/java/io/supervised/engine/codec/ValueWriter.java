@@ -4,16 +4,20 @@ import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 
 import io.supervised.SerializationException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the values of one call into a frame: how many, each in its short form or as a mark, the stream of the marked ones. */
+/** Turns the values of one call into a frame: how many, each in its short form or as a mark, then the marked ones by field or as a Java stream. */
 final class ValueWriter {
 
   private final Forms forms;
   private final int maxBytes;
 
-  ValueWriter(Forms forms, int maxBytes) {
+  private final @Nullable FieldFormat byField;
+
+  ValueWriter(Forms forms, int maxBytes, @Nullable FieldFormat byField) {
+    this.byField = byField;
     this.forms = forms;
     this.maxBytes = maxBytes;
   }
@@ -21,7 +25,7 @@ final class ValueWriter {
   byte[] write(@Nullable Object[] values, String what) {
     BoundedOutput bytes = new BoundedOutput(maxBytes);
     BitSet objects = writeShortForms(values, what, bytes);
-    if (!objects.isEmpty()) {
+    if (!objects.isEmpty() && !writeByField(values, objects, what, bytes)) {
       writeObjects(values, objects, what, bytes);
     }
     return bytes.toByteArray();
@@ -66,6 +70,27 @@ final class ValueWriter {
     return unknown;
   }
 
+  private boolean writeByField(
+      @Nullable Object[] values, BitSet objects, String what, BoundedOutput bytes) {
+    byte[] document = byField == null
+        ? null
+        : byField.write(
+            objects.stream()
+                .mapToObj(at -> ObstaclePath.start(what, at, values.length))
+                .toList(),
+            objects.stream().mapToObj(at -> values[at]).toArray(),
+            bytes.remaining());
+    if (document == null) {
+      return false;
+    }
+    try {
+      bytes.write(document);
+      return true;
+    } catch (IOException withinLimit) {
+      throw new UncheckedIOException(withinLimit);
+    }
+  }
+
   private void writeObjects(
       @Nullable Object[] values, BitSet objects, String what, BoundedOutput bytes) {
     Obstacle obstacle = new Obstacle();
@@ -76,10 +101,12 @@ final class ValueWriter {
         at = next;
         out.writeObject(values[at]);
       }
+      out.verify(values);
     } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
       failure = e;
     }
     if (failure != null || obstacle.isFound() || bytes.isOverflown()) {
+      at = obstacle.indexIn(values, at);
       String start = ObstaclePath.start(what, at, values.length);
       IOException stop = obstacle.stop(values);
       SerializationException known = stop == null ? obstacle.exception(values[at], start) : null;

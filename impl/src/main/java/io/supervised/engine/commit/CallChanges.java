@@ -196,18 +196,42 @@ final class CallChanges {
   }
 
   private void checkpoint(StateKeeper state) {
+    boolean reversible =
+        !mode.concurrent() && !sharedTurn && state.isCurrent() && !child.hasConcurrentWriters();
     state.markStale();
     boolean saved;
     if (mode.atomic() || isDurable()) {
       saved = checkpointOrUndo(state);
     } else if (state.rules().hasCheckpoints() || child.isStopping()) {
       // An unsaved state stays in the instance for as long as that runs.
-      saved = state.tryCheckpoint() || !(child.isStopping() || state.isFrozen());
+      saved = checkpointOrRefuse(state, reversible) || !(child.isStopping() || state.isFrozen());
     } else {
       saved = !state.isFrozen();
     }
     if (!saved) {
       throw child.outcomeUnknown(whyUnsaved(state));
+    }
+  }
+
+  /**
+   * Fails a call that leaves an unsupported value in the state; returns false for any other failure.
+   *
+   * @param reversible whether the checkpoint lacks only the changes of this call
+   */
+  private boolean checkpointOrRefuse(StateKeeper state, boolean reversible) {
+    try {
+      return state.takeCheckpoint();
+    } catch (Exception | Error failed) {
+      boolean unsupported = StateKeeper.isUnsupportedValue(failed);
+      if (unsupported && reversible) {
+        undo(state);
+        throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+      }
+      state.report(failed);
+      if (unsupported) {
+        throw child.outcomeUnknown(failed.toString());
+      }
+      return false;
     }
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.state.InstanceState;
 import io.supervised.engine.state.Snapshot;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateKeeper {
   private static final int SNAPSHOT_ATTEMPTS = 3;
-
-  /** The upper bound of {@code supervised.state.max-size}. */
-  private static final int HARD_LIMIT = 256 << 20;
 
   private final CommitContext child;
   private final StateRules rules;
@@ -121,9 +119,12 @@ public final class StateKeeper {
 
   private void restore(Subject created) throws Exception {
     Snapshot saved = Ledger.strip(checkpoint);
-    if (!saved.isNone() && !rules.isStateless()) {
+    if (!rules.isStateless()) {
       InstanceState state = instanceState();
-      state.restore(child.childName(), created, saved, codec);
+      state.begin(created);
+      if (!saved.isNone()) {
+        state.restore(child.childName(), created, saved, codec);
+      }
       retained = state.isBlank() ? null : state;
     }
     subject = created;
@@ -194,9 +195,7 @@ public final class StateKeeper {
     try {
       return takeCheckpoint();
     } catch (Exception | Error failed) {
-      if (!isRace(failed)) {
-        report(failed);
-      }
+      report(failed);
       return false;
     }
   }
@@ -207,7 +206,17 @@ public final class StateKeeper {
         || failure.getCause() instanceof ConcurrentModificationException;
   }
 
-  private void report(Throwable cause) {
+  /** Whether a snapshot has failed on a value that no later attempt can save. A stop still saves a state that is merely too large. */
+  static boolean isUnsupportedValue(Throwable failure) {
+    return failure instanceof SerializationException refused
+        && !StateSerialization.isTooLarge(refused)
+        && !isRace(failure);
+  }
+
+  void report(Throwable cause) {
+    if (isRace(cause)) {
+      return;
+    }
     boolean first;
     synchronized (this) {
       failure =
@@ -398,7 +407,7 @@ public final class StateKeeper {
     try {
       return takeCheckpoint();
     } catch (SerializationException perhapsTooLarge) {
-      return setCheckpoint(snapshot(codec.withMaxBytes(HARD_LIMIT)));
+      return setCheckpoint(snapshot(codec.withMaxBytes(StateRules.HARD_LIMIT)));
     }
   }
 

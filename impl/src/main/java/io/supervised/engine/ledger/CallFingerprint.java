@@ -1,5 +1,6 @@
 package io.supervised.engine.ledger;
 
+import io.supervised.engine.state.mapping.BeanSchema;
 import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.TreeNode;
@@ -29,6 +30,12 @@ class CallFingerprint {
   private static final List<Object> ZEROS = List.of(0, 0L, 0f, 0d, false);
 
   private final Map<TreeNode, String> texts = new HashMap<>();
+
+  private final BeanSchema schema;
+
+  CallFingerprint(BeanSchema schema) {
+    this.schema = schema;
+  }
 
   private record Visit(TreeNode node, Iterator<?> rest) {
     Visit(TreeNode node) {
@@ -75,10 +82,10 @@ class CallFingerprint {
     return TreeNode.unwrap(value);
   }
 
-  /** Whether a field of an object is left out, so that a release can add one. */
+  /** Whether a field of an object is left out, so that a release can add one. Version 1 never saw those of a plain superclass. */
   boolean ignores(TreeNode object, int field) {
     Object value = unwrap(object.values()[field]);
-    return value == null || isZero(value);
+    return value == null || isZero(value) || schema.isInheritedFromPlainClass(object, field);
   }
 
   static boolean isZero(Object value) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.ledger;
 
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.state.mapping.BeanSchema;
 import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.TreeNode;
@@ -24,7 +25,8 @@ final class ExactFingerprint extends CallFingerprint {
   /** False after a {@code hashCode} method has failed, because each further stack overflow would take milliseconds. */
   private boolean hashable = true;
 
-  ExactFingerprint(ClassNames names) {
+  ExactFingerprint(BeanSchema schema, ClassNames names) {
+    super(schema);
     this.names = names;
   }
 

@@ -47,6 +47,9 @@ public final class StoredValues {
   public interface Differences {
     /** The value was read without a field, given by class and path. */
     void unknownField(String field);
+
+    /** A stored class was read as another one, without {@code @FormerNames}. It is logged in any case. */
+    default void guessedClass(String stored, String local) {}
   }
 
   private final DeclaredType bean;
@@ -100,9 +103,11 @@ public final class StoredValues {
       TreeNode object = objectIn(root);
       boolean unique = object != null && !serialization.codec().hasNamesake(object.type());
       return new StateDocument(root, unique ? Map.of(UNIQUE, new byte[0]) : Map.of())
-          .write(maxBytes());
+          .write(maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
     } catch (LimitExceededException exceeded) {
-      throw serialization.tooLarge(value.getClass(), "value");
+      throw exceeded.isDepth()
+          ? serialization.tooDeep(value.getClass().getName(), "value", StateDocument.MAX_DEPTH)
+          : serialization.tooLarge(value.getClass(), "value");
     }
   }
 
@@ -115,17 +120,13 @@ public final class StoredValues {
   }
 
   private TreeNode tree(Object value, StateSerialization with) {
-    Object[] values = {value};
-    TreeNode tree = new TreeBuilder(schema, with).build(ROOT, values);
-    return tree != null
-        ? tree
-        : TreeBuilder.ofFrame(
-            ROOT, values, TreeBuilder.frame(with.codec().encode(values, "value")), 0, 1);
+    return new TreeBuilder(schema, with).build(ROOT, new Object[] {value});
   }
 
   /** The {@link CallFingerprint} of a call, which all releases understand. */
   public long fingerprint(Method method, @Nullable Object[] arguments) {
-    return new CallFingerprint().of(method.getName(), tree(Arrays.asList(arguments), unlimited));
+    return new CallFingerprint(schema)
+        .of(method.getName(), tree(Arrays.asList(arguments), unlimited));
   }
 
   /**
@@ -133,8 +134,8 @@ public final class StoredValues {
    * the method is overloaded. The second matches a key from a release in which that was different.
    */
   public List<Long> exactFingerprints(Method method, @Nullable Object[] arguments) {
-    long plain =
-        new ExactFingerprint(names).of(method.getName(), tree(Arrays.asList(arguments), unlimited));
+    long plain = new ExactFingerprint(schema, names)
+        .of(method.getName(), tree(Arrays.asList(arguments), unlimited));
     long typed = CallFingerprint.hash(plain + " "
         + Stream.of(method.getParameterTypes())
             .map(type -> names.stable(type.getName()))
@@ -199,6 +200,8 @@ public final class StoredValues {
         checkClass(written, object.shape().type(), document.sections().containsKey(UNIQUE), what);
       }
       checkFields(binder, value.getClass().getName(), what);
+      binder.logGuessedClasses();
+      binder.guessedClasses().forEach(differences::guessedClass);
       return value;
     } catch (IOException | MismatchException unreadable) {
       throw new SerializationException(

@@ -49,7 +49,7 @@ public final class MaintenanceWiring {
         parts.plan.beans(),
         parts.host,
         parts.segments,
-        parts.plan.codec(parts.configuration.supervision().maxState()),
+        parts.plan.codec(parts.configuration.supervision().maxState(), parts.formats),
         parts.formats,
         parts.configuration.cluster().store(),
         () -> parts.calls.router().counts(),

@@ -6,11 +6,13 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.placement.PlacementOptions;
 import io.supervised.engine.rollout.ClusterRollout;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.state.mapping.CallValues;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,12 +53,12 @@ public record NodePlan(
   }
 
   /** Reads and writes what the beans' methods take and return, and what registrars do. */
-  Codec codec() {
-    return codec(configuration.calls().maxBytes());
+  Codec codec(FormatGate formats) {
+    return codec(configuration.calls().maxBytes(), formats);
   }
 
   /** The same for other sizes. */
-  Codec codec(int maxBytes) {
+  Codec codec(int maxBytes, FormatGate formats) {
     CallOptions options = configuration.calls();
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
     List<Class<?>> called = new ArrayList<>(types);
@@ -65,9 +67,12 @@ public record NodePlan(
     Set<Class<? extends Throwable>> kept =
         beans.stream().flatMap(bean -> bean.policy().keepOn().stream()).collect(Collectors.toSet());
     return new Codec(
-        AllowList.of(called, options.allowed()).withExceptionsBeside(types).withExceptions(kept),
-        loader,
-        maxBytes,
-        references);
+            AllowList.of(called, options.allowed())
+                .withExceptionsBeside(types)
+                .withExceptions(kept),
+            loader,
+            maxBytes,
+            references)
+        .with(formats, CallValues::new);
   }
 }

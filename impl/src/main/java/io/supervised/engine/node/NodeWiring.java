@@ -141,7 +141,7 @@ final class NodeWiring {
         gate,
         reporter,
         Clock.systemUTC(),
-        plan.codec(supervision.maxState()));
+        plan.codec(supervision.maxState(), formats));
     if (configuration.admin().isOpen()) {
       host.countCalls();
     }
@@ -153,14 +153,14 @@ final class NodeWiring {
     this.discarded = new DiscardedStates(
         new KnownStates(registry),
         BeanNames.index(plan.beans()),
-        plan.codec(supervision.maxState()),
+        plan.codec(supervision.maxState(), formats),
         events,
         waiting);
     this.absence = new PartitionSnapshot(
         registry::states, !configuration.cluster().distributed(), discarded::lookFor, waiting);
     PlacedNames placed = new PlacedNames();
     this.names = new ChildNames(plan.beans(), open.cluster()::segmentOf, placed);
-    this.specifications = new Specifications(plan.beans(), plan.codec());
+    this.specifications = new Specifications(plan.beans(), plan.codec(formats));
     ChildGroups groups = new ChildGroups(plan.beans());
     Map<Integer, List<DeclaredChild>> declared = names.declaredOn(name);
     this.segments = new SegmentHost(
@@ -209,7 +209,7 @@ final class NodeWiring {
         host,
         segments,
         registry,
-        plan.codec(supervision.maxState()),
+        plan.codec(supervision.maxState(), formats),
         full -> scope(full).local(full),
         threads.endings());
     host.deliveries().lookUpIn(new ReceiverDirectory(this, full -> scope(full).local(full)));

@@ -35,8 +35,8 @@ interface EvolutionLog {
   @Message(
       id = 2003,
       value =
-          "The state has nested values of another release, and shares a mutable object with a custom serial form or has a cycle through"
-              + " an immutable object. It cannot be saved with both. Store a copy of that object, or remove the values in a @Migration")
+          "The state has nested values of another release, and needs Java serialization as a whole (see SUPV04000)."
+              + " It cannot be saved with both. Store a copy of the shared object, or remove the values in a @Migration")
   String entangled();
 
   @Message(id = 2004, value = "The state was not replaced: %s. Correct the JSON")

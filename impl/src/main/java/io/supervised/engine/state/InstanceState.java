@@ -3,16 +3,19 @@ package io.supervised.engine.state;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.state.mapping.MismatchException;
+import io.supervised.engine.state.tree.Shape;
 import io.supervised.engine.state.tree.StateDocument;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Takes and restores the snapshots of one activation. Methods throw whatever the code of the bean throws. Thread-safe. */
 public final class InstanceState {
   private final StateRules rules;
   private final FormatGate formats;
+  private volatile Shape root;
   private volatile @Nullable StateEncoder restoredEncoder;
 
   /** A state of format 2 stays so in a cluster that was restarted at level 1, because format 1 cannot hold all of it. */
@@ -31,11 +34,20 @@ public final class InstanceState {
   public InstanceState(StateRules rules, FormatGate formats) {
     this.rules = rules;
     this.formats = formats;
+    this.root = rules.schema().root();
+  }
+
+  /** Records the collections that the fields of a new instance have, so that a later release can tell that it has changed them. */
+  public void begin(Subject created) {
+    root = rules.form().root(created);
   }
 
   /** Whether a new object would behave the same, so that an idle child need not retain this one. */
   public boolean isBlank() {
-    return baseline == null && !encoder().carriesData() && formats.allows(2);
+    return baseline == null
+        && !encoder().carriesData()
+        && formats.allows(2)
+        && root.equals(rules.schema().root());
   }
 
   private StateEncoder encoder() {
@@ -81,8 +93,7 @@ public final class InstanceState {
         ? Snapshot.NONE
         : new Snapshot(
             rules.version(),
-            encoder()
-                .encode(rules.schema().root(), values == null ? new Object[1] : values, codec));
+            encoder().encode(root, values == null ? new Object[1] : values, codec));
   }
 
   /**
@@ -98,9 +109,11 @@ public final class InstanceState {
     // A rollback must also reset the fields that the old version lacks.
     Snapshot source =
         before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
-    StateDecoder.Decoded decoded = decode(child, source, codec);
+    StateDecoder.Decoded decoded =
+        decode(child, source, codec, field -> rules.form().field(subject, field));
     rules.reportUnknown(child, decoded.unknownFields());
-    restoredEncoder = new StateEncoder(rules.schema(), decoded);
+    StateEncoder restored = new StateEncoder(rules.schema(), decoded);
+    restoredEncoder = restored.carriesData() || !formats.allows(2) ? restored : null;
     try {
       rules.form().restore(subject, decoded.values(), decoded.version());
     } catch (InvocationTargetException thrown) {
@@ -111,10 +124,11 @@ public final class InstanceState {
     }
   }
 
-  private StateDecoder.Decoded decode(String child, Snapshot state, Codec codec) {
+  private StateDecoder.Decoded decode(
+      String child, Snapshot state, Codec codec, IntFunction<@Nullable Object> initial) {
     StateDecoder decoder = new StateDecoder(rules, codec);
     try {
-      StateDecoder.Decoded decoded = decoder.decode(state);
+      StateDecoder.Decoded decoded = decoder.decode(state, root, initial);
       if (decoded.unknown() != null && writesLegacy()) {
         var unused = decoder
             .legacy()
@@ -165,6 +179,8 @@ public final class InstanceState {
 
   /** Java serialization includes the capacity of hash tables, so only copies are comparable. */
   private byte[] copy(String child, Snapshot state, Codec codec) {
-    return rules.plainEncoder().encode(decode(child, state, codec).values(), codec);
+    return rules
+        .plainEncoder()
+        .encode(decode(child, state, codec, field -> null).values(), codec);
   }
 }

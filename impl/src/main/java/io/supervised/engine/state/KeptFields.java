@@ -21,6 +21,9 @@ final class KeptFields implements StateForm {
   private final Field[] fields;
   private final BeanSchema schema;
 
+  /** Shared by the instances of the bean, which nearly always have the same initial collections. */
+  private volatile Shape lastRoot;
+
   KeptFields(Class<?> type) {
     fields = of(type).toArray(Field[]::new);
     Field.setAccessible(fields, true);
@@ -30,6 +33,7 @@ final class KeptFields implements StateForm {
         type,
         Shape.of(NodeKind.OBJECT, KEEP).withFields(names),
         Stream.of(fields).map(DeclaredType.of(type)::typeOf).toList());
+    lastRoot = schema.root();
   }
 
   /** Those of a class and of what it extends. */
@@ -68,10 +72,26 @@ final class KeptFields implements StateForm {
   }
 
   @Override
-  public @Nullable Object[] read(Subject subject) throws IllegalAccessException {
+  public Shape root(Subject created) {
+    Shape root = schema.rootWith(lastRoot, read(created));
+    lastRoot = root;
+    return root;
+  }
+
+  @Override
+  public @Nullable Object field(Subject subject, int index) {
+    try {
+      return fields[index].get(subject.target());
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  @Override
+  public @Nullable Object[] read(Subject subject) {
     @Nullable Object[] values = new Object[fields.length];
     for (int at = 0; at < values.length; at++) {
-      values[at] = fields[at].get(subject.target());
+      values[at] = field(subject, at);
     }
     return values;
   }

@@ -3,7 +3,6 @@ package io.supervised.engine.state;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.state.mapping.BeanSchema;
-import io.supervised.engine.state.mapping.DeclaredType;
 import io.supervised.engine.state.mapping.TreeBinder;
 import io.supervised.engine.state.mapping.TreeBuilder;
 import io.supervised.engine.state.tree.LimitExceededException;
@@ -25,7 +24,7 @@ record LegacyFormat(BeanSchema schema, StateSerialization serialization) {
   static final String STATE = "state";
 
   TreeNode read(byte[] bytes) {
-    @Nullable Object[] frame = serialization.decode(bytes, STATE);
+    @Nullable Object[] frame = serialization.decode(bytes, STATE, change -> {});
     int step = frame.length == 1 ? 1 : 2;
     @Nullable Object[] values = new Object[frame.length / step];
     Shape root = step == 1
@@ -49,7 +48,7 @@ record LegacyFormat(BeanSchema schema, StateSerialization serialization) {
 
   private @Nullable TreeNode byField(Shape root, @Nullable Object[] values) {
     try {
-      return new TreeBuilder(schema, serialization).build(root, values);
+      return new TreeBuilder(schema, serialization).byField(root, values);
     } catch (LimitExceededException | SerializationException onlyAsFrame) {
       return null;
     }
@@ -86,7 +85,7 @@ record LegacyFormat(BeanSchema schema, StateSerialization serialization) {
   Map<String, @Nullable Object> asWritten(TreeNode root) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     new TreeBinder(schema, serialization, false)
-        .bind(root, root.shape(), Collections.nCopies(root.values().length, DeclaredType.ANY))
+        .bindAsWritten(root)
         .forEach((at, value) -> fields.put(root.shape().fields().get(at).current(), value));
     return fields;
   }

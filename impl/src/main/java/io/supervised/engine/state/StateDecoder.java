@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InvalidClassException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a snapshot of either format into the values of this release. Throws {@link MismatchException} if they do not fit. */
@@ -35,13 +36,17 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
       @Nullable UnknownValues unknown,
       Map<String, byte[]> sections,
       Map<String, String> unknownFields,
-      Map<String, String> missingFields) {
+      Map<String, String> missingFields,
+      StateDifferences differences) {
     /** Explicit, because javac 17 drops the type annotation from a generated accessor. */
     @Override
     public Map<Integer, @Nullable Object> values() {
       return values;
     }
   }
+
+  private record Target(
+      Shape root, List<DeclaredType> types, IntFunction<@Nullable Object> initial) {}
 
   StateDecoder(StateRules rules, Codec codec) {
     this(rules, new StateSerialization(codec));
@@ -86,9 +91,20 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
   }
 
   Decoded decode(Snapshot state) {
+    return decode(state, rules.schema().root(), field -> null);
+  }
+
+  /**
+   * Decodes for an instance.
+   *
+   * @param root as {@link StateForm#root}
+   * @param initial the value of a field of the instance, by index
+   */
+  Decoded decode(Snapshot state, Shape root, IntFunction<@Nullable Object> initial) {
+    Target target = new Target(root, rules.schema().types(), initial);
     checkVersion(state);
     try {
-      return decode(document(state), state.version(), false);
+      return decode(document(state), state.version(), false, target);
     } catch (MismatchException mismatch) {
       if (state.version() == rules.version()
           || migrates(state.version())
@@ -102,7 +118,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
           document,
           state.version(),
           false,
-          List.of(DeclaredType.of(rules.schema().types().get(0).raw())));
+          new Target(root, List.of(DeclaredType.of(target.types().get(0).raw())), initial));
     } catch (RuntimeException failed) {
       throw failed instanceof UnreadableStateException
           ? failed
@@ -124,6 +140,14 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
   }
 
   Decoded decode(StateDocument document, int version, boolean edited) {
+    return decode(
+        document,
+        version,
+        edited,
+        new Target(rules.schema().root(), rules.schema().types(), field -> null));
+  }
+
+  private Decoded decode(StateDocument document, int version, boolean edited, Target target) {
     boolean migrate = migrates(version);
     TreeNode root = migrate
         ? rules
@@ -136,7 +160,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
         new StateDocument(root, document.sections()),
         migrate ? rules.version() : version,
         edited || migrate,
-        rules.schema().types());
+        target);
   }
 
   /** Otherwise a change between {@code @Keep} and {@code Stateful} would look like removed and added fields, and the child would start empty. */
@@ -151,12 +175,13 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
     }
   }
 
-  private Decoded bind(
-      StateDocument document, int version, boolean edited, List<DeclaredType> types) {
+  private Decoded bind(StateDocument document, int version, boolean edited, Target target) {
     TreeNode root = document.root();
     Shape stored = root.shape();
     TreeBinder binder = new TreeBinder(rules.schema(), serialization, edited);
-    Map<Integer, @Nullable Object> values = binder.bind(root, rules.schema().root(), types);
+    Map<Integer, @Nullable Object> values =
+        binder.bind(root, target.root(), target.types(), target.initial());
+    binder.logGuessedClasses();
     return new Decoded(
         values,
         version,
@@ -164,6 +189,8 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
         binder.unknownFields().isEmpty() ? null : UnknownValues.of(root),
         document.sections(),
         binder.unknownFields(),
-        binder.missingFields());
+        binder.missingFields(),
+        new StateDifferences(
+            List.copyOf(binder.unknownFields().values()), binder.guessedClasses()));
   }
 }

@@ -8,6 +8,7 @@ import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.state.mapping.BeanSchema;
 import io.supervised.engine.state.mapping.TreeBuilder;
 import io.supervised.engine.state.tree.LimitExceededException;
+import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.Shape;
 import io.supervised.engine.state.tree.StateDocument;
 import io.supervised.engine.state.tree.TreeNode;
@@ -37,44 +38,60 @@ final class StateEncoder {
     return !sections.isEmpty();
   }
 
-  /** Format 2. Falls back on Java serialization of all fields, which preserves any reference and stores a repeated string once. */
+  /** Format 2 or 3. The size never decides how a value is stored, only whether it is. */
   byte[] encode(Shape root, @Nullable Object[] values, Codec codec) {
     StateSerialization serialization = new StateSerialization(codec);
     try {
-      TreeNode tree = new TreeBuilder(schema, serialization).build(root, values);
-      return tree == null ? serialized(root, values, codec) : write(tree, serialization.maxBytes());
+      return write(root, values, serialization);
     } catch (LimitExceededException exceeded) {
-      if (exceeded.isDepth()) {
-        throw serialization.tooDeep(schema.bean().getName(), STATE, StateDocument.MAX_DEPTH);
+      if (!exceeded.isDepth() && fitsSerialized(values, serialization)) {
+        return writeOversized(root, values, codec);
       }
-      try {
-        return serialized(root, values, codec);
-      } catch (SerializationException noAlternative) {
-        throw serialization.tooLarge(schema.bean(), STATE);
-      }
+      throw refusal(exceeded, serialization);
     }
   }
 
-  /** The size limit applies to the frame, as it does in format 1. */
-  private byte[] serialized(Shape root, @Nullable Object[] values, Codec codec) {
+  /** Earlier releases measured a state in Java serialization, which is shorter for some values. Such states remain within the limit. */
+  private static boolean fitsSerialized(
+      @Nullable Object[] values, StateSerialization serialization) {
+    try {
+      var unused = serialization.codec().encode(values, STATE);
+      return true;
+    } catch (SerializationException tooLargeOrUnsupported) {
+      return false;
+    }
+  }
+
+  private byte[] writeOversized(Shape root, @Nullable Object[] values, Codec codec) {
+    StateSerialization generous = new StateSerialization(codec.withMaxBytes(StateRules.HARD_LIMIT));
+    try {
+      return write(root, values, generous);
+    } catch (LimitExceededException exceeded) {
+      throw refusal(exceeded, generous);
+    }
+  }
+
+  private SerializationException refusal(
+      LimitExceededException exceeded, StateSerialization serialization) {
+    return exceeded.isDepth()
+        ? serialization.tooDeep(schema.bean().getName(), STATE, StateDocument.MAX_DEPTH)
+        : serialization.tooLarge(schema.bean(), STATE);
+  }
+
+  private byte[] write(Shape root, @Nullable Object[] values, StateSerialization serialization) {
+    TreeBuilder builder = new TreeBuilder(schema, serialization);
+    TreeNode tree = builder.build(root, values);
     UnknownValues carried = unknown;
-    if (carried != null && carried.areNested()) {
+    if (carried != null && builder.isSerializedAsWhole() && carried.areNested()) {
       throw new SerializationException(
           EvolutionLog.LOG.entangled(), schema.bean().getName(), STATE);
     }
-    return write(
-        TreeBuilder.ofFrame(root, values, TreeBuilder.frame(codec.encode(values, STATE)), 0, 1),
-        Integer.MAX_VALUE);
-  }
-
-  private byte[] write(TreeNode tree, int maxBytes) {
-    UnknownValues carried = unknown;
-    if (carried == null) {
-      return new StateDocument(tree, sections).write(maxBytes);
+    UnknownValues next = carried == null ? null : carried.addTo(tree);
+    byte[] bytes = new StateDocument(tree, sections)
+        .write(serialization.maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
+    if (carried != null) {
+      unknown = next;
     }
-    UnknownValues next = carried.addTo(tree);
-    byte[] bytes = new StateDocument(tree, sections).write(maxBytes);
-    unknown = next;
     return bytes;
   }
 
@@ -95,7 +112,19 @@ final class StateEncoder {
   byte[] encode(Map<Integer, @Nullable Object> values, Codec codec) {
     Shape root = schema
         .root()
-        .withFields(values.keySet().stream().map(schema.root().fields()::get).toList());
+        .withFields(values.keySet().stream()
+            .map(schema.root().fields()::get)
+            .map(this::withStoredInitial)
+            .toList());
     return encode(root, values.values().toArray(), codec);
+  }
+
+  /** Without an instance, the initial collections remain those of the release that wrote the state. */
+  private Name withStoredInitial(Name field) {
+    return stored.fields().stream()
+        .filter(field::matches)
+        .findFirst()
+        .map(old -> field.withDeclaration(null, old.initial()))
+        .orElse(field);
   }
 }

@@ -17,6 +17,16 @@ interface StateForm {
 
   BeanSchema schema();
 
+  /** The root of the schema, with the collections that the fields of a new instance have. */
+  default Shape root(Subject created) {
+    return schema().root();
+  }
+
+  /** The value that a field of an instance has, without running its code; null if the state is not held in fields. */
+  default @Nullable Object field(Subject subject, int index) {
+    return null;
+  }
+
   /** One value for each field of the schema; null if the instance has no state. */
   @Nullable
   Object @Nullable [] read(Subject subject)

@@ -117,7 +117,11 @@ public final class StateJson {
         root.set(rules.schema().root().withFields(root.shape().fields()), root.values(), 0);
       }
       StateDocument edited = new StateDocument(root, before.sections());
-      byte[] unmigrated = migrates ? edited.write(decoder.serialization().maxBytes()) : null;
+      byte[] unmigrated = migrates
+          ? edited.write(
+              decoder.serialization().maxBytes(),
+              decoder.serialization().allowsLevel(StateDocument.FORMAT))
+          : null;
       StateDecoder.Decoded decoded = decoder.decode(edited, version, true);
       checkFields(decoded, names, !migrates && !before.root().type().equals(root.type()));
       return unmigrated != null && !legacy

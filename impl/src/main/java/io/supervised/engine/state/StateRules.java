@@ -11,7 +11,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the state of a bean's children is, and when it is kept. Thread-safe. */
 public final class StateRules {
+
+  /** The upper bound of {@code supervised.state.max-size}. */
+  public static final int HARD_LIMIT = 256 << 20;
 
   private final StateForm form;
   private final Durability durability;
@@ -169,18 +171,17 @@ public final class StateRules {
   }
 
   /**
-   * Reads a state as a start would, but without an instance of the bean.
+   * Reads a state as a start would, but without an instance of the bean, and returns what differs in this release.
    *
-   * @return the paths of the stored fields that this release lacks
    * @throws UnreadableStateException if the state does not fit
    */
-  public Collection<String> check(String child, Snapshot record, Codec codec) {
+  public StateDifferences check(String child, Snapshot record, Codec codec) {
     Snapshot state = LedgerSection.strip(record);
     if (state.isNone()) {
-      return List.of();
+      return new StateDifferences(List.of(), Map.of());
     }
     try {
-      return new StateDecoder(this, codec).decode(state).unknownFields().values();
+      return new StateDecoder(this, codec).decode(state).differences();
     } catch (MismatchException mismatch) {
       throw unreadable(child, state, mismatch);
     }

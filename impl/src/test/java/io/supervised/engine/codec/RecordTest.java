@@ -1,6 +1,5 @@
 package io.supervised.engine.codec;
 
-import static java.util.Collections.singletonList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -103,11 +102,11 @@ class RecordTest {
     }
 
     @Test
-    void has_null_where_something_inside_refers_back_to_it() {
+    void is_refused_if_something_inside_refers_back_to_it() {
       List<Object> list = new ArrayList<>();
       Pair<String, List<Object>> outer = new Pair<>("a", list);
       list.add(outer);
-      assertThat(Codecs.copyOf(outer)).isEqualTo(new Pair<>("a", singletonList(null)));
+      assertThatThrownBy(() -> Codecs.copyOf(outer)).hasMessageContaining("SUPV00341");
     }
   }
 

@@ -124,7 +124,7 @@ class UnserializableTest {
       SerializationException refusal = refusal("first", new Request("r", order));
       assertThat(refusal)
           .hasMessageStartingWith("SUPV00330: argument 2 -> order -> lines[3] -> engine cannot")
-          .hasMessageContaining("class " + Engine.class.getName() + " is neither Serializable");
+          .hasMessageContaining(Engine.class.getName());
       assertThat(refusal.path()).isEqualTo("argument 2 -> order -> lines[3] -> engine");
       assertThat(refusal.typeName()).isEqualTo(Engine.class.getName());
     }

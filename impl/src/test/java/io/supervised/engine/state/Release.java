@@ -5,6 +5,7 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.state.mapping.CallValues;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -31,8 +32,18 @@ final class Release<T> implements Subject {
     this.rules =
         StateRules.of(type, Durability.EACH_CALL, Duration.ZERO, version).orElseThrow();
     this.codec = new Codec(
-        AllowList.of(List.of(type), List.of()), type.getClassLoader(), MAX_BYTES, References.NONE);
+            AllowList.of(List.of(type), List.of()),
+            type.getClassLoader(),
+            MAX_BYTES,
+            References.NONE)
+        .with(formats, CallValues::new);
     this.state = new InstanceState(rules, formats);
+  }
+
+  /** As a node does for a new instance. */
+  Release<T> begin() {
+    state.begin(this);
+    return this;
   }
 
   static Snapshot save(Object bean) throws Exception {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Keep;
-import io.supervised.engine.state.tree.StateDocument;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
@@ -265,23 +264,18 @@ class StateValuesTest {
   }
 
   @Test
-  void a_state_that_fits_only_in_java_serialization_is_kept() throws Exception {
+  void a_repeated_string_is_stored_once() throws Exception {
     List<String> repeated = new ArrayList<>(Collections.nCopies(1000, "x".repeat(1000)));
     assertThat(copy(repeated)).isEqualTo(repeated);
+    assertThat(save(new Box(repeated)).bytes().length).isLessThan(6000);
   }
 
   @Test
-  void size_and_depth_are_limited() throws Exception {
+  void the_size_is_limited() throws Exception {
     assertThatThrownBy(() -> copy(new Link("a", new byte[Release.MAX_BYTES])))
         .hasMessageContaining("SUPV00332");
     assertThatThrownBy(() -> copy(Collections.nCopies(Integer.MAX_VALUE, 1)))
         .hasMessageContaining("SUPV00332");
-    Object deepest = Stream.<Object>iterate(1, Ok::new)
-        .skip(StateDocument.MAX_DEPTH)
-        .findFirst()
-        .orElseThrow();
-    assertThat(copy(deepest)).isEqualTo(deepest);
-    assertThatThrownBy(() -> copy(new Ok<>(deepest))).hasMessageContaining("SUPV00333");
   }
 
   static class Narrow {

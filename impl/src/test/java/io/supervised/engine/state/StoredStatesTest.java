@@ -119,7 +119,7 @@ class StoredStatesTest {
     release.bean.count++;
     Snapshot edited = release.parse(release.show(release.take()), release.take());
     assertThat(StateDocument.read(edited.bytes()).sections().get("outbox")).containsExactly(4);
-    bytes[4]++;
+    bytes[4] = StateDocument.FORMAT + 1;
     assertThatThrownBy(() -> release.restore(new Snapshot(0, bytes)))
         .hasMessageContaining("SUPV00371");
   }

@@ -5,7 +5,9 @@ import io.supervised.Keep;
 import io.supervised.Secret;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.state.tree.Name;
+import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
+import io.supervised.engine.state.tree.TreeNode;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -13,10 +15,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of one bean's state, and the classes that they use. Thread-safe. */
 public final class BeanSchema {
@@ -28,6 +33,8 @@ public final class BeanSchema {
   /** Not a {@code ClassValue}, through which a JDK class would retain the application's class loader. */
   private final Map<Class<?>, ClassModel> models = new ConcurrentHashMap<>();
 
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
   public BeanSchema(Class<?> bean, Shape root, List<DeclaredType> types) {
     this.bean = bean;
     this.root = root;
@@ -36,6 +43,41 @@ public final class BeanSchema {
         .filter(type -> !StateSerialization.isJdk(type))
         .sorted(Comparator.comparing(Class::getName))
         .toList();
+  }
+
+  /** For the arguments and results of calls, which belong to no bean. */
+  static BeanSchema ofCalls() {
+    return new BeanSchema(Object.class, Shape.of(NodeKind.OBJECT, FieldPath.CALL), List.of());
+  }
+
+  /** False for calls, whose values no later release reads. */
+  boolean isStored() {
+    return !root.type().current().equals(FieldPath.CALL);
+  }
+
+  /** Whether a warning is due that is logged once for each bean. */
+  boolean isFirst(String warning) {
+    return isStored() && reported.add(warning);
+  }
+
+  /** The root with the collections that the fields of a new instance have; {@code usual} itself if that has the same. */
+  public Shape rootWith(Shape usual, @Nullable Object[] initial) {
+    List<Name> fields = root.fields();
+    return usual.withFields(IntStream.range(0, fields.size())
+        .mapToObj(at -> fields
+            .get(at)
+            .withDeclaration(
+                null,
+                ClassModel.isContainer(types.get(at).raw())
+                    ? ContainerType.describe(initial[at])
+                    : null))
+        .toList());
+  }
+
+  /** Whether a field of a built node comes from the plain superclass of a serializable class. Release 95a146de omitted those. */
+  public boolean isInheritedFromPlainClass(TreeNode node, int field) {
+    Object source = node.source();
+    return source != null && field >= model(source.getClass()).serialFields();
   }
 
   /** A name with what the annotations of its declaration add. */
@@ -65,7 +107,12 @@ public final class BeanSchema {
 
   ClassModel model(Class<?> type) {
     ClassModel known = models.get(type);
-    return known == null ? models.computeIfAbsent(type, ClassModel::new) : known;
+    if (known != null) {
+      return known;
+    }
+    // Not computeIfAbsent, because the model may run a constructor of the application.
+    ClassModel created = new ClassModel(type, isStored());
+    return Objects.requireNonNullElse(models.putIfAbsent(type, created), created);
   }
 
   /** Differs between releases whose state classes differ. */

@@ -11,7 +11,6 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,33 +19,46 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How the objects of one class are taken apart and created. Thread-safe. */
 final class ClassModel {
-  private static final Set<String> SERIAL_MEMBERS = Set.of(
-      "writeObject",
-      "readObject",
-      "writeReplace",
-      "readResolve",
-      "writeExternal",
-      "serialPersistentFields");
 
   private final Class<?> type;
   private final List<Field> fields;
   private final Shape shape;
   private final Map<Object, Shape> constants = new LinkedHashMap<>();
   private final @Nullable Constructor<?> constructor;
+  private final int serialFields;
+
+  /** Whether every object is created by {@link #constructor}, and not as by Java serialization. */
+  private final boolean constructed;
+
   private volatile @Nullable Constructor<?> allocator;
 
-  ClassModel(Class<?> type) {
+  /** With {@code stored}, the shape records the initial collections, so that a later release can tell that it has changed them. */
+  ClassModel(Class<?> type, boolean stored) {
     this.type = type;
     this.fields = type.isEnum() ? List.of() : storedFields(type);
-    boolean byField = StateSerialization.isPlain(type)
-        && !hasCustomForm(type)
-        && fields.stream().allMatch(Field::trySetAccessible);
+    this.serialFields = (int) fields.stream()
+        .filter(field -> isSerializable(field.getDeclaringClass()) == isSerializable(type))
+        .count();
+    boolean byField =
+        StateSerialization.isByField(type) && fields.stream().allMatch(Field::trySetAccessible);
+    Class<?>[] parameters = type.isRecord()
+        ? fields.stream().map(Field::getType).toArray(Class<?>[]::new)
+        : new Class<?>[0];
+    constructor = byField
+        ? constructor(type, parameters).filter(Constructor::trySetAccessible).orElse(null)
+        : null;
+    boolean hasTransient = byField && !StateSerialization.transientFields(type).isEmpty();
+    boolean hasCollections =
+        byField && stored && fields.stream().map(Field::getType).anyMatch(ClassModel::isContainer);
+    Object sample = hasCollections || (hasTransient && isSerializable(type)) ? sample() : null;
+    constructed = !isSerializable(type) || (hasTransient && sample != null);
     Name name = BeanSchema.name(type.getName(), type);
     if (type.isArray()) {
       shape = Shape.of(NodeKind.LIST, type.getName());
@@ -55,18 +67,28 @@ final class ClassModel {
       addConstants();
     } else {
       shape = byField
-          ? new Shape(NodeKind.OBJECT, name, names(fields), relatives(type))
+          ? new Shape(NodeKind.OBJECT, name, names(stored ? sample : null), relatives(type))
           : Shape.of(NodeKind.SERIALIZED, type.getName());
     }
-    Class<?>[] parameters = type.isRecord()
-        ? fields.stream().map(Field::getType).toArray(Class<?>[]::new)
-        : new Class<?>[0];
-    constructor = Stream.of(type.getDeclaredConstructors())
-        .filter(each -> byField
-            && Arrays.equals(each.getParameterTypes(), parameters)
-            && each.trySetAccessible())
-        .findFirst()
-        .orElse(null);
+  }
+
+  private static Optional<Constructor<?>> constructor(Class<?> type, Class<?>... parameters) {
+    return Stream.of(type.getDeclaredConstructors())
+        .filter(each -> Arrays.equals(each.getParameterTypes(), parameters))
+        .findFirst();
+  }
+
+  /** A new object; null if the class has no usable constructor without parameters. */
+  private @Nullable Object sample() {
+    try {
+      return constructor == null || type.isRecord() ? null : constructor.newInstance();
+    } catch (ReflectiveOperationException notMeantToBeCalled) {
+      return null;
+    }
+  }
+
+  static boolean isContainer(Class<?> type) {
+    return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
   }
 
   private void addConstants() {
@@ -84,7 +106,7 @@ final class ClassModel {
     }
   }
 
-  /** A serializable class has the same stored fields as in Java serialization. */
+  /** The fields of the class itself come first, then those of each superclass. */
   static List<Field> storedFields(Class<?> type) {
     if (type.isRecord()) {
       return Stream.of(type.getRecordComponents())
@@ -92,37 +114,31 @@ final class ClassModel {
           .toList();
     }
     return StateSerialization.hierarchy(type).stream()
-        .filter(at -> !StateSerialization.isJdk(at) && isSerializable(at) == isSerializable(type))
+        .filter(at -> !StateSerialization.isJdk(at))
         .flatMap(at -> Stream.of(at.getDeclaredFields()))
         .filter(field ->
             !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()))
         .toList();
   }
 
-  private static List<Name> names(List<Field> fields) {
+  private List<Name> names(@Nullable Object sample) {
+    boolean inherits = StateSerialization.hierarchy(type).size() > 1;
     Set<String> taken = new HashSet<>();
     List<Name> names = new ArrayList<>();
     for (Field field : fields) {
-      String name = field.getName();
-      while (!taken.add(name)) {
-        name = "super." + name;
-      }
-      names.add(BeanSchema.name(name, field));
+      Class<?> owner = field.getDeclaringClass();
+      names.add(BeanSchema.name(FieldMatch.unique(field.getName(), taken), field)
+          .withDeclaration(
+              !inherits ? null : owner == type ? "" : owner.getSimpleName(),
+              sample == null || !isContainer(field.getType())
+                  ? null
+                  : ContainerType.describe(get(names.size(), sample))));
     }
     return names;
   }
 
   private static boolean isSerializable(Class<?> type) {
     return Serializable.class.isAssignableFrom(type);
-  }
-
-  private static boolean hasCustomForm(Class<?> type) {
-    return isSerializable(type)
-        && StateSerialization.hierarchy(type).stream()
-            .flatMap(at -> Stream.concat(
-                Stream.of(at.getDeclaredMethods()).map(Method::getName),
-                Stream.of(at.getDeclaredFields()).map(Field::getName)))
-            .anyMatch(SERIAL_MEMBERS::contains);
   }
 
   private static List<Integer> relatives(Class<?> type) {
@@ -162,8 +178,29 @@ final class ClassModel {
     return shape;
   }
 
+  /** The shape of an object that is held in a frame of Java serialization. */
+  Shape serializedShape() {
+    return shape.kind() == NodeKind.SERIALIZED
+        ? shape
+        : Shape.of(NodeKind.SERIALIZED, type.getName());
+  }
+
   List<Field> fields() {
     return fields;
+  }
+
+  /** How many of the fields Java serialization covers; all of them if the class is not serializable. */
+  int serialFields() {
+    return serialFields;
+  }
+
+  @Nullable
+  Object get(int field, Object object) {
+    try {
+      return fields.get(field).get(object);
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   /** The shape of each constant of an enum. */
@@ -172,12 +209,15 @@ final class ClassModel {
   }
 
   /**
-   * Creates an object that is no record. A serializable one is created as by Java serialization, unless it has new fields.
+   * Creates an object that is no record. A serializable one is created as by Java serialization, unless it has new or transient fields.
    *
    * @param needsDefaults whether some fields have no stored value, and so keep that of the constructor without parameters
    */
   Object allocate(boolean needsDefaults) throws ReflectiveOperationException {
-    if (constructor != null && (needsDefaults || !isSerializable(type))) {
+    Object singleton = fields.isEmpty() ? KotlinTypes.singleton(type) : null;
+    if (singleton != null) {
+      return singleton;
+    } else if (constructor != null && (needsDefaults || constructed)) {
       return constructor.newInstance();
     }
     Constructor<?> known = allocator;
@@ -187,6 +227,7 @@ final class ClassModel {
       Class<?> base = StateSerialization.hierarchy(type).stream()
           .filter(at -> isSerializable(type) && !isSerializable(at))
           .findFirst()
+          .filter(at -> constructor(at).isPresent())
           .orElse(Object.class);
       known = (Constructor<?>) factory
           .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
@@ -226,8 +267,7 @@ final class ClassModel {
     WrapperType wrapper = WrapperType.forClass(type);
     if (wrapper != null) {
       return wrapper.around(null);
-    } else if (emptyCollections
-        && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))) {
+    } else if (emptyCollections && isContainer(type)) {
       return requireNonNull(ContainerType.choose(ContainerType.kind(type), "", type))
           .empty(null);
     }

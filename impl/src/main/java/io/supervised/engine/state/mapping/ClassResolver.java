@@ -26,6 +26,14 @@ record ClassResolver(BeanSchema schema, StateSerialization serialization) {
             .filter(model -> isRenamed(stored, model, declared))));
   }
 
+  /** Whether neither its name nor {@code @FormerNames} connects a resolved class with the stored one. */
+  static boolean isGuess(Shape stored, ClassModel model) {
+    Name local = model.shape().type();
+    return !local.matches(stored.type())
+        && !simple(local).former().contains(simple(stored.type().current()))
+        && !simple(stored.type()).former().contains(simple(local.current()));
+  }
+
   private Stream<ClassModel> candidates(Shape stored, Class<?> declared) {
     Name name = simple(stored.type());
     return fitting(

@@ -1,5 +1,8 @@
 package io.supervised.engine.state.mapping;
 
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
 import java.util.ArrayDeque;
@@ -27,6 +30,8 @@ import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.Vector;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,6 +39,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -59,8 +68,17 @@ record ContainerType(
   static final String ENUM_TYPE = "enum";
   private static final String COMPARATOR = "comparator";
 
+  private static final String CAPACITY = "capacity";
+
+  /** An {@code ArrayBlockingQueue} allocates its capacity at once. */
+  private static final int MAX_ARRAY_CAPACITY = 1 << 24;
+
   private static final ContainerType LIST_OF = frozen(
       "List.of", List.class, ArrayList::new, list -> ((List) list).stream().toList());
+  private static final ContainerType NULL_HOSTILE_LIST =
+      listVariant("List.copyOf", ContainerType::nullHostile);
+  private static final ContainerType SMALL_LIST =
+      listVariant("singletonList", ContainerType::singletonList);
   private static final ContainerType AS_LIST = frozen(
       "Arrays.asList", List.class, ArrayList::new, list -> Arrays.asList(((List) list).toArray()));
   private static final ContainerType SET_OF =
@@ -106,6 +124,23 @@ record ContainerType(
           order -> new ConcurrentSkipListMap<>((Comparator) order)),
       with(EnumSet.class, ENUM_TYPE, type -> EnumSet.noneOf((Class) type)),
       with(EnumMap.class, ENUM_TYPE, type -> new EnumMap<>((Class) type)),
+      with(
+          LinkedBlockingQueue.class,
+          CAPACITY,
+          capacity -> new LinkedBlockingQueue<>(capacity(capacity))),
+      with(
+          LinkedBlockingDeque.class,
+          CAPACITY,
+          capacity -> new LinkedBlockingDeque<>(capacity(capacity))),
+      with(
+          ArrayBlockingQueue.class,
+          CAPACITY,
+          capacity -> new ArrayBlockingQueue<>(Math.min(capacity(capacity), MAX_ARRAY_CAPACITY))),
+      with(
+          PriorityBlockingQueue.class,
+          COMPARATOR,
+          order -> new PriorityBlockingQueue<>(1, (Comparator) order)),
+      plain(LinkedTransferQueue::new, false),
       LIST_OF,
       AS_LIST,
       SET_OF,
@@ -120,7 +155,9 @@ record ContainerType(
     ALL.forEach(type -> types.put(type.type, type));
     Map.of(
             LIST_OF,
-            List.of(List.of(), List.of(1), Collections.emptyList(), Collections.singletonList(1)),
+            List.of(List.of(), List.of(1)),
+            SMALL_LIST,
+            List.of(Collections.emptyList(), Collections.singletonList(1)),
             AS_LIST,
             List.of(Arrays.asList(1, 2)),
             SET_OF,
@@ -136,7 +173,70 @@ record ContainerType(
   }
 
   static @Nullable ContainerType of(Object object) {
-    return BY_CLASS.get(object instanceof EnumSet ? EnumSet.class : object.getClass());
+    ContainerType type =
+        BY_CLASS.get(object instanceof EnumSet ? EnumSet.class : object.getClass());
+    if (type == null) {
+      return KotlinTypes.container(object.getClass());
+    } else if (type.shape.equals(LIST_OF.shape)) {
+      // The results of List.of and Stream.toList differ only in this.
+      List<?> list = (List<?>) object;
+      return list.stream().allMatch(Objects::nonNull) && List.copyOf(list) == list
+          ? NULL_HOSTILE_LIST
+          : type;
+    }
+    return object instanceof ArrayBlockingQueue queue
+            && (SerialProbe.isFair(queue)
+                || queue.remainingCapacity() + queue.size() > MAX_ARRAY_CAPACITY)
+        ? null
+        : type;
+  }
+
+  /** The class and ordering of a collection as a text that is the same in every JVM; null for any other value. */
+  static @Nullable String describe(@Nullable Object value) {
+    ContainerType type = value == null ? null : of(value);
+    return value == null || type == null
+        ? null
+        : type.describeWith(type.shape.fields().isEmpty() ? null : parameter(value));
+  }
+
+  String describeWith(@Nullable Object parameter) {
+    Object setting = parameter instanceof Comparator
+        ? parameter.getClass().getName().replaceFirst("\\$\\$Lambda.*", "")
+        : parameter;
+    return shape.type().current() + (setting == null || setting.equals(false) ? "" : " " + setting);
+  }
+
+  /** The name that identifies a stored type; unlike that of its shape, it tells the immutable lists apart. */
+  static String name(Shape stored) {
+    List<String> variant = stored.type().former();
+    return variant.isEmpty() ? stored.type().current() : variant.get(0);
+  }
+
+  /** The type with a {@link #name}. One of Kotlin has only its shape, because its class is the application's. */
+  static @Nullable ContainerType named(String name) {
+    Shape kotlin = KotlinTypes.shape(name);
+    return kotlin != null
+        ? plainAs(kotlin)
+        : Stream.concat(ALL.stream(), Stream.of(NULL_HOSTILE_LIST, SMALL_LIST))
+            .filter(type -> name(type.shape).equals(name))
+            .findFirst()
+            .orElse(null);
+  }
+
+  private static ContainerType plainAs(Shape shape) {
+    ContainerType plain = requireNonNull(choose(shape.kind(), "", Object.class));
+    return new ContainerType(shape, plain.type, false, plain.create, null);
+  }
+
+  /** As {@link #choose(NodeKind, String, Class)}, and tells the immutable lists apart. */
+  static @Nullable ContainerType choose(Shape stored, Class<?> declared) {
+    ContainerType type = choose(stored.kind(), stored.type().current(), declared);
+    if (type == null || !type.shape.equals(LIST_OF.shape)) {
+      return type;
+    }
+    return stored.equals(NULL_HOSTILE_LIST.shape)
+        ? NULL_HOSTILE_LIST
+        : stored.equals(SMALL_LIST.shape) ? SMALL_LIST : type;
   }
 
   /** The stored type if the declared one accepts it, or else a default. */
@@ -164,6 +264,10 @@ record ContainerType(
       return map.comparator();
     } else if (container instanceof PriorityQueue queue) {
       return queue.comparator();
+    } else if (container instanceof PriorityBlockingQueue queue) {
+      return queue.comparator();
+    } else if (container instanceof BlockingQueue queue) {
+      return capacityOf(queue);
     } else if (container instanceof LinkedHashMap map) {
       return hasAccessOrder(map);
     }
@@ -173,6 +277,39 @@ record ContainerType(
             ? SerialProbe.enumType(container)
             : constants.iterator().next().getDeclaringClass())
         .getName();
+  }
+
+  /** Repeats the reading if another thread has used the queue in between. */
+  private static int capacityOf(BlockingQueue<?> queue) {
+    while (true) {
+      int size = queue.size();
+      int remaining = queue.remainingCapacity();
+      if (size == queue.size() && remaining == queue.remainingCapacity()) {
+        return size + remaining;
+      }
+    }
+  }
+
+  private static int capacity(@Nullable Object stored) {
+    return stored == null ? Integer.MAX_VALUE : (Integer) stored;
+  }
+
+  /**
+   * The elements, or keys and values in turn. Uses {@code forEach}, which holds the lock of a synchronized collection and detects
+   * concurrent changes of others.
+   */
+  static List<@Nullable Object> elements(Object container) {
+    if (container instanceof Map<?, ?> map) {
+      List<@Nullable Object> entries = new ArrayList<>(1 + 2 * map.size());
+      map.forEach((key, value) -> {
+        entries.add(key);
+        entries.add(value);
+      });
+      return entries;
+    }
+    List<@Nullable Object> elements = new ArrayList<>(1 + ((Collection<?>) container).size());
+    ((Collection<?>) container).forEach(elements::add);
+    return elements;
   }
 
   private static boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
@@ -195,6 +332,27 @@ record ContainerType(
     collection.clear();
     collection.addAll(elements);
     return collection.size() == elements.size();
+  }
+
+  /** An operator or a migration may have added a null. */
+  private static List<?> nullHostile(List<?> list) {
+    return list.contains(null) ? list.stream().toList() : List.copyOf(list);
+  }
+
+  private static List<?> singletonList(List<?> list) {
+    return switch (list.size()) {
+      case 0 -> Collections.emptyList();
+      case 1 -> Collections.singletonList(list.get(0));
+      default -> list.stream().toList();
+    };
+  }
+
+  /** Stored as {@code List.of} with a second name, so that a reader which lacks the variant still creates an immutable list. */
+  private static ContainerType listVariant(String name, UnaryOperator<List<?>> freeze) {
+    Shape shape =
+        new Shape(NodeKind.LIST, new Name("List.of", List.of(name), false), List.of(), List.of());
+    return new ContainerType(
+        shape, List.class, false, none -> new ArrayList<>(), list -> freeze.apply((List<?>) list));
   }
 
   private static Set<?> singleton(Set<?> set) {

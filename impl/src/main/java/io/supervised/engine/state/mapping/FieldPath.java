@@ -5,7 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The position of a traversal, such as {@code order.lines[3].price}. Map entries are numbered, because keys are data. */
 final class FieldPath {
+
+  /** The type of a root whose paths are written as {@link SerializationException#path} documents them for calls. */
+  static final String CALL = "call";
+
   private static final int MAX_LENGTH = 120;
+
+  /** The text of a deeper path is truncated before this step, so further steps are not linked. */
+  private static final int MAX_STEPS = 64;
 
   private final @Nullable FieldPath parent;
   private final Shape shape;
@@ -13,7 +20,7 @@ final class FieldPath {
   private int index;
 
   FieldPath(@Nullable FieldPath parent, Shape shape) {
-    this.parent = parent;
+    this.parent = parent != null && parent.depth > MAX_STEPS ? parent.parent : parent;
     this.shape = shape;
     this.depth = parent == null ? 1 : parent.depth + 1;
   }
@@ -28,6 +35,15 @@ final class FieldPath {
     return depth;
   }
 
+  /** A copy that stays at this position while the traversal continues. */
+  FieldPath fixed() {
+    return new FieldPath(parent == null ? null : parent.fixed(), shape).at(index);
+  }
+
+  private String separator() {
+    return parent != null ? parent.separator() : shape.type().current().equals(CALL) ? " -> " : ".";
+  }
+
   @Override
   public String toString() {
     String start = parent == null ? "" : parent.toString();
@@ -35,7 +51,8 @@ final class FieldPath {
     if (start.length() > MAX_LENGTH) {
       return start.substring(0, MAX_LENGTH) + "...";
     } else if (element < 0) {
-      return (parent == null ? "" : start + ".") + shape.fields().get(index).current();
+      return (parent == null ? "" : start + separator())
+          + shape.fields().get(index).current();
     }
     return switch (shape.kind()) {
       case LIST -> start + "[" + element + "]";

@@ -34,6 +34,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -326,7 +327,10 @@ public final class JsonReader {
     String name = className(type);
     Shape shape = kind == NodeKind.LIST && name.startsWith("[")
         ? shapes.computeIfAbsent(List.of(name, "[]"), array -> Shape.of(kind, name))
-        : requireNonNull(ContainerType.choose(kind, name, Object.class)).shape();
+        : Optional.ofNullable(ContainerType.named(name))
+            .filter(named -> named.shape().kind() == kind)
+            .orElseGet(() -> requireNonNull(ContainerType.choose(kind, "", Object.class)))
+            .shape();
     TreeNode node = new TreeNode(shape, new Object[shape.fields().size() + elements]);
     for (int at = 0; at < shape.fields().size(); at++) {
       Object parameter = type.get("@" + shape.fields().get(at).current());

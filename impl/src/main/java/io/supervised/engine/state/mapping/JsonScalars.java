@@ -30,7 +30,10 @@ final class JsonScalars {
   }
 
   static String className(Object value) {
-    return value instanceof TreeNode node ? node.type() : value.getClass().getSimpleName();
+    if (value instanceof TreeNode node) {
+      return node.kind() == NodeKind.LIST ? ContainerType.name(node.shape()) : node.type();
+    }
+    return value.getClass().getSimpleName();
   }
 
   /** Whether the JSON scalar alone gives the same value. A float or character that is widened differs from its parsed text. */
@@ -62,7 +65,7 @@ final class JsonScalars {
     }
     return json instanceof String constant
             && !className.startsWith("[")
-            && JsonWriter.container(className) == null
+            && ContainerType.named(className) == null
         ? new TreeNode(Shape.of(NodeKind.ENUM, className, constant))
         : null;
   }

@@ -184,16 +184,6 @@ public final class JsonWriter {
     return json == null ? "@nulls" : "@booleans";
   }
 
-  static @Nullable ContainerType container(String name) {
-    for (NodeKind kind : List.of(NodeKind.LIST, NodeKind.MAP)) {
-      ContainerType type = ContainerType.choose(kind, name, Object.class);
-      if (type != null && type.shape().type().current().equals(name)) {
-        return type;
-      }
-    }
-    return null;
-  }
-
   private void fields(
       TreeNode node,
       Map<String, DeclaredType> declared,
@@ -400,7 +390,7 @@ public final class JsonWriter {
 
   /** Whether the order of the elements is part of the value, and does not follow from them. */
   static boolean hasOwnOrder(TreeNode node) {
-    ContainerType type = container(node.type());
+    ContainerType type = ContainerType.named(node.type());
     return type == null
         || !(type.hashed()
             || type.type() == EnumMap.class
@@ -411,11 +401,11 @@ public final class JsonWriter {
     Map<String, @Nullable Object> type = new LinkedHashMap<>(4);
     Class<?> declared = place.type().raw();
     ContainerType usual = ContainerType.choose(node.kind(), "", declared);
-    boolean known = node.type().startsWith("[") || container(node.type()) != null;
+    boolean known = node.type().startsWith("[") || ContainerType.named(node.type()) != null;
     if (known
         && !node.type()
             .equals(usual == null ? declared.getName() : usual.shape().type().current())) {
-      type.put(CLASS, node.type());
+      type.put(CLASS, ContainerType.name(node.shape()));
     }
     for (Name field : node.shape().fields()) {
       String name = field.current();

@@ -1,16 +1,18 @@
 package io.supervised.engine.state.mapping;
 
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.state.tree.Fingerprints;
-import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.TreeNode;
 import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,9 @@ final class ObjectGraph {
   private final IdentityHashMap<Object, Object> serializedIn = new IdentityHashMap<>(2);
   private final List<TreeNode> unsorted = new ArrayList<>();
   private boolean hasShared;
-  private boolean entangled;
+  private final IdentityHashMap<Object, FieldPath> views = new IdentityHashMap<>(2);
+  private final IdentityHashMap<Object, FieldPath> serializedAt = new IdentityHashMap<>(2);
+  private @Nullable Object sharedByTwoForms;
 
   TreeNode add(Object object, TreeNode node) {
     nodes.put(object, node);
@@ -40,13 +44,25 @@ final class ObjectGraph {
     unsorted.add(hashed);
   }
 
+  /** Records an object that is stored as a copy, although it may show another collection. */
+  void view(Object view, FieldPath path) {
+    views.put(view, path.fixed());
+  }
+
   /** Records that an object is part of the serial form of {@code owner}. */
-  void serialized(Object inner, Object owner) {
+  void serialized(Object inner, Object owner, FieldPath path) {
+    if (StateSerialization.isView(inner)) {
+      view(inner, path);
+    }
     // Calendars share the tables of their time zone.
     if (inner != owner
         && hasIdentity(inner)
         && !(owner instanceof Calendar || owner instanceof TimeZone)) {
-      entangled |= serializedIn.put(inner, owner) != null;
+      serializedAt.computeIfAbsent(owner, first -> path.fixed());
+      Object other = serializedIn.put(inner, owner);
+      if (other != null && other != owner) {
+        sharedByTwoForms = inner;
+      }
     }
   }
 
@@ -62,36 +78,40 @@ final class ObjectGraph {
             || object instanceof Optional);
   }
 
-  /** Returns the finished tree, or null if it would not reproduce the references. */
+  /** Completes the tree, and returns its cycles; null if no node is shared. */
   @Nullable
-  TreeNode finish(TreeNode root) {
+  Cycles finish(TreeNode root) {
     unsorted.forEach(Fingerprints::sort);
-    for (Object object : serializedIn.keySet()) {
-      entangled |= nodes.containsKey(object);
-    }
-    return entangled || (hasShared && !isConstructible(root, new HashMap<>())) ? null : root;
+    return hasShared ? new Cycles(root) : null;
   }
 
-  /** A record or immutable collection exists only after its content, which therefore cannot refer back to it. */
-  private static boolean isConstructible(TreeNode node, Map<TreeNode, Boolean> available) {
-    Boolean known = node.isShared() ? available.putIfAbsent(node, existsBeforeContent(node)) : null;
-    if (known != null) {
-      return known;
+  /** Throws a {@link SerializationException} for a view whose collection is in the tree too. */
+  void refuseLiveViews() {
+    if (views.isEmpty()) {
+      return;
     }
-    for (Object value : node.values()) {
-      if (value instanceof TreeNode child && !isConstructible(child, available)) {
-        return false;
+    Set<Object> stored = Collections.newSetFromMap(new IdentityHashMap<>());
+    stored.addAll(nodes.keySet());
+    stored.addAll(serializedIn.keySet());
+    LiveViews live = new LiveViews(stored);
+    views.forEach((view, path) -> {
+      if (live.isLive(view)) {
+        throw MappingLog.LOG.liveView(view.getClass().getName(), path.toString());
+      }
+    });
+  }
+
+  /** Describes a mutable object that is both inside and outside a serial form, and would be restored twice; null if there is none. */
+  @Nullable
+  String sharedWithSerialForm() {
+    for (Object inner : serializedIn.keySet()) {
+      if (inner == sharedByTwoForms || nodes.containsKey(inner)) {
+        Object owner = requireNonNull(serializedIn.get(inner));
+        return "the " + owner.getClass().getName() + " at '" + serializedAt.get(owner)
+            + "' has its own serial form and shares a " + inner.getClass().getTypeName()
+            + " with the rest";
       }
     }
-    available.replace(node, true);
-    return true;
-  }
-
-  private static boolean existsBeforeContent(TreeNode node) {
-    Object source = node.source();
-    ContainerType container = source == null ? null : ContainerType.of(source);
-    return !(source instanceof Record)
-        && node.kind() != NodeKind.WRAPPER
-        && (container == null || container.freeze() == null);
+    return null;
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.engine.state.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.SerializationException;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.state.tree.LimitExceededException;
@@ -9,20 +10,37 @@ import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
 import io.supervised.engine.state.tree.StateDocument;
 import io.supervised.engine.state.tree.TreeNode;
+import java.io.IOException;
 import java.lang.reflect.Array;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the tree of one state from the application's objects. An object with a custom serial form becomes one opaque node. */
+/**
+ * Builds the tree of one state, message or call from the application's objects. An object with a custom serial form becomes one opaque
+ * node. Throws a {@link SerializationException} with the field path for whatever could not be restored.
+ */
 public final class TreeBuilder {
+  /** Bounds the recursion: a node beyond so many references is converted after the stack has unwound. */
+  private static final int MAX_RECURSION = 128;
+
   private final BeanSchema schema;
   private final StateSerialization serialization;
   private @Nullable ObjectGraph graph;
   private long size;
+  private int recursion;
+  private @Nullable Deque<Runnable> deferred;
+
+  /** Why the tree does not reproduce the references; null if it does. */
+  private @Nullable String obstacle;
+
+  private Cycles.@Nullable BackReference cycle;
 
   public TreeBuilder(BeanSchema schema, StateSerialization serialization) {
     this.schema = schema;
@@ -30,13 +48,73 @@ public final class TreeBuilder {
   }
 
   /**
-   * Returns null if only Java serialization of the whole state preserves its references.
+   * Returns the tree of some fields. If only Java serialization of all of them preserves their references, they are parts of one frame.
    *
    * @throws LimitExceededException if the tree has more values than the state may have bytes
    */
-  public @Nullable TreeNode build(Shape root, @Nullable Object[] values) {
+  public TreeNode build(Shape root, @Nullable Object[] values) {
+    TreeNode tree = byField(root, values);
+    if (tree != null) {
+      return tree;
+    }
+    String bean = schema.bean().getName();
+    String reason = requireNonNull(obstacle);
+    byte[] frame;
+    try {
+      frame = serialization.codec().encode(values, "value");
+    } catch (SerializationException refused) {
+      throw cycle == null
+          ? MappingLog.LOG.notSerializableAsWhole(
+              "A value of " + bean, refused.path(), reason, String.valueOf(refused.getMessage()))
+          : MappingLog.LOG.cycle(cycle.target().type(), cycle.path().toString());
+    }
+    if (schema.isFirst("serialized")) {
+      MappingLog.LOG.serializedAsWhole(bean, reason);
+    }
+    return ofFrame(root, values, frame(frame), 0, 1);
+  }
+
+  /** Whether {@link #build} has used Java serialization for all fields. */
+  public boolean isSerializedAsWhole() {
+    return obstacle != null;
+  }
+
+  /** As {@link #build}, but returns null instead of using Java serialization for all fields. */
+  public @Nullable TreeNode byField(Shape root, @Nullable Object[] values) {
     TreeNode tree = convert(new TreeNode(root, values.clone()), null);
-    return graph == null ? tree : graph.finish(tree);
+    convertDeferred();
+    if (graph == null) {
+      return tree;
+    }
+    if (schema.isStored()) { // a call passes a view as a copy
+      graph.refuseLiveViews();
+    }
+    Cycles cycles = graph.finish(tree);
+    cycle = cycles == null ? null : cycles.unresolvable();
+    obstacle = cycle == null
+        ? graph.sharedWithSerialForm()
+        : "'" + cycle.path() + "' refers back to the enclosing "
+            + cycle.target().type();
+    if (obstacle == null && cycles != null && schema.isStored()) {
+      checkImmutableSets(tree, cycles);
+    }
+    return obstacle == null ? tree : null;
+  }
+
+  /** An immutable set or map in a cycle hashes elements that may be incomplete. Only a trial shows whether that matters. */
+  private void checkImmutableSets(TreeNode tree, Cycles cycles) {
+    if (cycles.leadingToCycle().stream()
+        .map(TreeNode::source)
+        .anyMatch(ContainerBinder::isHashedOnce)) {
+      try {
+        TreeNode copy = StateDocument.read(
+                new StateDocument(tree, Map.of()).write(Integer.MAX_VALUE, true))
+            .root();
+        new TreeBinder(schema, serialization, false).bindAsWritten(copy);
+      } catch (IOException | MismatchException unrestorable) {
+        obstacle = String.valueOf(unrestorable.getMessage());
+      }
+    }
   }
 
   /** A node for one value of a frame that holds a whole state. */
@@ -71,21 +149,38 @@ public final class TreeBuilder {
 
   /** Replaces the objects in a node by their nodes. */
   private TreeNode convert(TreeNode node, @Nullable FieldPath parent) {
-    if (parent != null && parent.depth() > StateDocument.MAX_DEPTH) {
-      throw serialization.tooDeep(node.type(), parent.toString(), StateDocument.MAX_DEPTH);
+    if (parent != null && recursion == MAX_RECURSION) {
+      FieldPath position = parent.fixed();
+      deferred = deferred == null ? new ArrayDeque<>() : deferred;
+      deferred.add(() -> convert(node, position));
+      return node;
     }
+    recursion++;
     @Nullable Object[] values = node.values();
     FieldPath path = null;
     for (int at = 0; at < values.length; at++) {
       if (!ValueType.isLeaf(values[at])) {
         path = path == null ? new FieldPath(parent, node.shape()) : path;
-        values[at] = node(requireNonNull(values[at]), path.at(at));
+        values[at] = nodeOf(requireNonNull(values[at]), path.at(at));
       }
     }
+    recursion--;
     return node;
   }
 
+  private void convertDeferred() {
+    while (deferred != null && !deferred.isEmpty()) {
+      deferred.remove().run();
+    }
+  }
+
   TreeNode node(Object object, FieldPath path) {
+    TreeNode node = nodeOf(object, path);
+    convertDeferred();
+    return node;
+  }
+
+  private TreeNode nodeOf(Object object, FieldPath path) {
     if (object instanceof TreeNode ready) {
       return ready;
     } else if (object instanceof Enum<?> constant) {
@@ -106,7 +201,11 @@ public final class TreeBuilder {
     }
     return switch (schema.model(object.getClass()).shape().kind()) {
       case OBJECT -> fields(object, allowed(object.getClass(), path), path);
-      case LIST -> array(object, allowed(object.getClass(), path), path);
+      case LIST ->
+        schema.isStored() || object instanceof Object[]
+            ? array(object, allowed(object.getClass(), path), path)
+            : serialized(
+                object, path); // avoids boxing, and no release converts the values of a call
       default -> serialized(object, path);
     };
   }
@@ -119,7 +218,9 @@ public final class TreeBuilder {
       return value.mutable() ? graph().add(object, node) : node;
     }
     ContainerType container = ContainerType.of(object);
-    if (container != null) {
+    if (container != null
+        && (!StateDocument.needsFormat3(container.shape())
+            || serialization.allowsLevel(StateDocument.FORMAT))) {
       return container(object, container, path);
     }
     WrapperType wrapper = WrapperType.forClass(object.getClass());
@@ -129,6 +230,9 @@ public final class TreeBuilder {
     TreeNode node = new TreeNode(wrapper.shape(), wrapper.unwrap().apply(object));
     if (wrapper.isOptional()) {
       return convert(node, path);
+    }
+    if (object instanceof Set && !(object instanceof SortedSet)) {
+      graph().view(object, path);
     }
     synchronized (object) { // the lock of a synchronized view
       return convert(graph().add(object, node), path);
@@ -144,12 +248,8 @@ public final class TreeBuilder {
 
   private TreeNode fields(Object object, ClassModel model, FieldPath path) {
     @Nullable Object[] values = new Object[count(model.fields().size())];
-    try {
-      for (int at = 0; at < values.length; at++) {
-        values[at] = model.fields().get(at).get(object);
-      }
-    } catch (IllegalAccessException impossible) {
-      throw new IllegalStateException(impossible);
+    for (int at = 0; at < values.length; at++) {
+      values[at] = model.get(at, object);
     }
     return convert(graph().add(object, new TreeNode(model.shape(), values)), path);
   }
@@ -160,23 +260,15 @@ public final class TreeBuilder {
     return convert(graph().add(array, new TreeNode(model.shape(), values)), path);
   }
 
-  /** Uses {@code forEach}, which holds the lock of a synchronized collection and detects concurrent changes of others. */
   private TreeNode container(Object container, ContainerType type, FieldPath path) {
-    List<@Nullable Object> values = new ArrayList<>(1
-        + count(
-            container instanceof Map<?, ?> map
-                ? 2 * map.size()
-                : ((Collection<?>) container).size()));
+    var unused = count(
+        container instanceof Map<?, ?> map ? 2 * map.size() : ((Collection<?>) container).size());
+    List<@Nullable Object> values = ContainerType.elements(container);
     if (!type.shape().fields().isEmpty()) {
-      values.add(ContainerType.parameter(container));
+      values.add(0, ContainerType.parameter(container));
     }
-    if (container instanceof Map<?, ?> map) {
-      map.forEach((key, value) -> {
-        values.add(key);
-        values.add(value);
-      });
-    } else {
-      ((Collection<?>) container).forEach(values::add);
+    if (LiveViews.mayBeView(container)) {
+      graph().view(container, path);
     }
     TreeNode node = new TreeNode(type.shape(), values.toArray());
     if (values.isEmpty() && type.freeze() != null) {
@@ -192,13 +284,16 @@ public final class TreeBuilder {
   private TreeNode serialized(Object object, FieldPath path) {
     Object copy = serialization.copyOfView(object);
     if (copy != null) {
-      return graph().add(object, node(copy, path));
+      graph().view(object, path);
+      return graph().add(object, nodeOf(copy, path));
     }
-    byte[] bytes =
-        serialization.encode(object, path.toString(), inner -> graph().serialized(inner, object));
+    byte[] bytes = serialization.encode(
+        object, path.toString(), inner -> graph().serialized(inner, object, path));
     var unused = count(bytes.length);
     return graph()
-        .add(object, new TreeNode(schema.model(object.getClass()).shape(), frame(bytes), 0));
+        .add(
+            object,
+            new TreeNode(schema.model(object.getClass()).serializedShape(), frame(bytes), 0));
   }
 
   private int count(int values) {

@@ -2,6 +2,7 @@ package io.supervised.engine.state.tree;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORParser;
@@ -18,8 +19,12 @@ final class Cbor {
   /** The default pool uses thread locals, which would retain the application's class loader on the server's threads. */
   static final CBORFactory FACTORY = CBORFactory.builder()
       .recyclerPool(JsonRecyclerPools.newBoundedPool(16))
-      .streamReadConstraints(
-          StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+      .streamReadConstraints(StreamReadConstraints.builder()
+          .maxStringLength(Integer.MAX_VALUE)
+          .maxNestingDepth(Integer.MAX_VALUE)
+          .build())
+      .streamWriteConstraints(
+          StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
       .build();
 
   private Cbor() {}

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class DocumentReader {
   private final CBORParser in;
   private final List<Shape> shapes = new ArrayList<>();
-  private final List<TreeNode> shared = new ArrayList<>();
+  private final List<Object> shared = new ArrayList<>();
+
+  /** A node whose values are being read, with its index in {@link #shared} or -1. */
+  private record OpenNode(TreeNode node, int number, List<@Nullable Object> values) {}
 
   private DocumentReader(CBORParser in) {
     this.in = in;
@@ -31,9 +36,10 @@ final class DocumentReader {
 
   private StateDocument document() throws IOException {
     Cbor.expect(in, JsonToken.START_ARRAY);
-    Cbor.require(in.nextIntValue(0) == StateDocument.FORMAT);
+    int format = in.nextIntValue(0);
+    Cbor.require(format >= StateDocument.OLDEST_FORMAT && format <= StateDocument.FORMAT);
     Cbor.expect(in, JsonToken.START_ARRAY);
-    TreeNode root = node(0);
+    TreeNode root = tree();
     Map<String, byte[]> sections = new HashMap<>();
     if (Cbor.hasNext(in)) {
       Sections.readMap(in, sections);
@@ -43,19 +49,46 @@ final class DocumentReader {
     return new StateDocument(root, Map.copyOf(sections));
   }
 
-  private TreeNode node(int depth) throws IOException {
-    Cbor.require(depth <= StateDocument.MAX_DEPTH);
+  private TreeNode tree() throws IOException {
+    Deque<OpenNode> parents = new ArrayDeque<>();
+    OpenNode current = begin();
+    while (true) {
+      if (!Cbor.hasNext(in)) {
+        Object complete = end(current);
+        if (parents.isEmpty()) {
+          return current.node();
+        }
+        current = parents.pop();
+        current.values().add(complete);
+      } else if (in.currentToken() == JsonToken.START_ARRAY) {
+        parents.push(current);
+        current = begin();
+      } else {
+        current.values().add(leaf());
+      }
+    }
+  }
+
+  private OpenNode begin() throws IOException {
     boolean shareable = in.getCurrentTag() == Cbor.SHAREABLE;
     TreeNode node = new TreeNode(shape());
     if (shareable) {
       shared.add(node.share());
     }
-    List<@Nullable Object> values = new ArrayList<>();
-    while (Cbor.hasNext(in)) {
-      values.add(value(depth));
-    }
-    node.set(node.shape(), values.toArray(), 0);
+    return new OpenNode(node, shareable ? shared.size() - 1 : -1, new ArrayList<>());
+  }
+
+  /** Returns the node, or the string that it stands for. */
+  private Object end(OpenNode open) throws IOException {
+    TreeNode node = open.node();
+    node.set(node.shape(), open.values().toArray(), 0);
     Cbor.require(isWellFormed(node));
+    if (open.number() >= 0
+        && node.shape().equals(StateDocument.TEXT)
+        && node.values()[0] instanceof String text) {
+      shared.set(open.number(), text);
+      return text;
+    }
     return node;
   }
 
@@ -68,9 +101,8 @@ final class DocumentReader {
     return shape;
   }
 
-  private @Nullable Object value(int depth) throws IOException {
+  private @Nullable Object leaf() throws IOException {
     return switch (in.currentToken()) {
-      case START_ARRAY -> node(depth + 1);
       case VALUE_NULL -> null;
       case VALUE_TRUE, VALUE_FALSE -> in.getBooleanValue();
       case VALUE_STRING -> in.getText();

@@ -14,13 +14,13 @@ public final class Fingerprints {
   private Fingerprints() {}
 
   static long of(@Nullable Object value) {
-    return of(value, SHARED_LEVELS);
+    return of(value, SHARED_LEVELS, 0);
   }
 
-  private static long of(@Nullable Object value, int levels) {
+  private static long of(@Nullable Object value, int levels, int depth) {
     if (value instanceof TreeNode node) {
       int left = node.isShared() ? levels - 1 : levels;
-      return left < 0 ? 0 : ofNode(node, left);
+      return left < 0 || depth > StateDocument.MAX_DEPTH ? 0 : ofNode(node, left, depth + 1);
     } else if (value instanceof String text) {
       long hash = 1;
       for (int at = 0; at < text.length(); at++) {
@@ -36,7 +36,7 @@ public final class Fingerprints {
         1L + (value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value)));
   }
 
-  private static long ofNode(TreeNode node, int levels) {
+  private static long ofNode(TreeNode node, int levels, int depth) {
     if (node.kind() == NodeKind.ENUM) {
       return of(node.shape().fields().get(0).current());
     }
@@ -45,7 +45,7 @@ public final class Fingerprints {
       long position = node.kind() == NodeKind.OBJECT
           ? node.shape().fields().get(at).current().hashCode()
           : at + 1;
-      hash += mix(mix(position) + of(node.values()[at], levels));
+      hash += mix(mix(position) + of(node.values()[at], levels, depth));
     }
     return hash;
   }

@@ -15,11 +15,15 @@ public final class Shape {
   private final int hash;
 
   public Shape(NodeKind kind, Name type, List<Name> fields, List<Integer> relatives) {
+    this(kind, type, fields, relatives, ShapeCodec.write(kind, type, fields, relatives));
+  }
+
+  Shape(NodeKind kind, Name type, List<Name> fields, List<Integer> relatives, byte[] encoded) {
     this.kind = kind;
     this.type = type;
     this.fields = List.copyOf(fields);
     this.relatives = List.copyOf(relatives);
-    this.encoded = ShapeCodec.write(kind, type, fields, relatives);
+    this.encoded = encoded;
     this.hash = Arrays.hashCode(encoded);
   }
 

@@ -11,7 +11,10 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes a shape as {@code [kind, type, [field...], [relative...]]}, where a name is a text or {@code [text, secret, former...]}. */
+/**
+ * Encodes a shape as {@code [kind, type, [field...], [relative...]]}, where a name is a text or {@code [text, secret, former...]}. An
+ * optional fifth element, which release 95a146de ignores, has the owner and the initial collection of each field in turn.
+ */
 final class ShapeCodec {
   /** The positions are part of the stored format. */
   private static final List<NodeKind> KINDS = List.of(
@@ -28,7 +31,9 @@ final class ShapeCodec {
   static byte[] write(NodeKind kind, Name type, List<Name> fields, List<Integer> relatives) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (CBORGenerator out = Cbor.FACTORY.createGenerator(bytes)) {
-      out.writeStartArray(null, 4);
+      boolean declared =
+          fields.stream().anyMatch(field -> field.owner() != null || field.initial() != null);
+      out.writeStartArray(null, declared ? 5 : 4);
       out.writeNumber(KINDS.indexOf(kind));
       write(type, out);
       out.writeStartArray(null, fields.size());
@@ -37,6 +42,14 @@ final class ShapeCodec {
       }
       out.writeEndArray();
       out.writeArray(relatives.stream().mapToInt(hash -> hash).toArray(), 0, relatives.size());
+      if (declared) {
+        out.writeStartArray(null, 2 * fields.size());
+        for (Name field : fields) {
+          out.writeString(field.owner());
+          out.writeString(field.initial());
+        }
+        out.writeEndArray();
+      }
       out.writeEndArray();
     } catch (IOException malformedName) {
       throw new UncheckedIOException(malformedName);
@@ -74,7 +87,12 @@ final class ShapeCodec {
       while (Cbor.hasNext(in)) {
         relatives.add(in.getIntValue());
       }
-      return new Shape(kind, type, fields, relatives);
+      if (Cbor.hasNext(in)) {
+        for (int at = 0; at < fields.size(); at++) {
+          fields.set(at, fields.get(at).withDeclaration(in.nextTextValue(), in.nextTextValue()));
+        }
+      }
+      return new Shape(kind, type, fields, relatives, bytes);
     }
   }
 

@@ -1,7 +1,9 @@
 package io.supervised.engine.state.tree;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +62,7 @@ public final class UnknownValues {
       TreeNode old = succession.predecessor(node);
       if (old != null && old.hasUnknown() && old.type().equals(node.type())) {
         append(old, node);
-        relink(node, node.known(), succession, copies);
+        relink(node, succession, copies);
       }
     }
     return of(root);
@@ -78,17 +80,21 @@ public final class UnknownValues {
 
   /** An unknown value may refer to a known object, which has a new node. Copies, so that a failed snapshot leaves the old tree intact. */
   private static void relink(
-      TreeNode node, int from, Succession succession, Map<TreeNode, TreeNode> copies) {
-    for (int at = from; at < node.values().length; at++) {
-      if (node.values()[at] instanceof TreeNode old) {
-        TreeNode existing = copies.containsKey(old) ? copies.get(old) : succession.sameObject(old);
-        if (existing != null && old.isShared()) {
-          node.values()[at] = existing.share();
-        } else {
-          TreeNode copy = new TreeNode(old.shape(), old.values().clone());
-          copies.put(old, copy);
-          node.values()[at] = copy;
-          relink(copy, 0, succession, copies);
+      TreeNode start, Succession succession, Map<TreeNode, TreeNode> copies) {
+    Deque<TreeNode> pending = new ArrayDeque<>(List.of(start));
+    for (TreeNode node = pending.poll(); node != null; node = pending.poll()) {
+      for (int at = node == start ? start.known() : 0; at < node.values().length; at++) {
+        if (node.values()[at] instanceof TreeNode old) {
+          TreeNode existing =
+              copies.containsKey(old) ? copies.get(old) : succession.sameObject(old);
+          if (existing != null && old.isShared()) {
+            node.values()[at] = existing.share();
+          } else {
+            TreeNode copy = new TreeNode(old.shape(), old.values().clone());
+            copies.put(old, copy);
+            node.values()[at] = copy;
+            pending.add(copy);
+          }
         }
       }
     }

@@ -1,0 +1,19 @@
+package io.supervised.engine.codec;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes the objects of a call by field, for the {@link Codec}. Methods throw {@link SerializationException}. Thread-safe. */
+public interface FieldFormat {
+
+  /**
+   * Returns bytes that do not begin like a Java serialization stream, or null if the objects need Java serialization.
+   *
+   * @param names the start of each value's path in messages
+   */
+  byte @Nullable [] write(List<String> names, @Nullable Object[] values, int maxBytes);
+
+  @Nullable
+  Object[] read(byte[] bytes, String what) throws IOException;
+}

@@ -1,0 +1,214 @@
+package io.supervised.engine.codec;
+
+import java.io.ByteArrayInputStream;
+import java.io.Externalizable;
+import java.io.IOException;
+import java.io.Serializable;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what Java serialization writes without an error but cannot restore: a reference back to an object that is created after its
+ * content, the fields of a superclass that is not serializable, and a graph that is too deep to read. Used for one stream.
+ */
+final class SerialCheck {
+
+  /** A reference takes up to three levels of a stream, so a shallower graph is within {@link StreamFilter#MAX_DEPTH}. */
+  private static final int SAFE_DEPTH = StreamFilter.MAX_DEPTH / 3;
+
+  private static final int MAX_COMPARED_LEVELS = 4;
+
+  private final Forms forms;
+  private final Obstacle obstacle;
+  private final List<Object> heirs = new ArrayList<>();
+  private final IdentityHashMap<Object, Boolean> complete = new IdentityHashMap<>(2);
+  private int written;
+  private boolean hasReplaced;
+  private int deepest;
+
+  SerialCheck(Forms forms, Obstacle obstacle) {
+    this.forms = forms;
+    this.obstacle = obstacle;
+  }
+
+  /** Takes note of an object of the stream. */
+  void written(Object object) {
+    written++;
+    Class<?> type = object.getClass();
+    hasReplaced |= isCreatedLast(object) || type.getName().equals("java.util.CollSer");
+    if (object instanceof Serializable
+        && !(object instanceof Externalizable)
+        && !plainSuperclasses(type).isEmpty()) {
+      heirs.add(object);
+    }
+  }
+
+  /** Reports the first fault in the values of the stream to the obstacle, and throws. */
+  void verify(@Nullable Object[] values) throws IOException {
+    if (hasReplaced || written > SAFE_DEPTH) {
+      for (Object value : values) {
+        visit(value, 1);
+      }
+    }
+    if (deepest > SAFE_DEPTH) {
+      var unused = copy(values);
+    }
+    if (heirs.isEmpty()) {
+      return;
+    }
+    @Nullable Object[] copies = copy(heirs.toArray());
+    for (int at = 0; at < copies.length; at++) {
+      Object heir = heirs.get(at);
+      Object copy = copies[at];
+      if (copy != null
+          && copy.getClass() == heir.getClass()
+          && !sameFields(plainSuperclasses(heir.getClass()), heir, copy, 0)) {
+        throw obstacle.found(
+            Obstacle.Kind.INHERITED, heir.getClass().getTypeName(), candidate -> candidate == heir);
+      }
+    }
+  }
+
+  private @Nullable Object[] copy(@Nullable Object[] values) throws IOException {
+    BoundedOutput bytes = new BoundedOutput(Integer.MAX_VALUE);
+    try (ValueOutput out = new ValueOutput(bytes, forms, obstacle)) {
+      for (Object value : values) {
+        out.writeObject(value);
+      }
+    }
+    byte[] stream = bytes.toByteArray();
+    StreamFilter filter = new StreamFilter(forms.allowed(), stream.length);
+    @Nullable Object[] copies = new Object[values.length];
+    try (ValueInput in = new ValueInput(new ByteArrayInputStream(stream), forms, filter)) {
+      for (int at = 0; at < copies.length; at++) {
+        copies[at] = in.readObject();
+      }
+    } catch (IOException | ClassNotFoundException unreadable) {
+      throw filter.isTooDeep()
+          ? obstacle.found(Obstacle.Kind.TOO_DEEP, filter.latest(), candidate -> false)
+          : new IOException("it cannot be read back: " + unreadable, unreadable);
+    }
+    return copies;
+  }
+
+  /** Follows references in the order of the stream. */
+  private void visit(@Nullable Object object, int depth) throws IOException {
+    if (object == null
+        || TaggedWriter.knows(object)
+        || object instanceof Enum
+        || forms.references().of(object) != null) {
+      return;
+    }
+    Boolean earlier = complete.putIfAbsent(object, false);
+    if (earlier != null) {
+      if (!earlier && isCreatedLast(object)) {
+        throw obstacle.found(
+            Obstacle.Kind.CYCLE, object.getClass().getTypeName(), candidate -> candidate == object);
+      }
+      return;
+    }
+    deepest = Math.max(deepest, depth);
+    for (Object part : parts(object)) {
+      visit(part, depth + 1);
+    }
+    complete.put(object, true);
+  }
+
+  private static boolean isCreatedLast(Object object) {
+    return object instanceof Record
+        || object instanceof Optional
+        || object.getClass().getName().startsWith("java.util.ImmutableCollections$");
+  }
+
+  private static List<@Nullable Object> parts(Object object) {
+    List<@Nullable Object> parts = new ArrayList<>();
+    if (object instanceof Object[] array) {
+      Collections.addAll(parts, array);
+    } else if (object instanceof Collection<?> collection) {
+      parts.addAll(collection);
+    } else if (object instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> Collections.addAll(parts, key, value));
+    } else if (object instanceof Map.Entry<?, ?> entry) {
+      Collections.addAll(parts, entry.getKey(), entry.getValue());
+    } else if (object instanceof Optional<?> optional) {
+      parts.add(optional.orElse(null));
+    } else if (object instanceof AtomicReference<?> reference) {
+      parts.add(reference.get());
+    }
+    List<Class<?>> classes = new ArrayList<>(StateSerialization.hierarchy(object.getClass()));
+    Collections.reverse(classes);
+    for (Class<?> type : classes) {
+      Stream<Field> fields = fields(type).filter(field -> !field.getType().isPrimitive());
+      (object instanceof Serializable
+              ? fields.sorted(Comparator.comparing(Field::getName))
+              : fields)
+          .forEach(field -> parts.add(ObstaclePath.valueOf(field, object)));
+    }
+    return parts;
+  }
+
+  private static Stream<Field> fields(Class<?> type) {
+    return JdkTypes.include(type)
+        ? Stream.empty()
+        : Stream.of(type.getDeclaredFields())
+            .filter(SignatureClosure::isSerialized)
+            .filter(Field::trySetAccessible);
+  }
+
+  private static List<Class<?>> plainSuperclasses(Class<?> type) {
+    Class<?> parent = type.getSuperclass();
+    return parent == null || JdkTypes.include(parent)
+        ? List.of()
+        : StateSerialization.hierarchy(parent).stream()
+            .filter(at -> !Serializable.class.isAssignableFrom(at) && !JdkTypes.include(at))
+            .toList();
+  }
+
+  private static boolean sameFields(List<Class<?>> classes, Object one, Object other, int level) {
+    return classes.stream()
+        .flatMap(SerialCheck::fields)
+        .allMatch(field ->
+            same(ObstaclePath.valueOf(field, one), ObstaclePath.valueOf(field, other), level));
+  }
+
+  /** Also compares the content of classes without {@code equals}; below a few levels, the classes alone. */
+  private static boolean same(@Nullable Object one, @Nullable Object other, int level) {
+    if (Objects.deepEquals(one, other)) {
+      return true;
+    } else if (one == null
+        || other == null
+        || one.getClass() != other.getClass()
+        || one instanceof Enum) {
+      return false;
+    } else if (level == MAX_COMPARED_LEVELS
+        || one.getClass() == Object.class
+        || one instanceof Lock) {
+      return true;
+    } else if (one instanceof Collection
+        || one instanceof Map
+        || one instanceof Object[]
+        || one instanceof Optional) {
+      List<@Nullable Object> these = parts(one);
+      List<@Nullable Object> those = parts(other);
+      return these.size() == those.size()
+          && IntStream.range(0, these.size())
+              .allMatch(at -> same(these.get(at), those.get(at), level + 1));
+    }
+    return (JdkTypes.include(one.getClass()) || one.getClass().isArray())
+        ? one.toString().equals(other.toString())
+        : sameFields(StateSerialization.hierarchy(one.getClass()), one, other, level + 1);
+  }
+}
