@@ -174,7 +174,7 @@ public final class ChildSpec<T> {
 
     /**
      * Adds an argument, which the child reads from {@link ChildContext#arguments()}. It is
-     * serialized like a call argument, so it must be {@code Serializable} or a record. Its class
+     * serialized like a call argument. Its class
      * must be a JDK value type, appear in a signature of a supervised bean, or match
      * {@code supervised.serialization.allow}.
      *

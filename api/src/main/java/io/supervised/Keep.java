@@ -14,8 +14,9 @@ import java.lang.annotation.Target;
  * instead; a bean cannot use both.
  *
  * <p>The field must be neither static nor final. Primitives, JDK value types, collections, enums,
- * records, plain classes and serializable types are supported. The whole state is limited to
- * {@code supervised.state.max-size} (default: 1 MiB) and 256 levels of nesting.
+ * records, plain classes and serializable types are supported, with inherited fields, shared
+ * references and cycles. A call that leaves any other value in the state fails. The whole state is
+ * limited to {@code supervised.state.max-size} (default: 1 MiB).
  *
  * <p>Fields are matched by name or {@link FormerNames}, at any depth. A new field keeps its initial
  * value, and the value of a removed field is retained for a rollback. If a saved value does not fit

@@ -1,8 +1,8 @@
 package io.supervised;
 
 /**
- * A value cannot be serialized or deserialized. It is too large, or contains an object whose class
- * is not serializable, not on the allow list, or missing on the receiving node.
+ * A value cannot be serialized or deserialized. It is too large, could not be restored exactly, or
+ * contains an object whose class is unsupported, not on the allow list, or missing on the receiving node.
  *
  * <p>Retrying does not help. The message states whether to correct the class ({@link #typeName()}),
  * the method signature or the configuration. If {@link #path()} starts with an argument, the method

@@ -26,7 +26,8 @@ public interface Stateful<S> {
    * invoke it at any time between calls, regardless of the durability: by default after each call,
    * and up to twice for a handoff to shorten the downtime.
    *
-   * <p>If it throws, or the snapshot is not serializable or too large, the failure is logged and
+   * <p>A call after which the snapshot contains an unsupported value fails. If the method throws or
+   * the snapshot is too large, the failure is logged and
    * the child is not passivated, moved or explicitly restarted until a snapshot succeeds. After a
    * call with {@link Durability#EACH_CALL}, the child crashes instead and the caller gets
    * {@link OutcomeUnknownException}. An {@link Atomic} call is rolled back.

@@ -159,7 +159,7 @@ class ArchitectureTest {
         "bean call child codec commit core directory hosting ledger metrics peer registry segment state store stub");
     uses.put(
         "node",
-        "backup bean call child cluster codec core directory event executor group hosting jdbc lock log memory metrics operation operator options passivation peer placement recovery registry replica rollout segment state store tiebreak tls");
+        "backup bean call child cluster codec core directory event executor group hosting jdbc lock log memory metrics operation operator options passivation peer placement recovery registry replica rollout segment state state.mapping store tiebreak tls");
     uses.put(
         "admin",
         "admin.cli admin.http backup bean child event ledger lock metrics operator options store tls");

@@ -111,6 +111,16 @@ class BackupLedgerTest {
     }
   }
 
+  @Vetoed
+  @Supervised(name = "till")
+  static class TillWithRenamedClass {
+    record Coupon(long cents, String note) {}
+
+    Coupon refund() {
+      return new Coupon(0, "");
+    }
+  }
+
   @Test
   void reminders_messages_and_results_must_fit_the_release(
       TestCluster cluster, @TempDir Path folder) {
@@ -149,5 +159,11 @@ class BackupLedgerTest {
         .asString()
         .startsWith("till: ")
         .endsWith(".note");
+    assertThat(BackupCheck.of(Alarm.class, TillWithRenamedClass.class)
+            .ignoring("bank")
+            .assertLoads(backup)
+            .guessedClasses())
+        .containsExactly(
+            "till: " + Slip.class.getName() + " -> " + TillWithRenamedClass.Coupon.class.getName());
   }
 }

@@ -15,13 +15,17 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * States as releases have written them; never regenerate the files. Their {@code Shop} had {@code int count}, {@code Integer} keys and a
+ * States as releases have written them; never regenerate the files. In formats 1 and 2, their {@code Shop} had {@code int count}, {@code Integer} keys and a
  * field {@code coupon} whose class is gone, and {@code Customer} had no method.
  */
 class StoredStatesTest {
@@ -60,6 +64,28 @@ class StoredStatesTest {
         StoredStatesTest.class.getResourceAsStream("/state/format-" + format + ".state")) {
       return new Snapshot(0, in.readAllBytes());
     }
+  }
+
+  static class Backlog {
+    @Keep
+    Queue<Line> waiting = new LinkedBlockingQueue<>(9);
+
+    @Keep
+    List<Object> chain = List.of();
+  }
+
+  @Test
+  void format_3_opens_with_its_queue_its_repeated_text_and_its_depth() throws Exception {
+    Backlog backlog = Release.load(stored(3), new Backlog());
+
+    assertThat(backlog.waiting)
+        .hasSize(3)
+        .containsOnly(new Line("a rather long title", BigDecimal.TEN, Step.NEW));
+    assertThat(((BlockingQueue<Line>) backlog.waiting).remainingCapacity()).isEqualTo(6);
+    assertThat(Stream.<List<?>>iterate(
+                backlog.chain, list -> !list.isEmpty(), list -> (List<?>) list.get(0))
+            .count())
+        .isEqualTo(300);
   }
 
   @Test

@@ -46,7 +46,10 @@ public final class CallValues implements FieldFormat {
       try {
         var unused = serialization.codec().encode(values, names.get(0));
         return null;
-      } catch (SerializationException tooLargeOrUnsupported) {
+      } catch (SerializationException refused) {
+        if (StateSerialization.isTooLarge(refused)) {
+          return null; // the codec's own attempt names the value that exceeds the limit
+        }
         throw serialization.tooLarge(requireNonNull(values[0]).getClass(), names.get(0));
       }
     } catch (SerializationException refused) {

@@ -1,9 +1,11 @@
 package io.supervised.engine.state.mapping;
 
+import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
+import io.supervised.engine.state.tree.TreeNode;
 import org.jspecify.annotations.Nullable;
 
-/** The position of a traversal, such as {@code order.lines[3].price}. Map entries are numbered, because keys are data. */
+/** The position of a traversal, such as {@code order.lines[3].price}. Map entries of stored values are numbered, because keys are data. */
 final class FieldPath {
 
   /** The type of a root whose paths are written as {@link SerializationException#path} documents them for calls. */
@@ -17,7 +19,10 @@ final class FieldPath {
   private final @Nullable FieldPath parent;
   private final Shape shape;
   private final int depth;
+  private static final int MAX_KEY = 40;
+
   private int index;
+  private @Nullable Object key;
 
   FieldPath(@Nullable FieldPath parent, Shape shape) {
     this.parent = parent != null && parent.depth > MAX_STEPS ? parent.parent : parent;
@@ -31,13 +36,28 @@ final class FieldPath {
     return this;
   }
 
+  /** The same for a value of a map in a call, whose path names the key. */
+  FieldPath at(int value, @Nullable Object key) {
+    this.key = key;
+    return at(value);
+  }
+
+  private String entry(int number) {
+    Object name = key instanceof TreeNode constant && constant.kind() == NodeKind.ENUM
+        ? constant.shape().fields().get(0).current()
+        : key;
+    String text =
+        name == null || name instanceof TreeNode ? String.valueOf(number) : name.toString();
+    return text.length() <= MAX_KEY ? text : text.substring(0, MAX_KEY) + "...";
+  }
+
   int depth() {
     return depth;
   }
 
   /** A copy that stays at this position while the traversal continues. */
   FieldPath fixed() {
-    return new FieldPath(parent == null ? null : parent.fixed(), shape).at(index);
+    return new FieldPath(parent == null ? null : parent.fixed(), shape).at(index, key);
   }
 
   private String separator() {
@@ -56,7 +76,7 @@ final class FieldPath {
     }
     return switch (shape.kind()) {
       case LIST -> start + "[" + element + "]";
-      case MAP -> start + "[" + element / 2 + (element % 2 == 0 ? "].key" : "]");
+      case MAP -> start + "[" + entry(element / 2) + (element % 2 == 0 ? "].key" : "]");
       default -> start;
     };
   }

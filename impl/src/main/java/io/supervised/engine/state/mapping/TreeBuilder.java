@@ -161,11 +161,19 @@ public final class TreeBuilder {
     for (int at = 0; at < values.length; at++) {
       if (!ValueType.isLeaf(values[at])) {
         path = path == null ? new FieldPath(parent, node.shape()) : path;
-        values[at] = nodeOf(requireNonNull(values[at]), path.at(at));
+        values[at] = nodeOf(
+            requireNonNull(values[at]),
+            path.at(at, isMapValueOfCall(node, at) ? values[at - 1] : null));
       }
     }
     recursion--;
     return node;
+  }
+
+  private boolean isMapValueOfCall(TreeNode node, int at) {
+    return node.kind() == NodeKind.MAP
+        && (at - node.shape().fields().size()) % 2 == 1
+        && !schema.isStored();
   }
 
   private void convertDeferred() {
