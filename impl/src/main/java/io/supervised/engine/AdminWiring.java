@@ -58,7 +58,7 @@ final class AdminWiring {
       return details;
     });
     jobs.addTo(routes);
-    new DeliveryRoutes(operator).addTo(routes);
+    new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor::missingNodes).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
     LockRoutes.addTo(routes, locks);

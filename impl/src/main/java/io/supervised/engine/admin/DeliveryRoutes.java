@@ -8,6 +8,7 @@ import io.supervised.engine.admin.http.Routes;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.DeliveryList;
+import io.supervised.engine.operator.ParkedSweep;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,11 +16,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** The routes that list, retry and discard a child's reminders and outgoing messages. They show a message's type, never its content. */
-public record DeliveryRoutes(ClusterOperator cluster) {
+/**
+ * The routes that list, retry and discard a child's reminders and outgoing messages. They show a message's type, never its content.
+ *
+ * @param segments the value of {@code supervised.segments}
+ */
+public record DeliveryRoutes(ClusterOperator cluster, int segments) {
 
   public void addTo(Routes routes) {
     routes.get("/api/parked", Permission.READ, this::parked);
+    routes.post("/api/parked/retry", request -> sweep(request, false), "child", "bean", "all");
+    routes.post("/api/parked/discard", request -> sweep(request, true), "child", "bean", "all");
     for (String child : AdminRoutes.CHILD_PATHS) {
       routes.get(child + "/deliveries", Permission.READ, this::list);
       routes.post(child + "/retry", change(cluster::retryDelivery), "name", "id");
@@ -39,6 +46,32 @@ public record DeliveryRoutes(ClusterOperator cluster) {
         .toList();
     Map<String, Object> report = MetricRoutes.report(cluster, answers.keySet(), "children", rows);
     report.put("more", children.size() > limit);
+    return Response.of(report);
+  }
+
+  /** The selection is explicit, so that a missing or empty name cannot discard the deliveries of all children. */
+  private Response sweep(Request request, boolean discard) {
+    boolean all = Flags.isSet(request, "all");
+    if (request.parameters().size() != 1 || (!all && request.optional("all").isPresent())) {
+      throw RepairMessages.MESSAGES.noSelection();
+    }
+    ParkedSweep sweep = new ParkedSweep(cluster, segments, discard);
+    ParkedSweep.Result result = request.optional("child").isPresent()
+        ? sweep.ofChild(request.required("child"))
+        : sweep.ofBean(all ? "" : request.required("bean"));
+    Map<String, Object> report = new LinkedHashMap<>();
+    report.put("complete", result.failed() == 0 && result.warnings().isEmpty());
+    report.put("deliveries", result.deliveries());
+    report.put("children", result.children());
+    report.put("failed", result.failed());
+    report.put(
+        "failures",
+        result.failures().entrySet().stream()
+            .map(each -> new TreeMap<>(Map.of("child", each.getKey(), "message", each.getValue())))
+            .toList());
+    report.put(
+        "warnings",
+        result.warnings().stream().map(text -> Map.of("message", text)).toList());
     return Response.of(report);
   }
 

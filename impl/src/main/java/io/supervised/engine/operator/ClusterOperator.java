@@ -125,6 +125,15 @@ public final class ClusterOperator {
         askHolder(child, (operator, segment) -> operator.discardDelivery(segment, child, id));
   }
 
+  int resolveParked(String child, boolean discard) {
+    return askHolder(child, (operator, segment) -> operator.resolveParked(segment, child, discard));
+  }
+
+  /** Asks one member a question that may take longer than a survey. */
+  <R> R ask(String node, Function<NodeOperator, R> question) {
+    return at(RegistrarNames.at(node), REQUEST_TIMEOUT).call(question::apply);
+  }
+
   private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
     try {
       return send(child, request);
@@ -141,6 +150,7 @@ public final class ClusterOperator {
       throw OperatorLog.LOG.noChild(child);
     }
     long end = System.nanoTime() + TargetChild.WAIT.toNanos();
+    long pause = RETRY_NANOS / 16; // most activations take only milliseconds
     do {
       int segment = registry.segmentOf(child);
       try {
@@ -154,7 +164,8 @@ public final class ClusterOperator {
       } catch (QuorumLostException lost) {
         throw OperatorLog.LOG.noQuorum(child);
       }
-      LockSupport.parkNanos(RETRY_NANOS);
+      LockSupport.parkNanos(pause);
+      pause = Math.min(2 * pause, RETRY_NANOS);
     } while (System.nanoTime() - end < 0);
     throw OperatorLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
   }

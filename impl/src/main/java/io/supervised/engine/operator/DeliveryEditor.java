@@ -6,6 +6,7 @@ import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.state.PendingWork;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.List;
 import java.util.Optional;
@@ -34,27 +35,53 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
     return change(id, deliveries -> deliveries.discard(id));
   }
 
+  /** Returns the number of deliveries. */
+  Optional<Integer> resolveParked(boolean discard) {
+    if (node.host().find(child.name()).isEmpty()
+        && PendingWork.of(child.storedState()).parked() == 0) {
+      return Optional.of(0);
+    }
+    WriteConfirmation confirmation = new WriteConfirmation(
+        node.store(), reason -> OperatorLog.LOG.parkedUnconfirmed(child.name(), reason));
+    return inTurn(
+            confirmation,
+            deliveries -> discard ? deliveries.discardParked() : deliveries.retryParked())
+        .map(change -> {
+          if (change.count() > 0) {
+            confirmation.await(change.write());
+          }
+          return change.count();
+        });
+  }
+
   private Optional<Boolean> change(
       String id, Function<DeliveryOperations, Optional<CompletableFuture<WriteOutcome>>> change) {
+    if (node.host().find(child.name()).isEmpty()
+        && list().stream().noneMatch(delivery -> delivery.id().equals(id))) {
+      throw OperatorLog.LOG.noDelivery(child.name(), id);
+    }
     WriteConfirmation confirmation = new WriteConfirmation(
         node.store(), reason -> OperatorLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
+    return inTurn(confirmation, change).map(write -> {
+      confirmation.await(write.orElseThrow(() -> OperatorLog.LOG.noDelivery(child.name(), id)));
+      return true;
+    });
+  }
+
+  /** Only starts the activation of a child that is not active. */
+  private <T> Optional<T> inTurn(
+      WriteConfirmation confirmation, Function<DeliveryOperations, T> change) {
     confirmation.requireStore(child.name());
     Optional<LiveChild> live = node.host().find(child.name());
     if (live.isEmpty()) {
-      if (list().stream().noneMatch(delivery -> delivery.id().equals(id))) {
-        throw OperatorLog.LOG.noDelivery(child.name(), id);
-      }
       var unused = child.held().ask(StateReplacement::wake);
       return Optional.empty();
     }
     var task =
         OperatorTask.submit(live.get(), () -> change.apply(new DeliveryOperations(live.get())));
     if (!child.awaitEnd(task)) {
-      throw OperatorLog.LOG.deliveryUnconfirmed(id, child.name(), "its snapshot is still running");
+      throw confirmation.unconfirmed().apply("its snapshot is still running");
     }
-    return task.result().join().map(write -> {
-      confirmation.await(write.orElseThrow(() -> OperatorLog.LOG.noDelivery(child.name(), id)));
-      return true;
-    });
+    return task.result().join();
   }
 }

@@ -119,6 +119,17 @@ public record LocalOperator(
     return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).discard(id));
   }
 
+  @Override
+  public ParkedChildren parkedChildren(String bean, String after, int hashedSegments) {
+    return ParkedChildren.of(this, bean, after, hashedSegments);
+  }
+
+  @Override
+  public Optional<Integer> resolveParked(int segment, String child, boolean discard) {
+    return find(segment, child)
+        .flatMap(target -> new DeliveryEditor(target, this).resolveParked(discard));
+  }
+
   private Optional<TargetChild> find(int segment, String child) {
     return HeldChild.find(segments, segment, child).map(TargetChild::of);
   }

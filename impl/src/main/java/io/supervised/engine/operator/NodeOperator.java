@@ -56,6 +56,12 @@ public interface NodeOperator {
 
   Optional<Boolean> discardDelivery(int segment, String child, String id);
 
+  /** The children of a bean, or of all beans if it is empty, whose names follow {@code after}. Reads all passivated children. */
+  ParkedChildren parkedChildren(String bean, String after, int segments);
+
+  /** Retries or discards all parked deliveries of a child in one commit, and returns their number. */
+  Optional<Integer> resolveParked(int segment, String child, boolean discard);
+
   /** The result of a manual run; {@code run} is null while it continues. */
   record JobProgress(@Nullable JobRun run) {}
 }

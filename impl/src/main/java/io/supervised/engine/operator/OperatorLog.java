@@ -99,4 +99,31 @@ interface OperatorLog extends BasicLogger {
       value =
           "The change to delivery '%s' of child '%s' is not confirmed: %s. List the deliveries to learn whether it was made")
   OutcomeUnknownException deliveryUnconfirmed(String id, String child, String reason);
+
+  @Message(
+      id = 2215,
+      value =
+          "The change to the parked deliveries of child '%s' is not confirmed: %s. List the deliveries to learn whether it was made")
+  OutcomeUnknownException parkedUnconfirmed(String child, String reason);
+
+  @Message(id = 2216, value = "No node has a bean '%s', so nothing was done. Check the name")
+  IllegalArgumentException unknownBean(String bean);
+
+  @Message(
+      id = 2217,
+      value =
+          "The children of node '%s' were skipped, because its version changes only single deliveries. Upgrade or drain that node, and repeat the command")
+  String nodeTooOld(String node);
+
+  @Message(
+      id = 2218,
+      value =
+          "Children of node '%s' were skipped, because the request to it failed with %s. Check the nodes, and repeat the command")
+  String nodeNotSearched(String node, String reason);
+
+  @Message(
+      id = 2219,
+      value =
+          "%d of %d segments were not searched, because they were moving, unavailable or on a skipped node. Repeat the command")
+  String segmentsNotSearched(int skipped, int segments);
 }

@@ -1,4 +1,4 @@
-// The reminders and outgoing messages in the dialog of a child.
+// The reminders and outgoing messages in the dialog of a child, and the bulk changes of parked ones.
 
 import {act, get, post} from './page-api.js';
 import {badge, byId, count, failures, fill, link, make, note, time} from './page-view.js';
@@ -30,6 +30,7 @@ const columns = (name, openChild) => [
 
 function show(tableColumns, rows, hint) {
   byId('child-pending').hidden = !rows.length && !hint;
+  byId('child-parked').hidden = !rows.some(row => row.status === 'parked');
   fill('child-deliveries', tableColumns, rows);
   note('child-deliveries-note', hint);
 }
@@ -41,7 +42,7 @@ export function clearDeliveries() {
 
 /** Never rejects. The dialog does not wait for it, because the request can take seconds during a failover. */
 export async function refreshDeliveries(name, openChild) {
-  const asking = view;
+  const asking = Object.assign(view, {name});
   if (!asking.loading) {
     asking.loading = true;
     const {deliveries = [], total, error} = await get('child/deliveries', {name}).catch(failed => ({error: failed.message}));
@@ -50,4 +51,25 @@ export async function refreshDeliveries(name, openChild) {
       show(columns(name, openChild), deliveries, total > deliveries.length ? `Showing ${deliveries.length} of ${count(total)}.` : error);
     }
   }
+}
+
+/** Resolves to a summary, and rejects with it if some nodes or children were not reached. */
+async function sweep(action, selection) {
+  const {complete, deliveries, children, failed, failures: reasons, warnings} = await post('parked/' + action, selection);
+  const summary = `Deliveries ${action === 'retry' ? 'retried' : 'discarded'}: ${count(deliveries)}. Children: ${count(children)}.`;
+  if (!complete) {
+    const messages = [...warnings, ...reasons.slice(0, 3)].map(({message}) => message + '.');
+    throw new Error([summary, `Failed children: ${count(failed)}.`, ...messages].join(' '));
+  }
+  return summary;
+}
+
+for (const [action, label] of [['retry', 'Retry'], ['discard', 'Permanently discard']]) {
+  const run = (button, selection, owner) =>
+    confirm(`${label} the parked deliveries of ${owner}?`) && act(button, () => sweep(action, selection));
+  byId('child-parked-' + action).addEventListener('click', ({target}) => run(target, {child: view.name}, view.name));
+  byId('parked-' + action).addEventListener('click', ({target}) => {
+    const bean = byId('parked-bean').value.trim();
+    run(target, bean ? {bean} : {all: true}, bean ? 'all children of the bean ' + bean : 'all children');
+  });
 }

@@ -10,6 +10,7 @@ import io.supervised.engine.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.admin.ShopCluster.Parcel;
+import io.supervised.engine.admin.http.Json;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +66,9 @@ class AdminPageTest {
     replaceState(order);
     page.click("#child form button");
     runFailingJob();
-    resolveParkedReminders(ShopCluster.parcel(other, "parcel-1").proxy());
+    Parcel parcel = ShopCluster.parcel(other, "parcel-1").proxy();
+    resolveParkedReminders(parcel);
+    resolveInBulk(parcel);
 
     await()
         .atMost(SOON)
@@ -136,6 +139,37 @@ class AdminPageTest {
         .until(() ->
             page.evaluate("document.getElementById('child-pending').hidden").equals("true"));
     page.click("#child form button");
+  }
+
+  private void resolveInBulk(Parcel parcel) throws IOException {
+    parcel.failWith("offline");
+    parcel.remind("first", Duration.ZERO);
+    parcel.remind("second", Duration.ZERO);
+    page.awaitText("#parked td.number", "2");
+    check("parked");
+    selectBean(MARKUP);
+    page.click("#parked-retry");
+    page.awaitText("#notice.bad", "SUPV02216", MARKUP);
+
+    parcel.failWith("");
+    selectBean("parcel");
+    page.click("#parked-retry");
+    page.awaitText("#notice.good", "retried: 2");
+    await().atMost(SOON).until(() -> parcel.scans().size() == 3);
+
+    parcel.failWith("offline");
+    parcel.remind("third", Duration.ZERO);
+    page.awaitText("#parked td.number", "1");
+    page.click("#parked button");
+    page.awaitText("#child-deliveries", "reminder:third", "parked");
+    page.click("#child-parked-discard");
+    page.awaitText("#child-notice.good", "discarded: 1");
+    page.click("#child form button");
+  }
+
+  /** Needs no focus, because the section is hidden while the only listed child is activated or passivated. */
+  private void selectBean(String bean) {
+    page.evaluate("document.getElementById('parked-bean').value = " + Json.of(bean));
   }
 
   private void runFailingJob() {

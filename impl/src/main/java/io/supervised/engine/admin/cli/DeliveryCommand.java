@@ -1,24 +1,64 @@
 package io.supervised.engine.admin.cli;
 
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that change one reminder or outgoing message. */
+/** The commands that change one reminder or outgoing message, or the parked ones of many children. */
 abstract class DeliveryCommand extends Subcommand {
 
-  @Parameters(index = "0", description = "The child that set the reminder or sent the message.")
-  String child = "";
+  /** The node answers when it has finished. */
+  private static final Duration LONGEST_SWEEP = Duration.ofDays(1);
 
-  @Parameters(index = "1", description = "The id that 'deliveries' shows.")
-  String id = "";
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      description = "The child that set the reminder or sent the message.")
+  @Nullable
+  String child;
+
+  @Parameters(index = "1", arity = "0..1", description = "The id that 'deliveries' shows.")
+  @Nullable
+  String id;
+
+  @Option(
+      names = "--parked",
+      description = "In place of an id: all parked deliveries of the child.")
+  boolean parked;
+
+  @Option(names = "--bean", description = "The parked deliveries of all children of this bean.")
+  @Nullable
+  String bean;
+
+  @Option(names = "--all", description = "The parked deliveries of all children.")
+  boolean all;
 
   final int post(String action) {
-    return print(client()
-        .waiting(AdminClient.CHILD_TIMEOUT)
-        .post(Target.of("api", "children", child, action).with("id", id)));
+    if (Stream.of(id != null, parked, bean != null, all).filter(given -> given).count() != 1
+        || (child != null) != (id != null || parked)) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "Give a child with an id or --parked, or else --bean or --all");
+    } else if (child != null && id != null) {
+      return print(client()
+          .waiting(AdminClient.CHILD_TIMEOUT)
+          .post(Target.of("api", "children", child, action).with("id", id)));
+    }
+    String answer = client()
+        .waiting(LONGEST_SWEEP)
+        .post(Target.of("api", "parked", action)
+            .with("child", child)
+            .with("bean", bean)
+            .with("all", all ? "true" : null));
+    print(answer);
+    return hasField(answer, "complete", "true") ? ExitCodes.OK : ExitCodes.FAILED;
   }
 
-  @Command(name = "retry", description = "Retry a failed reminder or message now.")
+  @Command(
+      name = "retry",
+      description = "Retry a failed reminder or message now, or all parked ones.")
   static final class Retry extends DeliveryCommand {
 
     @Override
@@ -27,7 +67,9 @@ abstract class DeliveryCommand extends Subcommand {
     }
   }
 
-  @Command(name = "discard", description = "Delete a reminder or message permanently.")
+  @Command(
+      name = "discard",
+      description = "Delete a reminder or message permanently, or all parked ones.")
   static final class Discard extends DeliveryCommand {
 
     @Override
