@@ -56,7 +56,7 @@ final class LinkGraph {
   static LinkGraph confirmed(State state) {
     Timing timing = state.timing();
     return new LinkGraph(
-        state, timing.lease(), timing.linkSilentAfter()); // against evictions for pauses
+        state, timing.steadyFor(), timing.linkSilentAfter()); // against evictions for pauses
   }
 
   private boolean isMember(NodeId node) {

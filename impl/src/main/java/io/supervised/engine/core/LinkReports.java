@@ -50,7 +50,7 @@ record LinkReports(
         ? new Report(links, now, now, now)
         : new Report(
             links,
-            before.steadySince(),
+            now - before.last() > 2 * timing.renewEvery() ? now : before.steadySince(),
             before.links().hasSameNodes(links) ? before.changedAt() : now,
             now);
     Map<NodeId, Report> changed = new TreeMap<>(byNode);

@@ -28,6 +28,9 @@ public final class LinkWatcher {
 
   /** The confirmed broken links, each as its two ends, between the members and candidates that this node knows by name. */
   public static List<List<Member>> brokenLinks(State state) {
+    if (!isSteady(state)) {
+      return List.of();
+    }
     LinkGraph graph = LinkGraph.confirmed(state);
     List<Member> nodes = watched(state).stream()
         .filter(node -> !graph.brokenTo(node.id()).isEmpty())
@@ -41,6 +44,12 @@ public final class LinkWatcher {
           .forEach(other -> links.add(List.of(one, other)));
     }
     return links;
+  }
+
+  /** A recently lost lease is a sign of overload, which silences links at random. */
+  private static boolean isSteady(State state) {
+    return state.hasQuorum()
+        && state.mono() - state.lease().lapsedAt() > state.timing().steadyFor();
   }
 
   /** Whether a member should have reported its links, and has not. */
@@ -117,7 +126,7 @@ public final class LinkWatcher {
 
   /** A candidate is in the data grid before it is admitted, and its broken links would stall the grid. */
   private static Step excludeCandidates(State state) {
-    if (state.peers().seekers().isEmpty() || !state.hasQuorum()) {
+    if (state.peers().seekers().isEmpty() || !isSteady(state)) {
       return Step.of(state);
     }
     LinkGraph graph = LinkGraph.confirmed(state);
@@ -137,7 +146,7 @@ public final class LinkWatcher {
   /** The leader evicts one member at a time, and none while a ballot is under way, because together they could end the quorum. */
   private static Step evict(State state) {
     if (!state.leads()
-        || !state.hasQuorum()
+        || !isSteady(state)
         || state.proposer().ballot() != null
         || state.witness().hasAccepted()
         || state.witness().isFencing(state.timing(), state.mono())) {

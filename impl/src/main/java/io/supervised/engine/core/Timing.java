@@ -55,6 +55,11 @@ public record Timing(long lease, long margin, int driftPermille) {
     return lease / 2;
   }
 
+  /** How long nodes must have run without signs of overload before a silent link between them counts as broken. */
+  long steadyFor() {
+    return 2 * lease;
+  }
+
   /** How long to wait for an answer before asking again. */
   long retry() {
     return lease / 12;

@@ -87,6 +87,22 @@ class LinkWatcherTest {
   }
 
   @Test
+  void a_silent_link_evicts_no_node_while_one_end_keeps_stalling() {
+    start(Family.UNLISTED_LINKS, 3, 1);
+    process(2).pause((int) World.TIMING.lease() * 2 / 5, false);
+
+    world.wire.cutLink(1, 2, GRID_ONLY);
+    for (int times = 0; times < 5; times++) {
+      passLeases(1);
+      process(2).pause((int) World.TIMING.lease() * 2 / 5, false);
+    }
+    assertThat(members()).hasSize(3);
+
+    passLeases(3);
+    assertThat(members()).hasSize(2);
+  }
+
+  @Test
   void either_of_two_nodes_continues_if_only_their_data_grid_is_cut() {
     start(Family.LINKS, 2, 2);
 
