@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Keep;
+import io.supervised.Migration;
 import io.supervised.engine.state.StateValuesTest.Box;
 import io.supervised.engine.state.StateValuesTest.Link;
 import io.supervised.engine.state.StateValuesTest.Ok;
@@ -250,10 +251,7 @@ class StateJsonTest {
 
   @Test
   void a_deep_graph_is_shown_within_the_depth_that_jq_reads() throws Exception {
-    Object chain = 1L;
-    for (int length = 0; length < 250; length++) {
-      chain = new Link("link", chain);
-    }
+    Object chain = chain();
     assertUnchanged(JsonTool.JQ_SORTING, new Box(chain));
     int[] depth = {0};
     assertThat(StateJson.show(save(new Box(chain)))
@@ -262,6 +260,54 @@ class StateJsonTest {
             .max()
             .orElseThrow())
         .isLessThan(128);
+  }
+
+  private static Object chain() {
+    Object chain = 1L;
+    for (int length = 0; length < 5_000; length++) {
+      chain = new Link("link", chain);
+    }
+    return chain;
+  }
+
+  static class Migrating extends Box {
+    Migrating() {
+      super("");
+    }
+
+    @Migration
+    static void migrate(int version, Map<String, Object> state) {
+      Map<String, Object> link = state;
+      for (String next = "value"; link.get(next) instanceof Map; next = "next") {
+        link = at(link, next);
+      }
+      link.put("next", "end");
+    }
+  }
+
+  @Test
+  void a_deep_graph_is_edited_before_its_migration_and_migrated() throws Exception {
+    Release<Migrating> next = new Release<>(new Migrating(), 1, Release.CURRENT);
+    Snapshot saved = save(new Box(chain()));
+    Snapshot edited = next.parse(next.show(saved).replaceFirst("\"link\"", "\"first\""), saved);
+    Link link = (Link) next.restore(edited).bean.value;
+    assertThat(link.name).containsExactly("first");
+    int length = 1;
+    for (; link.next instanceof Link following; length++) {
+      link = following;
+    }
+    assertThat(length).isEqualTo(5_000);
+    assertThat(link.next).isEqualTo("end");
+  }
+
+  @Test
+  void a_text_that_is_stored_once_does_not_inflate_the_document() throws Exception {
+    Release<Box> box =
+        new Release<>(new Box(new ArrayList<>(Collections.nCopies(2_000, "x".repeat(30_000)))));
+    Snapshot saved = box.take();
+    String json = box.show(saved);
+    assertThat(json.length()).isLessThan(10 << 20);
+    assertThat(box.parse(json, saved).bytes()).isEqualTo(saved.bytes());
   }
 
   @Test

@@ -46,6 +46,9 @@ public final class JsonReader {
   private static final Set<String> NO_FIELDS = Set.of(TYPE, ID, TYPES, ORDER, OBJECTS, EXPORT);
   private static final Shape UNDEFINED = Shape.of(NodeKind.OBJECT, REFERENCE);
 
+  /** Bounds the recursion, above the nesting of any export. */
+  private static final int MAX_DEPTH = 300;
+
   private final JsonWriter shown;
   private final StateSerialization serialization;
   private final Map<String, Shape> storedShapes = new HashMap<>();
@@ -58,6 +61,7 @@ public final class JsonReader {
   private boolean rearranged;
   private String field = "";
   private long size;
+  private int depth;
 
   private JsonReader(JsonWriter shown, StateSerialization serialization) {
     this.shown = shown;
@@ -107,7 +111,9 @@ public final class JsonReader {
 
   /** A hint that does not fit is ignored, because the operator may have replaced the value by one of another kind. */
   private @Nullable Object value(@Nullable Object json, @Nullable Object hint) {
+    require(++depth <= MAX_DEPTH, "is nested too deeply");
     Object value = convert(json, hint);
+    depth--;
     if (completion != null && hint != null && value != null) {
       completion.keep(value);
     }
@@ -122,7 +128,7 @@ public final class JsonReader {
       return typed(typed.get(VALUE), typed);
     }
     String name = className(type);
-    WrapperType wrapper = WrapperType.find(name);
+    WrapperType wrapper = name.isEmpty() ? null : WrapperType.find(name);
     if (wrapper != null) {
       count(1);
       Object content = value(json, type.get(CONTENT));

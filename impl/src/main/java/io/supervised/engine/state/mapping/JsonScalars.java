@@ -42,7 +42,7 @@ final class JsonScalars {
     if (name.equals("Float") || name.equals("Character")) {
       return declared.boxed().getSimpleName().equals(name);
     }
-    return value instanceof String
+    return name.equals("String")
         || value instanceof Integer
         || value instanceof Boolean
         || isDetermined(declared);

@@ -55,6 +55,11 @@ public final class JsonWriter {
   /** Deeper nodes move to {@link #OBJECTS}. Each takes up to three levels, and jq 1.6 reads 128. */
   private static final int MAX_DEPTH = 40;
 
+  /** A state stores a repeated text once. Beyond so many repeated characters, placeholders keep the document within the heap. */
+  private static final long MAX_REPEATED_CHARS = 8 << 20;
+
+  private static final int LONG_TEXT = 64;
+
   /** A value behind a placeholder; {@code field} is the only field name under which a secret may be put back. */
   record Hidden(@Nullable Object value, @Nullable String field) {}
 
@@ -104,6 +109,8 @@ public final class JsonWriter {
   private final List<Deferred> deferred = new ArrayList<>();
   private final Map<String, Hidden> hidden = new HashMap<>();
   private final Map<String, @Nullable Object> document = new LinkedHashMap<>();
+  private final Set<String> longTexts = new HashSet<>();
+  private long repeatedChars;
   private boolean described;
 
   /** States the class of every value. Masks the fields that the tree marks as secret, and all with one of these names. */
@@ -136,7 +143,7 @@ public final class JsonWriter {
       document.put(OBJECTS, objects);
     }
     if (described || !ids.isEmpty()) {
-      document.put(EXPORT, Integer.toHexString(document.toString().hashCode()));
+      document.put(EXPORT, Integer.toHexString(document.hashCode()));
     }
   }
 
@@ -163,7 +170,8 @@ public final class JsonWriter {
   }
 
   static boolean isSecret(Name field, Set<String> secretNames) {
-    return field.secret() || field.all().anyMatch(secretNames::contains);
+    return field.secret()
+        || (!secretNames.isEmpty() && field.all().anyMatch(secretNames::contains));
   }
 
   Set<String> secretNames() {
@@ -256,6 +264,8 @@ public final class JsonWriter {
     } else if (value instanceof TreeNode node
         && (node.isShared() || (place.depth() > MAX_DEPTH && scalar(node) == null))) {
       shown = new Shown(identified(node, place));
+    } else if (value instanceof String text && isRepeatedTooOften(text)) {
+      shown = hide("serialized:" + place.path() + " String", new Hidden(text, null));
     } else if (value == null) {
       boolean optional = WrapperType.forClass(place.type().raw()) != null;
       shown = new Shown(null, optional ? Map.of(CLASS, NULL) : Map.of());
@@ -264,6 +274,14 @@ public final class JsonWriter {
     }
     described |= !shown.type().isEmpty();
     return shown;
+  }
+
+  private boolean isRepeatedTooOften(String text) {
+    if (text.length() > LONG_TEXT && !longTexts.add(text)) {
+      repeatedChars += text.length();
+      return repeatedChars > MAX_REPEATED_CHARS;
+    }
+    return false;
   }
 
   private static boolean isOpaque(TreeNode node) {

@@ -7,8 +7,8 @@ import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.state.tree.Name;
 import io.supervised.engine.state.tree.NodeKind;
 import io.supervised.engine.state.tree.Shape;
-import io.supervised.engine.state.tree.StateDocument;
 import io.supervised.engine.state.tree.TreeNode;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,6 +19,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlainTree {
   static final String TYPE = "@type";
+  private static final int MAX_RECURSION = 128;
   private static final Shape LIST = Shape.of(NodeKind.LIST, "list");
   private static final Shape MAP = Shape.of(NodeKind.MAP, "map");
 
@@ -37,6 +39,8 @@ public final class PlainTree {
   private final Map<TreeNode, Object> plain = new HashMap<>();
   private final IdentityHashMap<Object, TreeNode> origins = new IdentityHashMap<>();
   private final IdentityHashMap<Object, TreeNode> converted = new IdentityHashMap<>();
+  private final Queue<Runnable> deferred = new ArrayDeque<>();
+  private int recursion;
 
   public PlainTree(BeanSchema schema, StateSerialization serialization) {
     this.builder = new TreeBuilder(schema, serialization);
@@ -44,7 +48,10 @@ public final class PlainTree {
   }
 
   public Map<String, @Nullable Object> open(TreeNode root) {
-    return putFields(root, new LinkedHashMap<>());
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    putFields(root, fields);
+    fillDeferred();
+    return fields;
   }
 
   /** The tree of edited fields, which replace those of {@code original}. */
@@ -53,18 +60,36 @@ public final class PlainTree {
         .flatMap(node -> node.shape().fields().stream())
         .filter(Name::secret)
         .forEach(name -> secrets.add(name.current()));
-    return object(fields, original.type(), original, null);
+    TreeNode root = object(fields, original.type(), original, null);
+    fillDeferred();
+    return root;
   }
 
-  private Map<String, @Nullable Object> putFields(
-      TreeNode node, Map<String, @Nullable Object> fields) {
+  /** Gives an object or collection its content; in a deep graph, after the stack has unwound. */
+  private void fill(Runnable content) {
+    if (recursion == MAX_RECURSION) {
+      deferred.add(content);
+    } else {
+      recursion++;
+      content.run();
+      recursion--;
+    }
+  }
+
+  private void fillDeferred() {
+    while (!deferred.isEmpty()) {
+      deferred.remove().run();
+    }
+  }
+
+  private void putFields(TreeNode node, Map<String, @Nullable Object> fields) {
     for (int at = 0; at < node.values().length; at++) {
       fields.put(node.shape().fields().get(at).current(), toPlain(node.values()[at]));
     }
-    return fields;
   }
 
-  private @Nullable Object toPlain(@Nullable Object value) {
+  private @Nullable Object toPlain(@Nullable Object wrapped) {
+    Object value = TreeNode.unwrap(wrapped);
     if (!(value instanceof TreeNode node)) {
       return value;
     } else if (plain.containsKey(node)) {
@@ -73,31 +98,54 @@ public final class PlainTree {
     return switch (node.kind()) {
       case ENUM -> node.shape().fields().get(0).current();
       case VALUE -> remember(node, ValueType.read(node));
-      case WRAPPER -> toPlain(node.values()[0]);
+      case WRAPPER -> wrapped; // a cycle or a long chain of wrappers stays opaque
       case SERIALIZED -> deserialized(node);
       case OBJECT -> {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put(TYPE, node.type());
         remember(node, fields);
-        yield putFields(node, fields);
+        fill(() -> putFields(node, fields));
+        yield fields;
       }
       case LIST -> {
         List<@Nullable Object> list = new ArrayList<>();
         remember(node, list);
-        node.elements().forEach(element -> list.add(toPlain(element)));
+        fill(() -> node.elements().forEach(element -> list.add(toPlain(element))));
         yield list;
       }
       case MAP -> {
         Object map = remember(node, new LinkedHashMap<>());
-        List<@Nullable Object> entries = new ArrayList<>();
-        node.elements().forEach(element -> entries.add(toPlain(element)));
-        if (!ContainerType.fill(map, entries)) {
-          throw new MismatchException("a " + node.type()
-              + " has keys with equal fields, which a migration cannot tell apart");
-        }
+        fill(() -> putEntries(node, map));
         yield map;
       }
     };
+  }
+
+  private void putEntries(TreeNode node, Object map) {
+    List<@Nullable Object> entries = new ArrayList<>();
+    boolean incompleteKey = false;
+    for (Object element : node.elements()) {
+      int waiting = deferred.size();
+      entries.add(toPlain(element));
+      incompleteKey |= entries.size() % 2 == 1 && deferred.size() > waiting;
+    }
+    if (incompleteKey) {
+      deferred.add(() -> insert(node, entries, map));
+    } else {
+      insert(node, entries, map);
+    }
+  }
+
+  private static void insert(TreeNode node, List<@Nullable Object> entries, Object map) {
+    try {
+      if (!ContainerType.fill(map, entries)) {
+        throw new MismatchException("a " + node.type()
+            + " has keys with equal fields, which a migration cannot tell apart");
+      }
+    } catch (StackOverflowError endlessHashCode) {
+      throw new MismatchException("a " + node.type()
+          + " has keys that lead into a cycle or a deep graph, which a migration cannot compare");
+    }
   }
 
   /** A value whose class is gone stays opaque, so that the migration can still remove it. */
@@ -152,12 +200,7 @@ public final class PlainTree {
   }
 
   private TreeNode composite(Object value, @Nullable TreeNode original, FieldPath path) {
-    if (path.depth() > StateDocument.MAX_DEPTH) {
-      throw new MismatchException(
-          "'" + path + "' is nested more than " + StateDocument.MAX_DEPTH + " levels deep");
-    } else if (original != null
-        && original.kind() == NodeKind.SERIALIZED
-        && origins.containsKey(value)) {
+    if (original != null && original.kind() == NodeKind.SERIALIZED && origins.containsKey(value)) {
       return original;
     } else if (value instanceof Map<?, ?> map
         && (value.getClass() == LinkedHashMap.class || isPlain(value))) {
@@ -199,10 +242,12 @@ public final class PlainTree {
     TreeNode node = new TreeNode(shape.withFields(names), new Object[names.size()]);
     converted.put(fields, node);
     FieldPath path = new FieldPath(parent, node.shape());
-    for (int at = 0; at < names.size(); at++) {
-      String name = names.get(at).current();
-      node.values()[at] = toNode(fields.get(name), before.field(name), path.at(at));
-    }
+    fill(() -> {
+      for (int at = 0; at < names.size(); at++) {
+        String name = names.get(at).current();
+        node.values()[at] = toNode(fields.get(name), before.field(name), path.at(at));
+      }
+    });
     return node;
   }
 
@@ -222,13 +267,18 @@ public final class PlainTree {
         || type.freeze() == null) { // a constant such as List.of() must not alias two mutable lists
       converted.put(value, node);
     }
-    int width = untyped.kind() == NodeKind.MAP ? 2 : 1;
-    List<@Nullable Object> old = before.elements();
+    fill(() -> putElements(node, elements, before.elements(), new FieldPath(parent, node.shape())));
+    return node;
+  }
+
+  private void putElements(
+      TreeNode node, List<@Nullable Object> elements, List<@Nullable Object> old, FieldPath path) {
+    int first = node.shape().fields().size();
+    int width = Partners.width(node);
     Map<String, Integer> byText = new HashMap<>();
     for (int at = 0; at < old.size(); at += width) {
       byText.put(JsonWriter.keyText(old.get(at)), at);
     }
-    FieldPath path = new FieldPath(parent, node.shape());
     for (int at = 0; at < elements.size(); at += width) {
       String text = JsonWriter.keyText(elements.get(at));
       boolean inPlace =
@@ -241,6 +291,5 @@ public final class PlainTree {
             path.at(first + at + part));
       }
     }
-    return node;
   }
 }
