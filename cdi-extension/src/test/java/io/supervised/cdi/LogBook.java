@@ -9,10 +9,16 @@ import java.util.logging.Logger;
 /** What the extension logs from now on. */
 public final class LogBook extends Handler implements AutoCloseable {
 
-  private final Logger logger = Logger.getLogger("io.supervised.cdi");
+  private final Logger logger;
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
   public LogBook() {
+    this("io.supervised.cdi");
+  }
+
+  /** The same for another category. */
+  public LogBook(String category) {
+    logger = Logger.getLogger(category);
     logger.addHandler(this);
   }
 

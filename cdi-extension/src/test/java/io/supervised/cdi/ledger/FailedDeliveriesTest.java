@@ -11,6 +11,7 @@ import io.supervised.NoSuchChildException;
 import io.supervised.OutboxFullException;
 import io.supervised.Reminder;
 import io.supervised.cdi.Application;
+import io.supervised.cdi.LogBook;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.TestPorts;
@@ -290,6 +291,16 @@ class FailedDeliveriesTest {
 
     app.supervisor().terminateChild("broken");
     awaitProblem("SUPV03519", "'broken'");
+  }
+
+  @Test
+  void reminders_that_another_caller_deletes_are_logged() {
+    saver("forgotten").remindEvery(Duration.ofDays(9), false);
+    try (LogBook log = new LogBook("io.supervised.child")) {
+      app.supervisor().terminateChild("forgotten");
+      eventually(() -> log.lines().stream()
+          .anyMatch(line -> line.contains("SUPV04310") && line.contains("'forgotten'")));
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.ledger.Attempts;
 import io.supervised.engine.ledger.Backlog;
 import io.supervised.engine.ledger.BacklogPage;
+import io.supervised.engine.ledger.DeliveryLog;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.LedgerLog;
 import io.supervised.engine.ledger.PendingMessage;
@@ -221,7 +222,8 @@ final class DeliveryScheduler {
     ended = true;
     cancelTimer();
     Backlog last = keeper.ledger().read(keeper.checkpoint()).backlog();
-    if (last.outgoing() > 0) {
+    boolean losesReminders = Ledger.losesReminders(keeper.checkpoint());
+    if (last.outgoing() > 0 || losesReminders) {
       var unused = child
           .plan()
           .state()
@@ -230,6 +232,9 @@ final class DeliveryScheduler {
               terminated -> {
                 if (terminated) {
                   relay.drain(last);
+                }
+                if (terminated && losesReminders) {
+                  DeliveryLog.LOG.remindersDeleted(child.plan().name());
                 }
               },
               host.threads().callbacks());

@@ -125,6 +125,9 @@ final class SegmentStates implements PendingStateWrites.Desk {
     }
     withRecordBefore(version, child, record -> {
       host.children().deliveries().dropped(child, PendingWork.of(record).messages());
+      if (Ledger.losesReminders(record)) {
+        DeliveryLog.LOG.remindersDeleted(child);
+      }
       delete(child, spec, version, record, remainderOf(record));
     });
   }

@@ -82,4 +82,12 @@ public interface DeliveryLog extends BasicLogger {
           "The page with the reminders and messages of child '%s' is missing, so the child cannot"
               + " start from this backup. Repeat the backup, and check whether the store has lost entries")
   String pageNotSaved(String child);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4310,
+      value =
+          "Child '%s' was terminated with pending reminders, which are deleted with it. If that is intended, cancel"
+              + " them first, or let the child terminate itself")
+  void remindersDeleted(String child);
 }

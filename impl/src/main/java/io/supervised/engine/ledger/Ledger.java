@@ -73,6 +73,15 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
     }
   }
 
+  /** Whether terminating a child deletes reminders that it has not given up itself. Beside messages, those in a page go unnoticed. */
+  public static boolean losesReminders(Snapshot record) {
+    PendingWork work = PendingWork.of(record);
+    Ledger ledger = work.isNone() ? EMPTY : withoutPage(record);
+    return !work.isNone()
+        && !ledger.terminating
+        && (work.messages() == 0 || !ledger.reminders().isEmpty());
+  }
+
   /** Whether a record is incomplete without its {@link BacklogPage}. */
   public static boolean refersToPage(Snapshot record) {
     return withoutPage(record).backlog.page() != null;
