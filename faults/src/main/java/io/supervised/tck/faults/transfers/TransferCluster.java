@@ -44,7 +44,7 @@ final class TransferCluster implements AutoCloseable {
     this.queue = queue;
     this.network = options.partitions() > 0 ? namespaces(options.nodes()) : new Loopback();
     this.processes = new AppCluster(
-        folder, HEAP_MEGABYTES, settings(options), Account.class, TransferCommands.class);
+        folder, HEAP_MEGABYTES, settings(options), Account.class, TransitAccount.class, TransferCommands.class);
   }
 
   private static Network namespaces(int nodes) {
@@ -132,6 +132,11 @@ final class TransferCluster implements AutoCloseable {
     return Stream.of(clients.values().iterator().next().ask("statements").split(" ", -1))
         .map(Statement::parse)
         .toList();
+  }
+
+  /** Counts the transit accounts of some transfers that have paid but still exist. */
+  int unclosed(int transfers) throws InterruptedException {
+    return Integer.parseInt(clients.values().iterator().next().ask("unclosed", transfers));
   }
 
   @Override

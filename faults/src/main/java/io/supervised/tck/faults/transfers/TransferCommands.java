@@ -35,6 +35,10 @@ class TransferCommands implements AppCommands {
       case "transfer" -> Statement.format(transfer(Statement.parseIds(words.get(1))));
       case "statements" ->
         IntStream.range(0, accounts).mapToObj(this::statement).collect(Collectors.joining(" "));
+      case "unclosed" ->
+        String.valueOf(IntStream.range(0, Integer.parseInt(words.get(1)))
+            .filter(id -> Transfer.of(id, accounts).viaTransit() && isUnclosed(id))
+            .count());
       case "members" ->
         String.valueOf(supervisor.hasQuorum() ? supervisor.nodes().size() : 0);
       default -> throw new IllegalArgumentException("Unknown command " + words);
@@ -61,10 +65,19 @@ class TransferCommands implements AppCommands {
   }
 
   private CompletionStage<Integer> debit(int id) {
-    Transfer transfer = Transfer.of(id, accounts);
+    Transfer transfer = reliable ? Transfer.of(id, accounts) : Transfer.of(id, accounts).plain();
     Child<Account> sender = Account.of(supervisor, transfer.from());
     return (reliable ? sender.withIdempotencyKey("transfer-" + id) : sender)
         .callAsync(account -> account.debit(transfer, reliable));
+  }
+
+  private boolean isUnclosed(int transfer) {
+    Child<TransitAccount> account = TransitAccount.of(supervisor, transfer);
+    try {
+      return supervisor.exists(account.name()) && account.call(TransitAccount::hasPaid);
+    } catch (NotExecutedException terminating) {
+      return true;
+    }
   }
 
   private String statement(int account) {

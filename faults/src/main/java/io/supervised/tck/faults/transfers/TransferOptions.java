@@ -18,7 +18,8 @@ record TransferOptions(
     Path results) {
 
   static final String HELP = """
-      Makes transfers while nodes fail, and checks that each was applied once and in order.
+      Makes transfers while nodes fail, and checks that each was applied once and in order, or
+      refunded. Some pass through accounts that close themselves, and receivers reject some.
         --transfers=50000 --accounts=1000 --nodes=3
         --kills=20       kill -9 of one node
         --partitions=5   isolation of one node; requires root, ip and iptables

@@ -83,10 +83,13 @@ public final class Transfers {
   private TransferAudit audit(TransferCluster cluster) throws InterruptedException {
     long end = System.nanoTime() + DELIVERY_TIMEOUT.toNanos();
     TransferAudit audit;
+    List<Statement> accounts;
     do {
       TimeUnit.SECONDS.sleep(1);
-      audit = TransferAudit.of(options.transfers(), cluster.statements());
+      accounts = cluster.statements();
+      audit = TransferAudit.of(options.transfers(), accounts, cluster.unclosed(options.transfers()));
     } while (audit.mayStillPass() && System.nanoTime() - end < 0);
+    report(accounts.stream().mapToInt(account -> account.refunds().size()).sum() + " refunded");
     return audit;
   }
 
