@@ -7,14 +7,18 @@ import io.supervised.Durability;
 import io.supervised.FormerNames;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
+import io.supervised.OverloadedException;
 import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
 import io.supervised.Reminder;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.Undeliverable;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.ledger.PendingDelivery;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
@@ -27,12 +31,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The behaviour that all beans of the model test share: a list of numbers, and ways to fail while adding one. */
-@DeliveryPolicy(maxAttempts = Integer.MAX_VALUE, backoff = "200ms", maxBackoff = "500ms")
+@DeliveryPolicy(maxAttempts = 2, backoff = "20ms", maxBackoff = "500ms")
 public abstract class Account implements Payee {
-  /** While set, every delivery fails after it has changed the state. */
-  static final AtomicBoolean REJECT_DELIVERIES = new AtomicBoolean();
+  /** While set, every delivery fails with backpressure after it has changed the state, and so remains pending. */
+  static final AtomicBoolean DELAY_DELIVERIES = new AtomicBoolean();
 
-  public record Add(int item) {}
+  static final AtomicBoolean REJECT_PARKABLE = new AtomicBoolean();
+
+  public record Add(Entries.Inherited entries) {
+    Add(int item) {
+      this(Entries.Inherited.of(List.of(item)));
+    }
+  }
+
+  /** Is always rejected. The sender then adds the item to its own list. */
+  public record Refundable(int item) {}
+
+  /** No {@code @Undeliverable} method accepts it. */
+  public record Parkable(int item) {}
 
   @Inject
   Supervisor supervisor;
@@ -47,8 +63,8 @@ public abstract class Account implements Payee {
     return List.copyOf(items());
   }
 
-  public CompletionStage<List<Integer>> addLater(int item) {
-    return later(() -> add(item));
+  public CompletionStage<Entries.Inherited> addLater(Entries added) {
+    return later(() -> Entries.Inherited.of(add(added.items.get(0))));
   }
 
   public int size(@IdempotencyKey String key) {
@@ -63,16 +79,59 @@ public abstract class Account implements Payee {
     return self.cancelReminder(name);
   }
 
-  public void send(String receiver, List<Integer> sent) {
-    sent.forEach(item -> self.sendReliably(supervisor.child(Payee.class, receiver), new Add(item)));
+  public void remindInVain(int item) {
+    self.remind("rejected", Duration.ZERO, new Refundable(item));
+  }
+
+  public void send(String receiver, List<?> messages) {
+    messages.forEach(message -> self.sendReliably(supervisor.child(Payee.class, receiver), message));
+  }
+
+  public void close(String receiver, List<?> messages) {
+    send(receiver, messages);
+    supervisor.terminateChild(self.name());
   }
 
   @Override
   public void on(Add message) {
-    add(message.item());
-    if (REJECT_DELIVERIES.get()) {
+    receive(message.entries().items.get(0), false);
+  }
+
+  @Override
+  public void on(Refundable message) {
+    receive(message.item(), true);
+  }
+
+  @Override
+  public void on(Parkable message) {
+    receive(message.item(), REJECT_PARKABLE.get());
+  }
+
+  private void receive(int item, boolean reject) {
+    add(item);
+    if (DELAY_DELIVERIES.get()) {
+      throw new OverloadedException("busy");
+    } else if (reject) {
       throw new IllegalStateException("rejected");
     }
+  }
+
+  @Undeliverable
+  public void refund(Refundable message, Throwable cause) {
+    add(message.item());
+  }
+
+  /** Queues an operator's bulk retry or discard, which runs after this call. */
+  @ReadOnly
+  public void resolveParked(boolean retry) {
+    DeliveryOperations operations = new DeliveryOperations((LiveChild) self);
+    var unused = OperatorTask.submit(
+        operations.child(), retry ? operations::retryParked : operations::discardParked);
+  }
+
+  @ReadOnly
+  public boolean hasParked() {
+    return new DeliveryOperations((LiveChild) self).list().stream().anyMatch(PendingDelivery::parked);
   }
 
   @ReadOnly
@@ -85,7 +144,23 @@ public abstract class Account implements Payee {
     add(item);
     self.reminders().forEach(reminder -> cancel(reminder.name()));
     remind("rolled back", Duration.ZERO, -1);
-    send(self.name(), List.of(-2));
+    send(self.name(), List.of(new Add(-2)));
+  }
+
+  public List<Integer> closeAndCrash(int item) {
+    close(self.name(), List.of());
+    return crash(item);
+  }
+
+  @Atomic
+  public List<Integer> closeAndFailAtomically(int item) {
+    return closeAndCrash(item);
+  }
+
+  @Transactional(rollbackOn = IOException.class)
+  public List<Integer> closeAndRollBack(int item) throws IOException {
+    close(self.name(), List.of());
+    return rollBack(item);
   }
 
   public List<Integer> crash(int item) {
@@ -104,8 +179,8 @@ public abstract class Account implements Payee {
   }
 
   @Transactional
-  public List<Integer> commit(int item) {
-    return add(item);
+  public Entries commit(Entries.Inherited added) {
+    return Entries.copyOf(add(added.items.get(0)));
   }
 
   @Transactional(rollbackOn = IOException.class)
@@ -127,11 +202,11 @@ public abstract class Account implements Payee {
   /** The field has the same name in all these beans, so that each could read the state of another. */
   public abstract static class WithField extends Account {
     @Keep
-    private List<Integer> items = new ArrayList<>();
+    private Entries.Inherited items = new Entries.Inherited();
 
     @Override
     List<Integer> items() {
-      return items;
+      return items.items;
     }
   }
 
@@ -157,14 +232,14 @@ public abstract class Account implements Payee {
 
     @Keep
     @FormerNames("items")
-    private List<Integer> entries = new ArrayList<>();
+    private Entries.Inherited entries = new Entries.Inherited();
 
     @Keep
     private Statistics usage = new Statistics(0, 0);
 
     @Override
     List<Integer> items() {
-      return entries;
+      return entries.items;
     }
 
     /** Returns the previous stamp. */
@@ -184,7 +259,7 @@ public abstract class Account implements Payee {
       passivateAfter = "PT1S",
       durability = Durability.EVERY,
       saveEvery = "PT0.3S")
-  public static class Journal extends Account implements Stateful<List<Integer>> {
+  public static class Journal extends Account implements Stateful<Entries> {
     private final List<Integer> items = new ArrayList<>();
 
     @Override
@@ -193,13 +268,13 @@ public abstract class Account implements Payee {
     }
 
     @Override
-    public List<Integer> snapshot() {
-      return List.copyOf(items);
+    public Entries snapshot() {
+      return Entries.copyOf(items);
     }
 
     @Override
-    public void restore(List<Integer> state) {
-      items.addAll(state);
+    public void restore(Entries state) {
+      items.addAll(state.items);
     }
   }
 }

@@ -91,6 +91,15 @@ final class ModelCluster implements AutoCloseable {
     }
   }
 
+  boolean knows(String child) {
+    return nodes.stream().anyMatch(node -> node.get(Supervisor.class).exists(child));
+  }
+
+  /** The number that the present nodes report. */
+  long droppedMessages() {
+    return nodes.get(0).supervisor().problems().affectedByKind().getOrDefault("messages-dropped", 0L);
+  }
+
   void awaitPassivation() {
     await()
         .atMost(SOON)

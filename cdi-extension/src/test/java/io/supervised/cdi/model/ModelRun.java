@@ -21,11 +21,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.core.ConditionFactory;
 
-/** Applies steps to a cluster and to a plain map, and asserts that they agree. */
+/**
+ * Applies steps to a cluster and to a plain map, and asserts that they agree. Each committed message has one place in the map: it is
+ * applied once, refunded once, discarded by an operator, or counted as dropped.
+ */
 final class ModelRun {
   private final ModelCluster cluster;
   private final Map<String, Expected> model = new TreeMap<>();
@@ -47,15 +52,23 @@ final class ModelRun {
   }
 
   void apply(Step step) {
+    long dropped = cluster.droppedMessages();
+    perform(step);
+    if (step.operation() != Step.Operation.PARK_AND_TERMINATE) {
+      assertThat(cluster.droppedMessages()).as("dropped messages").isLessThanOrEqualTo(dropped);
+    }
+  }
+
+  private void perform(Step step) {
     String name = step.child();
     int value = step.value();
     Supervisor node = cluster.node(value / ModelCluster.BEANS);
     switch (step.operation()) {
       case CALL -> added(step, account(node, step).add(value));
       case ASYNC_CALL ->
-        added(step, account(node, step).addLater(value).toCompletableFuture().join());
+        added(step, addLater(account(node, step), value));
       case BURST -> burst(node, step);
-      case COMMIT -> added(step, account(node, step).commit(value));
+      case COMMIT -> added(step, account(node, step).commit(Entries.Inherited.of(List.of(value))).items);
       case READ ->
         assertThat(account(node, step).describe()).isEqualTo(model.get(name).description());
       case THROW -> rejected(() -> account(node, step).crash(value));
@@ -82,9 +95,38 @@ final class ModelRun {
             .isEqualTo(model.get(name).reminders().remove("r" + value % 2));
       case SEND -> {
         Account sender = account(node, step);
-        send(sender, List.copyOf(model.keySet()).get(value % model.size()), value);
+        String receiver = List.copyOf(model.keySet()).get(value % model.size());
+        sender.send(receiver, accepted(receiver, value));
         awaitDeliveries();
       }
+      case SEND_REJECTED ->
+        withReceiver(node, step, (sender, to) -> sender.send(to, oneRejected(name, to, value)));
+      case REMIND_REJECTED -> {
+        account(node, step).remindInVain(value);
+        model.get(name).items().add(value);
+        awaitDeliveries();
+      }
+      case CLOSE ->
+        withReceiver(node, step, (sender, to) -> {
+          sender.close(to, value % 4 == 0 ? List.of() : accepted(to, value));
+          model.remove(name);
+          awaitAbsence(name);
+        });
+      case CLOSE_REJECTED -> // the refund cancels the termination
+        withReceiver(node, step, (sender, to) -> sender.close(to, oneRejected(name, to, value)));
+      case CLOSE_AND_THROW -> closeAndThrow(account(node, step), value);
+      case PARK_AND_RETRY ->
+        withParked(node, step, receiver -> {
+          Account.REJECT_PARKABLE.set(false);
+          account(node, step).resolveParked(true);
+          receiver.items().addAll(List.of(value, value + 1));
+        });
+      case PARK_AND_DISCARD ->
+        withParked(node, step, receiver -> {
+          account(node, step).resolveParked(false);
+          receiver.items().add(value + 1);
+        });
+      case PARK_AND_TERMINATE -> withParked(node, step, receiver -> terminateSender(node, step));
       case OTHER_BEAN ->
         refusedIfPresent(
             name,
@@ -125,9 +167,15 @@ final class ModelRun {
       child.items().add(item);
       child.results().put("add " + item, List.copyOf(child.items()));
     }
-    assertThat(account.addLater(item).toCompletableFuture().join())
+    assertThat(addLater(account, item))
         .isEqualTo(child.results().get("add " + item));
     assertThatThrownBy(() -> account.add(item)).isInstanceOf(IdempotencyConflictException.class);
+    assertThatThrownBy(() -> addLater(account, item + 2))
+        .hasCauseInstanceOf(IdempotencyConflictException.class);
+  }
+
+  private static List<Integer> addLater(Account account, int item) {
+    return account.addLater(Entries.Inherited.of(List.of(item))).toCompletableFuture().join().items;
   }
 
   /** Enough to fill a page. */
@@ -146,41 +194,116 @@ final class ModelRun {
     model.get(step.child()).items().add(step.value());
   }
 
-  private void send(Account sender, String receiver, int value) {
+  /** Returns three messages, and expects them at the receiver. */
+  private List<Object> accepted(String receiver, int value) {
     List<Integer> items = List.of(value, value + 1, value + 2);
-    sender.send(receiver, items);
     model.get(receiver).items().addAll(items);
+    return items.stream().<Object>map(Account.Add::new).toList();
   }
 
-  /** Every second child has a due reminder, and messages for the next child, while the cluster changes. */
+  /** The same with a rejected message among them, whose item the sender gets back. */
+  private List<Object> oneRejected(String sender, String receiver, int value) {
+    List<Object> messages = new ArrayList<>(accepted(receiver, value));
+    messages.add(1, new Account.Refundable(-value));
+    model.get(sender).items().add(-value);
+    return messages;
+  }
+
+  /** Runs an action of the step's child towards another child, if there is one, and awaits its effects. */
+  private void withReceiver(Supervisor node, Step step, BiConsumer<Account, String> action) {
+    List<String> others =
+        model.keySet().stream().filter(name -> !name.equals(step.child())).toList();
+    if (!others.isEmpty()) {
+      action.accept(account(node, step), others.get(step.value() % others.size()));
+      awaitDeliveries();
+    }
+  }
+
+  /** The step's child has a parked message, and another one behind it, when the action runs. */
+  private void withParked(Supervisor node, Step step, Consumer<Expected> action) {
+    withReceiver(node, step, (sender, to) -> {
+      Account.REJECT_PARKABLE.set(true);
+      sender.send(
+          to, List.of(new Account.Parkable(step.value()), new Account.Add(step.value() + 1)));
+      soon().until(sender::hasParked);
+      action.accept(model.get(to));
+    });
+  }
+
+  private void terminateSender(Supervisor node, Step step) {
+    if (step.value() % 3 == 0) {
+      passivate(node);
+    }
+    long dropped = cluster.droppedMessages();
+    assertThat(node.terminateChild(step.child())).isTrue();
+    model.remove(step.child());
+    soon().untilAsserted(() -> assertThat(cluster.droppedMessages()).isEqualTo(dropped + 2));
+  }
+
+  private static void closeAndThrow(Account account, int value) {
+    rejected(() -> {
+      var unused = switch (value % 3) {
+        case 0 -> account.closeAndCrash(value);
+        case 1 -> account.closeAndFailAtomically(value);
+        default -> account.closeAndRollBack(value);
+      };
+    });
+    assertThat(account.hasSentAll()).isTrue();
+  }
+
+  /**
+   * Every second child has messages for the next child while the cluster changes. It also has a due reminder, or has terminated itself,
+   * or will get a message back.
+   */
   private void withPendingDeliveries(Runnable change, int value) {
     List<String> names = List.copyOf(model.keySet());
-    Account.REJECT_DELIVERIES.set(true);
+    List<String> closed = new ArrayList<>();
+    Account.DELAY_DELIVERIES.set(true);
     try {
       for (int at = 0; at + 1 < names.size(); at += 2) {
         Step step = new Step(Step.Operation.REMIND_NOW, names.get(at), value);
-        remindNow(cluster.node(0), step);
-        send(account(cluster.node(0), step), names.get(at + 1), value);
+        Account sender = account(cluster.node(0), step);
+        String to = names.get(at + 1);
+        switch ((value + at / 2) % 4) {
+          case 0 -> {
+            sender.close(to, accepted(to, value));
+            model.remove(step.child());
+            closed.add(step.child());
+          }
+          case 1 -> sender.close(to, oneRejected(step.child(), to, value));
+          case 2 -> sender.send(to, oneRejected(step.child(), to, value));
+          default -> {
+            remindNow(cluster.node(0), step);
+            sender.send(to, accepted(to, value));
+          }
+        }
       }
       change.run();
     } finally {
-      Account.REJECT_DELIVERIES.set(false);
+      Account.DELAY_DELIVERIES.set(false);
     }
+    closed.forEach(this::awaitAbsence);
     awaitDeliveries();
   }
 
   private void awaitDeliveries() {
     model.forEach((name, child) -> {
       Account account = cluster.node(0).child(cluster.type(child.bean()), name).proxy();
-      await()
-          .atMost(SOON)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(10))
+      soon()
+          .ignoreException(NoSuchChildException.class) // until a refund cancels its termination
           .untilAsserted(() -> {
             assertThat(account.hasSentAll()).isTrue();
             assertThat(account.describe()).isEqualTo(child.description());
           });
     });
+  }
+
+  private void awaitAbsence(String name) {
+    soon().until(() -> !cluster.knows(name));
+  }
+
+  private static ConditionFactory soon() {
+    return await().atMost(SOON).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10));
   }
 
   /** The stamps must survive whatever the release without them does in between. */

@@ -6,4 +6,10 @@ import io.supervised.Receive;
 public interface Payee {
   @Receive
   void on(Account.Add message);
+
+  @Receive
+  void on(Account.Refundable message);
+
+  @Receive
+  void on(Account.Parkable message);
 }
