@@ -15,6 +15,7 @@ import jakarta.enterprise.inject.Vetoed;
 import jakarta.inject.Inject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,11 @@ class BackupLedgerTest {
     Slip refund(@IdempotencyKey String key) {
       self.sendReliably(supervisor.child(Payee.class, "bank"), new Refund(5));
       return new Slip(5, "thanks");
+    }
+
+    /** Shares a field with the stored result, but is not its type. */
+    Refund last() {
+      return new Refund(5);
     }
   }
 
@@ -138,10 +144,7 @@ class BackupLedgerTest {
             backup.toString()))
         .isZero();
 
-    assertThat(BackupCheck.of(Alarm.class, Till.class, Bank.class)
-            .assertLoads(backup)
-            .states())
-        .isZero();
+    assertThat(BackupCheck.of(Alarm.class, Till.class, Bank.class).assertLoads(backup)).isEqualTo(new BackupCheck.Result(0, Set.of(), Set.of()));
     assertThatThrownBy(() -> BackupCheck.of(WithoutHandler.class).assertLoads(backup))
         .hasMessageContaining("SUPV00193");
     assertThatThrownBy(() -> BackupCheck.of().assertLoads(backup)).hasMessageContaining("'alarm'");

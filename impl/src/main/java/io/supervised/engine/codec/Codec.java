@@ -151,6 +151,11 @@ public final class Codec {
     return thrownReader.read(new TaggedReader(bytes, offset, length), node, here);
   }
 
+  /** As {@link #decodeThrown}, but a {@code ChildFailedException} also stands for a throwable that would lose a field. */
+  public Throwable decodeStoredThrown(byte[] bytes, String node) {
+    return thrownReader.ofStored().read(new TaggedReader(bytes, 0, bytes.length), node, List.of(new Throwable().getStackTrace()));
+  }
+
   /**
    * What the other side gets of some values if caller and child are on the same node: the values themselves if all are immutable, else
    * copies as from another node.

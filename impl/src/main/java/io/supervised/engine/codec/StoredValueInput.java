@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads stored values, whose classes may have been removed or may have gained methods since. */
-final class StoredValueInput extends ValueInput {
+class StoredValueInput extends ValueInput {
   private static final Set<String> WRITERS = Set.of("writeObject", "writeReplace", "writeExternal");
 
   private final AllowList allowed;
@@ -67,7 +67,7 @@ final class StoredValueInput extends ValueInput {
         }
       }
       ObjectStreamClass local = ObjectStreamClass.lookup(type);
-      if (local != null && !JdkTypes.include(type) && !StateSerialization.hasCustomForm(type)) {
+      if (local != null && !JdkTypes.include(type) && reportsChangesOf(type)) {
         compare(type, names(stored), names(local));
       }
       return local != null
@@ -98,6 +98,11 @@ final class StoredValueInput extends ValueInput {
           Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList());
     }
     return new RecordShape(type, names.toArray(String[]::new));
+  }
+
+  /** A class with a custom serial form may convert its former fields itself. */
+  boolean reportsChangesOf(Class<?> type) {
+    return !StateSerialization.hasCustomForm(type);
   }
 
   private static List<String> names(ObjectStreamClass description) {

@@ -19,10 +19,21 @@ final class ThrownReader {
 
   private final Forms forms;
   private final @Nullable ExceptionAdapter adapter;
+  private final boolean stored;
 
   ThrownReader(Forms forms, @Nullable ExceptionAdapter adapter) {
+    this(forms, adapter, false);
+  }
+
+  private ThrownReader(Forms forms, @Nullable ExceptionAdapter adapter, boolean stored) {
+    this.stored = stored;
     this.forms = forms;
     this.adapter = adapter;
+  }
+
+  /** The reader for throwables that an earlier release may have stored. */
+  ThrownReader ofStored() {
+    return new ThrownReader(forms, adapter, true);
   }
 
   /**
@@ -93,7 +104,7 @@ final class ThrownReader {
   private @Nullable Throwable restored(byte[] serialized, @Nullable String message, Links links) {
     StreamFilter filter = new StreamFilter(forms.allowed(), serialized.length);
     ByteArrayInputStream bytes = new ByteArrayInputStream(serialized);
-    try (ThrownInput in = new ThrownInput(bytes, forms, filter, links.cause())) {
+    try (ValueInput in = stored ? new StoredThrownInput(bytes, forms, filter, links.cause()) : new ThrownInput(bytes, forms, filter, links.cause())) {
       Object read = in.readObject();
       if (read instanceof Map<?, ?> description && adapter != null) {
         read = adapter.rebuild(description, message, links.cause(), forms.loader());

@@ -103,7 +103,7 @@ public record StoredOutcomes(StoredValues values, Codec codec, boolean version2)
   private Throwable thrown(Receipt receipt, String node) {
     byte[] frame =
         isVersion2(receipt) ? ExceptionCompression.expand(content(receipt)) : content(receipt);
-    return codec.decodeThrown(frame, 0, frame.length, node);
+    return codec.decodeStoredThrown(frame, node);
   }
 
   private static boolean isVersion2(Receipt receipt) {

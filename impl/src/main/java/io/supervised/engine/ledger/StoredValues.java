@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -147,21 +148,32 @@ public final class StoredValues {
     return read(stored, resultType(method), "result");
   }
 
-  /** Throws unless a result fits the return type of any method. A receipt does not name its method. */
+  /** Reads a result as the return type that it fits best, because a receipt does not name its method. */
   void checkResult(byte[] stored) {
-    for (DeclaredType type : methods.stream().map(this::resultType).distinct().toList()) {
-      try {
-        var unused = read(stored, type, "result");
-        return;
-      } catch (SerializationException otherType) {
-        // another method may have returned it
-      }
+    Optional<DeclaredType> fitting = methods.stream()
+        .map(this::resultType)
+        .distinct()
+        .flatMap(type -> differenceCount(stored, type).map(count -> Map.entry(type, count)).stream())
+        .min(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+    Object value = read(stored, fitting.orElse(DeclaredType.ANY), "result");
+    if (fitting.isEmpty()) {
+      String type = value.getClass().getName();
+      throw new SerializationException(StoredValueLog.LOG.noMethod(type), type, "result");
     }
-    Object value = read(stored, DeclaredType.ANY, "result"); // names the cause, if it is the value
-    throw new SerializationException(
-        StoredValueLog.LOG.noMethod(value.getClass().getName()),
-        value.getClass().getName(),
-        "result");
+  }
+
+  /** Empty if a value cannot be bound to a type. */
+  private Optional<Integer> differenceCount(byte[] stored, DeclaredType type) {
+    try {
+      TreeBinder binder = new TreeBinder(schema, serialization, false);
+      var unused = binder.bind(StateDocument.read(stored).root(), ROOT, List.of(type));
+      return Optional.of(binder.guessedClasses().size()
+          + binder.unknownFields().size()
+          + binder.missingFields().size());
+    } catch (IOException | MismatchException otherType) {
+      return Optional.empty();
+    }
   }
 
   private DeclaredType resultType(Method method) {

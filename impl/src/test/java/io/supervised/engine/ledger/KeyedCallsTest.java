@@ -4,10 +4,12 @@ import static io.supervised.engine.ledger.Requests.CODEC;
 import static io.supervised.engine.ledger.Requests.SUBMIT;
 import static io.supervised.engine.ledger.Requests.VALUES;
 import static io.supervised.engine.ledger.Requests.method;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.ChildFailedException;
 import io.supervised.engine.ledger.Requests.Declined;
 import io.supervised.engine.ledger.Requests.Deposit;
 import io.supervised.engine.ledger.Requests.Iban;
@@ -15,6 +17,7 @@ import io.supervised.engine.ledger.Requests.Withdrawal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +121,28 @@ class KeyedCallsTest {
         .isEqualTo(new String(sample("fingerprints-1.txt"), UTF_8).lines().toList());
     assertThat(Requests.different())
         .allMatch(request -> repeats(receipt(VERSION_1, SUBMIT, request), SUBMIT, request));
+  }
+
+  @Test
+  void version_2_has_the_stored_fingerprints_and_reads_a_stored_exception() throws IOException {
+    assertThat(fingerprints(VERSION_2))
+        .isEqualTo(new String(sample("fingerprints-2.txt"), UTF_8).lines().toList());
+    Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(sample("declined-2.outcome")));
+    assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
+        .cause()
+        .hasFieldOrPropertyWithValue("missing", 42L);
+  }
+
+  @Test
+  void an_exception_is_not_replayed_with_a_default_in_place_of_a_renamed_field() {
+    byte[] renamed = new String(VERSION_1.write(null, new Declined(42)).array(), ISO_8859_1)
+        .replace("missing", "lacking")
+        .getBytes(ISO_8859_1);
+    Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(renamed));
+    assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
+        .cause()
+        .isInstanceOf(ChildFailedException.class)
+        .hasMessageContaining("no funds");
   }
 
   @Test

@@ -151,6 +151,7 @@ class Requests {
         Card.RED,
         Alert.RED,
         new Contract(1),
+        new Contract(2),
         new Iban("a"),
         new Ticket(1),
         new Ticket(2),
