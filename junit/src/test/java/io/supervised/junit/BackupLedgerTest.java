@@ -144,7 +144,8 @@ class BackupLedgerTest {
             backup.toString()))
         .isZero();
 
-    assertThat(BackupCheck.of(Alarm.class, Till.class, Bank.class).assertLoads(backup)).isEqualTo(new BackupCheck.Result(0, Set.of(), Set.of()));
+    assertThat(BackupCheck.of(Alarm.class, Till.class, Bank.class).assertLoads(backup))
+        .isEqualTo(new BackupCheck.Result(0, Set.of(), Set.of()));
     assertThatThrownBy(() -> BackupCheck.of(WithoutHandler.class).assertLoads(backup))
         .hasMessageContaining("SUPV00193");
     assertThatThrownBy(() -> BackupCheck.of().assertLoads(backup)).hasMessageContaining("'alarm'");

@@ -84,7 +84,8 @@ public abstract class Account implements Payee {
   }
 
   public void send(String receiver, List<?> messages) {
-    messages.forEach(message -> self.sendReliably(supervisor.child(Payee.class, receiver), message));
+    messages.forEach(
+        message -> self.sendReliably(supervisor.child(Payee.class, receiver), message));
   }
 
   public void close(String receiver, List<?> messages) {
@@ -131,7 +132,8 @@ public abstract class Account implements Payee {
 
   @ReadOnly
   public boolean hasParked() {
-    return new DeliveryOperations((LiveChild) self).list().stream().anyMatch(PendingDelivery::parked);
+    return new DeliveryOperations((LiveChild) self)
+        .list().stream().anyMatch(PendingDelivery::parked);
   }
 
   @ReadOnly

@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.supervised.Supervisor;
 import io.supervised.cdi.Application;
+import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.TestPorts;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,7 @@ final class ModelCluster implements AutoCloseable {
   private final List<Application> nodes = new ArrayList<>();
   private int started;
   private boolean nextRelease;
+  private Duration ahead = Duration.ZERO;
 
   ModelCluster(Path store) {
     this.store = store;
@@ -57,7 +61,15 @@ final class ModelCluster implements AutoCloseable {
         store.toString());
     nodes.add(Application.start(
         PORT, settings, List.of(new TransactionExtension()), type(0), type(1), type(2)));
+    advanceDeliveryClock(Duration.ZERO);
     awaitMembers();
+  }
+
+  void advanceDeliveryClock(Duration by) {
+    ahead = ahead.plus(by);
+    nodes.forEach(node -> DeliveryControl.probe(node.supervisor())
+        .orElseThrow()
+        .useClock(Clock.offset(Clock.systemUTC(), ahead)));
   }
 
   void ensureSurvivor() {
@@ -97,7 +109,12 @@ final class ModelCluster implements AutoCloseable {
 
   /** The number that the present nodes report. */
   long droppedMessages() {
-    return nodes.get(0).supervisor().problems().affectedByKind().getOrDefault("messages-dropped", 0L);
+    return nodes
+        .get(0)
+        .supervisor()
+        .problems()
+        .affectedByKind()
+        .getOrDefault("messages-dropped", 0L);
   }
 
   void awaitPassivation() {

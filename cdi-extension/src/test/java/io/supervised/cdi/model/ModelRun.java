@@ -65,10 +65,10 @@ final class ModelRun {
     Supervisor node = cluster.node(value / ModelCluster.BEANS);
     switch (step.operation()) {
       case CALL -> added(step, account(node, step).add(value));
-      case ASYNC_CALL ->
-        added(step, addLater(account(node, step), value));
+      case ASYNC_CALL -> added(step, addLater(account(node, step), value));
       case BURST -> burst(node, step);
-      case COMMIT -> added(step, account(node, step).commit(Entries.Inherited.of(List.of(value))).items);
+      case COMMIT ->
+        added(step, account(node, step).commit(Entries.Inherited.of(List.of(value))).items);
       case READ ->
         assertThat(account(node, step).describe()).isEqualTo(model.get(name).description());
       case THROW -> rejected(() -> account(node, step).crash(value));
@@ -167,15 +167,18 @@ final class ModelRun {
       child.items().add(item);
       child.results().put("add " + item, List.copyOf(child.items()));
     }
-    assertThat(addLater(account, item))
-        .isEqualTo(child.results().get("add " + item));
+    assertThat(addLater(account, item)).isEqualTo(child.results().get("add " + item));
     assertThatThrownBy(() -> account.add(item)).isInstanceOf(IdempotencyConflictException.class);
     assertThatThrownBy(() -> addLater(account, item + 2))
         .hasCauseInstanceOf(IdempotencyConflictException.class);
   }
 
   private static List<Integer> addLater(Account account, int item) {
-    return account.addLater(Entries.Inherited.of(List.of(item))).toCompletableFuture().join().items;
+    return account
+        .addLater(Entries.Inherited.of(List.of(item)))
+        .toCompletableFuture()
+        .join()
+        .items;
   }
 
   /** Enough to fill a page. */
@@ -289,9 +292,14 @@ final class ModelRun {
   private void awaitDeliveries() {
     model.forEach((name, child) -> {
       Account account = cluster.node(0).child(cluster.type(child.bean()), name).proxy();
+      AtomicInteger polls = new AtomicInteger();
       soon()
           .ignoreException(NoSuchChildException.class) // until a refund cancels its termination
           .untilAsserted(() -> {
+            if (polls.incrementAndGet() % 20 == 0) {
+              // A refund waits for one call deadline if an earlier activation has sent the message.
+              cluster.advanceDeliveryClock(Duration.ofMinutes(1));
+            }
             assertThat(account.hasSentAll()).isTrue();
             assertThat(account.describe()).isEqualTo(child.description());
           });

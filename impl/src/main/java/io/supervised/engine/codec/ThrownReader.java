@@ -104,7 +104,9 @@ final class ThrownReader {
   private @Nullable Throwable restored(byte[] serialized, @Nullable String message, Links links) {
     StreamFilter filter = new StreamFilter(forms.allowed(), serialized.length);
     ByteArrayInputStream bytes = new ByteArrayInputStream(serialized);
-    try (ValueInput in = stored ? new StoredThrownInput(bytes, forms, filter, links.cause()) : new ThrownInput(bytes, forms, filter, links.cause())) {
+    try (ValueInput in = stored
+        ? new StoredThrownInput(bytes, forms, filter, links.cause())
+        : new ThrownInput(bytes, forms, filter, links.cause())) {
       Object read = in.readObject();
       if (read instanceof Map<?, ?> description && adapter != null) {
         read = adapter.rebuild(description, message, links.cause(), forms.loader());

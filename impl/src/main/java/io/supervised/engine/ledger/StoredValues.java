@@ -153,7 +153,8 @@ public final class StoredValues {
     Optional<DeclaredType> fitting = methods.stream()
         .map(this::resultType)
         .distinct()
-        .flatMap(type -> differenceCount(stored, type).map(count -> Map.entry(type, count)).stream())
+        .flatMap(
+            type -> differenceCount(stored, type).map(count -> Map.entry(type, count)).stream())
         .min(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
     Object value = read(stored, fitting.orElse(DeclaredType.ANY), "result");

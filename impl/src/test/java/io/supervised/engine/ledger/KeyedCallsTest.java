@@ -127,7 +127,8 @@ class KeyedCallsTest {
   void version_2_has_the_stored_fingerprints_and_reads_a_stored_exception() throws IOException {
     assertThat(fingerprints(VERSION_2))
         .isEqualTo(new String(sample("fingerprints-2.txt"), UTF_8).lines().toList());
-    Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(sample("declined-2.outcome")));
+    Receipt receipt =
+        new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(sample("declined-2.outcome")));
     assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
         .cause()
         .hasFieldOrPropertyWithValue("missing", 42L);

@@ -47,7 +47,9 @@ public class Account {
   public int debit(Transfer transfer, boolean reliably) {
     Child<Account> receiver = of(supervisor, transfer.to());
     if (reliably) {
-      self.sendReliably(transfer.viaTransit() ? TransitAccount.of(supervisor, transfer.id()) : receiver, transfer);
+      self.sendReliably(
+          transfer.viaTransit() ? TransitAccount.of(supervisor, transfer.id()) : receiver,
+          transfer);
     } else {
       receiver.send(transfer);
     }

@@ -5,7 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An account's balance, and the ids of its transfers in the order in which it applied them. */
-public record Statement(long cents, List<Integer> debits, List<Integer> credits, List<Integer> refunds) {
+public record Statement(
+    long cents, List<Integer> debits, List<Integer> credits, List<Integer> refunds) {
 
   String format() {
     return cents + ";" + format(debits) + ";" + format(credits) + ";" + format(refunds);
@@ -17,7 +18,8 @@ public record Statement(long cents, List<Integer> debits, List<Integer> credits,
 
   static Statement parse(String text) {
     String[] parts = text.split(";", -1);
-    return new Statement(Long.parseLong(parts[0]), parseIds(parts[1]), parseIds(parts[2]), parseIds(parts[3]));
+    return new Statement(
+        Long.parseLong(parts[0]), parseIds(parts[1]), parseIds(parts[2]), parseIds(parts[3]));
   }
 
   static List<Integer> parseIds(String text) {

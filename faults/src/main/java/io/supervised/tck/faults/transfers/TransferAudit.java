@@ -20,10 +20,15 @@ record TransferAudit(long totalCents, int lost, int duplicated, int reordered, i
     for (int id = 0; id < transfers; id++) {
       Transfer transfer = Transfer.of(id, accounts.size());
       applied += accounts.get(transfer.from()).debits().contains(id) ? 1 : 0;
-      applied += accounts.get(transfer.to()).credits().contains(id) || accounts.get(transfer.from()).refunds().contains(id) ? 1 : 0;
+      applied += accounts.get(transfer.to()).credits().contains(id)
+              || accounts.get(transfer.from()).refunds().contains(id)
+          ? 1
+          : 0;
     }
     int recorded = accounts.stream()
-        .mapToInt(account -> account.debits().size() + account.credits().size() + account.refunds().size())
+        .mapToInt(account -> account.debits().size()
+            + account.credits().size()
+            + account.refunds().size())
         .sum();
     return new TransferAudit(
         accounts.stream().mapToLong(Statement::cents).sum(),
@@ -31,7 +36,8 @@ record TransferAudit(long totalCents, int lost, int duplicated, int reordered, i
         recorded - applied,
         accounts.stream()
             .mapToInt(receiver -> countReordered(receiver, accounts))
-            .sum(), unclosed);
+            .sum(),
+        unclosed);
   }
 
   private static int countReordered(Statement receiver, List<Statement> accounts) {
@@ -40,7 +46,8 @@ record TransferAudit(long totalCents, int lost, int duplicated, int reordered, i
     for (int id : receiver.credits()) {
       Transfer transfer = Transfer.of(id, accounts.size());
       int position = accounts.get(transfer.from()).debits().indexOf(id);
-      if (!transfer.viaTransit() && position < latestBySender.merge(transfer.from(), position, Math::max)) {
+      if (!transfer.viaTransit()
+          && position < latestBySender.merge(transfer.from(), position, Math::max)) {
         reordered++;
       }
     }

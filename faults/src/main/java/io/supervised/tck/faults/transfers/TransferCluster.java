@@ -44,7 +44,12 @@ final class TransferCluster implements AutoCloseable {
     this.queue = queue;
     this.network = options.partitions() > 0 ? namespaces(options.nodes()) : new Loopback();
     this.processes = new AppCluster(
-        folder, HEAP_MEGABYTES, settings(options), Account.class, TransitAccount.class, TransferCommands.class);
+        folder,
+        HEAP_MEGABYTES,
+        settings(options),
+        Account.class,
+        TransitAccount.class,
+        TransferCommands.class);
   }
 
   private static Network namespaces(int nodes) {

@@ -65,7 +65,8 @@ class TransferCommands implements AppCommands {
   }
 
   private CompletionStage<Integer> debit(int id) {
-    Transfer transfer = reliable ? Transfer.of(id, accounts) : Transfer.of(id, accounts).plain();
+    Transfer transfer =
+        reliable ? Transfer.of(id, accounts) : Transfer.of(id, accounts).plain();
     Child<Account> sender = Account.of(supervisor, transfer.from());
     return (reliable ? sender.withIdempotencyKey("transfer-" + id) : sender)
         .callAsync(account -> account.debit(transfer, reliable));

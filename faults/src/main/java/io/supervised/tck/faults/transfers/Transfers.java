@@ -87,7 +87,8 @@ public final class Transfers {
     do {
       TimeUnit.SECONDS.sleep(1);
       accounts = cluster.statements();
-      audit = TransferAudit.of(options.transfers(), accounts, cluster.unclosed(options.transfers()));
+      audit =
+          TransferAudit.of(options.transfers(), accounts, cluster.unclosed(options.transfers()));
     } while (audit.mayStillPass() && System.nanoTime() - end < 0);
     report(accounts.stream().mapToInt(account -> account.refunds().size()).sum() + " refunded");
     return audit;

@@ -43,25 +43,31 @@ class TransfersTest {
     assertThat(TransferAudit.of(TRANSFERS, accounts, 1).passed()).isFalse();
 
     Collections.swap(accounts.get(0).credits(), 0, 1);
-    assertThat(TransferAudit.of(TRANSFERS, accounts, 0)).isEqualTo(new TransferAudit(0, 0, 0, 1, 0));
+    assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
+        .isEqualTo(new TransferAudit(0, 0, 0, 1, 0));
 
     accounts.get(0).debits().add(accounts.get(0).debits().get(0));
-    assertThat(TransferAudit.of(TRANSFERS, accounts, 0)).isEqualTo(new TransferAudit(0, 0, 1, 1, 0));
+    assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
+        .isEqualTo(new TransferAudit(0, 0, 1, 1, 0));
 
     Integer missing = accounts.get(1).credits().remove(0);
-    assertThat(TransferAudit.of(TRANSFERS, accounts, 0)).isEqualTo(new TransferAudit(0, 1, 1, 1, 0));
+    assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
+        .isEqualTo(new TransferAudit(0, 1, 1, 1, 0));
 
     accounts.get(0).refunds().add(missing);
-    assertThat(TransferAudit.of(TRANSFERS, accounts, 0)).isEqualTo(new TransferAudit(0, 0, 1, 1, 0));
+    assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
+        .isEqualTo(new TransferAudit(0, 0, 1, 1, 0));
 
     accounts.get(1).credits().add(0, missing);
-    assertThat(TransferAudit.of(TRANSFERS, accounts, 0)).isEqualTo(new TransferAudit(0, 0, 2, 1, 0));
+    assertThat(TransferAudit.of(TRANSFERS, accounts, 0))
+        .isEqualTo(new TransferAudit(0, 0, 2, 1, 0));
   }
 
   private static Statement statement(int account) {
     Map<Boolean, List<Integer>> sent = IntStream.range(0, TRANSFERS)
         .boxed()
         .collect(Collectors.partitioningBy(id -> Transfer.of(id, 2).from() == account));
-    return new Statement(0, new ArrayList<>(sent.get(true)), new ArrayList<>(sent.get(false)), new ArrayList<>());
+    return new Statement(
+        0, new ArrayList<>(sent.get(true)), new ArrayList<>(sent.get(false)), new ArrayList<>());
   }
 }
