@@ -45,8 +45,12 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
     }
   }
 
+  /** An oversized state is within the limit only in Java serialization, which counts a repeated object once. */
   private record Target(
-      Shape root, List<DeclaredType> types, IntFunction<@Nullable Object> initial) {}
+      Shape root,
+      List<DeclaredType> types,
+      IntFunction<@Nullable Object> initial,
+      boolean oversized) {}
 
   StateDecoder(StateRules rules, Codec codec) {
     this(rules, new StateSerialization(codec));
@@ -101,7 +105,8 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
    * @param initial the value of a field of the instance, by index
    */
   Decoded decode(Snapshot state, Shape root, IntFunction<@Nullable Object> initial) {
-    Target target = new Target(root, rules.schema().types(), initial);
+    Target target = new Target(
+        root, rules.schema().types(), initial, state.bytes().length > serialization.maxBytes());
     checkVersion(state);
     try {
       return decode(document(state), state.version(), false, target);
@@ -118,7 +123,11 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
           document,
           state.version(),
           false,
-          new Target(root, List.of(DeclaredType.of(target.types().get(0).raw())), initial));
+          new Target(
+              root,
+              List.of(DeclaredType.of(target.types().get(0).raw())),
+              initial,
+              target.oversized()));
     } catch (RuntimeException failed) {
       throw failed instanceof UnreadableStateException
           ? failed
@@ -144,7 +153,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
         document,
         version,
         edited,
-        new Target(rules.schema().root(), rules.schema().types(), field -> null));
+        new Target(rules.schema().root(), rules.schema().types(), field -> null, true));
   }
 
   private Decoded decode(StateDocument document, int version, boolean edited, Target target) {
@@ -179,6 +188,9 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
     TreeNode root = document.root();
     Shape stored = root.shape();
     TreeBinder binder = new TreeBinder(rules.schema(), serialization, edited);
+    if (target.oversized()) {
+      binder.shareEqualValues();
+    }
     Map<Integer, @Nullable Object> values =
         binder.bind(root, target.root(), target.types(), target.initial());
     binder.logGuessedClasses();

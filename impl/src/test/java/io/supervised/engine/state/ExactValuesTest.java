@@ -236,6 +236,17 @@ class ExactValuesTest {
     assertThat(copies(ids)).containsOnly(ids);
   }
 
+  @Test
+  void a_state_that_fits_because_it_repeats_an_object_can_be_saved_again_after_a_restore()
+      throws Exception {
+    for (List<?> repeated : List.of(
+        Collections.nCopies(5, "x".repeat(120_000)),
+        Collections.nCopies(30_000, new UUID(1, 2)),
+        Collections.nCopies(30_000, "ten chars."))) {
+      assertThat(stored(stored(new ArrayList<>(repeated)))).isEqualTo(repeated);
+    }
+  }
+
   static Stream<List<Object>> views() {
     Map<Integer, String> hashed = new HashMap<>(Map.of(1, "a"));
     Map<Integer, String> concurrent = new ConcurrentHashMap<>();

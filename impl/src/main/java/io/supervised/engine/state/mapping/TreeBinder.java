@@ -45,6 +45,7 @@ public final class TreeBinder {
 
   private final Map<String, String> guessed = new TreeMap<>();
   private @Nullable Cycles cycles;
+  private @Nullable Map<List<Object>, Object> equalValues;
 
   record PlanKey(Shape stored, DeclaredType declared) {}
 
@@ -78,6 +79,11 @@ public final class TreeBinder {
     this.plans = plans;
     this.containers = new ContainerBinder(this, serialization);
     this.frames = new FrameBinder(schema, serialization, edited);
+  }
+
+  /** Makes equal strings and other immutable values one object, as they may have been before they were stored. */
+  public void shareEqualValues() {
+    equalValues = new HashMap<>();
   }
 
   /** Returns the values of those fields of {@code local} that the tree has, by index. */
@@ -203,10 +209,24 @@ public final class TreeBinder {
       }
       Object value =
           stored instanceof TreeNode node ? once(node, slot) : leaf(stored, type, slot.path());
-      return value instanceof Binding ? value : checked(value, stored, type, slot.path());
+      return value instanceof Binding
+          ? value
+          : checked(canonical(value), stored, type, slot.path());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError failed) {
       throw explain(failed, stored, type, slot.path());
     }
+  }
+
+  private @Nullable Object canonical(@Nullable Object value) {
+    if (equalValues == null || value == null) {
+      return value;
+    }
+    ValueType type = ValueType.forClass(value.getClass());
+    boolean immutable = type == null ? ValueType.isLeaf(value) : !type.mutable();
+    // By text, because equals ignores the case in a URI.
+    return immutable
+        ? equalValues.computeIfAbsent(List.of(value.getClass(), value.toString()), first -> value)
+        : value;
   }
 
   private @Nullable Object finish(Binding binding) throws ReflectiveOperationException {
