@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntToLongFunction;
 import java.util.function.ObjIntConsumer;
 
-/** The processor time of one of a child's 10,000 reminders or messages, compared with one of 100, on one node. */
+/** The CPU time of one of a child's 10,000 reminders or messages, compared with one of 100, on one node. */
 public final class BacklogMeasurement {
 
   private static final int FEW = 100;

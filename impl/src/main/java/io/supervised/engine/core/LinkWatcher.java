@@ -143,7 +143,7 @@ public final class LinkWatcher {
     return new Exclude(state.base(), node, graph.unreachableFrom(node));
   }
 
-  /** The leader evicts one member at a time, and none while a ballot is under way, because together they could end the quorum. */
+  /** The leader evicts one member at a time, and none while a ballot is in progress, because together they could end the quorum. */
   private static Step evict(State state) {
     if (!state.leads()
         || !isSteady(state)

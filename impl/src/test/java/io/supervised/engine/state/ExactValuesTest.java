@@ -247,6 +247,21 @@ class ExactValuesTest {
     }
   }
 
+  record Tagged(String id) {
+    Tagged {
+      id = "order-" + id;
+    }
+  }
+
+  static class Tags {
+    @Keep Tagged last = new Tagged("1");
+  }
+
+  @Test
+  void a_record_whose_constructor_would_change_it_again_is_refused() {
+    assertThatThrownBy(() -> save(new Tags())).hasMessageContaining("SUPV04006: last");
+  }
+
   static Stream<List<Object>> views() {
     Map<Integer, String> hashed = new HashMap<>(Map.of(1, "a"));
     Map<Integer, String> concurrent = new ConcurrentHashMap<>();

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * When which nodes could have run all children. A node that could have been a member again, and is none, is taken for one:
- * whoever is slow to take it back has no excuse when it needs it. A node with a broken link is rightly kept out.
+ * a leader that readmits it late has no excuse. A node with a broken link is rightly kept out.
  */
 final class Chances {
 

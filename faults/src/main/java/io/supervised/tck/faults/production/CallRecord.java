@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** Plans the calls of a run, records what their callers were told, and compares that with the final states. Thread-safe. */
+/** Plans the calls of a run, records their outcomes, and compares that with the final states. Thread-safe. */
 final class CallRecord {
 
   /** An outcome is one of these, or the position that an acknowledged call returned. */

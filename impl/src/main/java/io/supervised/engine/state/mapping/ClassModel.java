@@ -1,5 +1,7 @@
 package io.supervised.engine.state.mapping;
 
+import java.util.Objects;
+import java.util.stream.IntStream;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.StateSerialization;
@@ -38,6 +40,7 @@ final class ClassModel {
   private final boolean constructed;
 
   private volatile @Nullable Constructor<?> allocator;
+  private volatile boolean constructorChecked;
 
   /** With {@code stored}, the shape records the initial collections, so that a later release can tell that it has changed them. */
   ClassModel(Class<?> type, boolean stored) {
@@ -238,6 +241,28 @@ final class ClassModel {
       allocator = known;
     }
     return known.newInstance();
+  }
+
+  /**
+   * Whether this is a record whose constructor would change these components again when it is restored. Tests only until one object
+   * has passed, and never passes a mutable component, which the constructor could modify.
+   */
+  boolean altersComponents(@Nullable Object[] components) {
+    if (constructorChecked || !type.isRecord() || constructor == null) {
+      return false;
+    }
+    try {
+      if (Stream.of(components).allMatch(ValueType::isImmutable)) {
+        Object again = constructor.newInstance(components);
+        if (!IntStream.range(0, components.length).allMatch(at -> Objects.equals(components[at], get(at, again)))) {
+          return true;
+        }
+      }
+    } catch (ReflectiveOperationException rejectsItsOwnValues) {
+      return true;
+    }
+    constructorChecked = true;
+    return false;
   }
 
   /** Creates a record from values by component index. A new component is zero or null, or empty if the constructor refuses null. */

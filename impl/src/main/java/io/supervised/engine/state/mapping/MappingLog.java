@@ -66,4 +66,8 @@ interface MappingLog {
           "A stored %2$s of %1$s is read as %3$s, which has the same simple name or similar fields. If it is the"
               + " same class, declare that with @FormerNames; otherwise convert the value in a @Migration (logged once)")
   void guessedClass(String bean, String stored, String local);
+
+  @Message(id = 4006, value = "%s cannot be serialized: the canonical constructor of %s changes or rejects the values of the record itself,"
+      + " so a copy would differ. Compute or convert values in a factory method instead")
+  SerializationException alteringConstructor(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 }

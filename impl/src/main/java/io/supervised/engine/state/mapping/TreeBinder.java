@@ -221,10 +221,8 @@ public final class TreeBinder {
     if (equalValues == null || value == null) {
       return value;
     }
-    ValueType type = ValueType.forClass(value.getClass());
-    boolean immutable = type == null ? ValueType.isLeaf(value) : !type.mutable();
     // By text, because equals ignores the case in a URI.
-    return immutable
+    return ValueType.isImmutable(value) && !(value instanceof Enum)
         ? equalValues.computeIfAbsent(List.of(value.getClass(), value.toString()), first -> value)
         : value;
   }

@@ -259,6 +259,9 @@ public final class TreeBuilder {
     for (int at = 0; at < values.length; at++) {
       values[at] = model.get(at, object);
     }
+    if (model.altersComponents(values)) {
+      throw MappingLog.LOG.alteringConstructor(model.type().getName(), path.toString());
+    }
     return convert(graph().add(object, new TreeNode(model.shape(), values)), path);
   }
 

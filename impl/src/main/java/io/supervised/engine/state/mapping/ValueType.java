@@ -118,6 +118,12 @@ record ValueType(
         .apply(requireNonNull(node.values()[0]));
   }
 
+  /** Whether a value is a leaf, an enum constant or an immutable JDK value. */
+  static boolean isImmutable(@Nullable Object value) {
+    ValueType type = value == null ? null : forClass(value.getClass());
+    return type == null ? isLeaf(value) || value instanceof Enum : !type.mutable;
+  }
+
   /** Whether a value is stored as it is. */
   static boolean isLeaf(@Nullable Object value) {
     return value instanceof String text
