@@ -34,11 +34,16 @@ final class GraphComparison {
   /** A custom serial form has its own copy of an immutable object that it shares with the rest. */
   private boolean inSerialForm;
 
-  private GraphComparison() {}
+  /** Java serialization, which only a graph with a possible refusal needs, leaves transient fields null. */
+  private final boolean initializesTransient;
 
-  static void assertEqual(Object expected, Object actual) throws IllegalAccessException {
-    GraphComparison comparison = new GraphComparison();
-    comparison.add(expected, actual, "root");
+  private GraphComparison(GeneratedGraph graph) {
+    initializesTransient = graph.refusals.isEmpty();
+  }
+
+  static void assertEqual(GeneratedGraph expected, Object actual) throws IllegalAccessException {
+    GraphComparison comparison = new GraphComparison(expected);
+    comparison.add(expected.root, actual, "root");
     while (!comparison.pending.isEmpty()) {
       comparison.compare(comparison.pending.remove());
     }
@@ -106,7 +111,7 @@ final class GraphComparison {
     for (Field field : fields(expected.getClass())) {
       Field other = theirs.get(logicalName(field));
       if (Modifier.isTransient(field.getModifiers())) {
-        boolean constructed = Stream.of(actual.getClass().getDeclaredConstructors())
+        boolean constructed = initializesTransient && Stream.of(actual.getClass().getDeclaredConstructors())
             .anyMatch(each -> each.getParameterCount() == 0);
         require(
             true,

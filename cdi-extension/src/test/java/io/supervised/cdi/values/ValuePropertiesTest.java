@@ -175,7 +175,7 @@ class ValuePropertiesTest {
     List<GeneratedClasses> schemas = IntStream.range(firstSeed, firstSeed + SCHEMAS)
         .mapToObj(GeneratedClasses::new)
         .toList();
-    Map<String, Object> stored = new LinkedHashMap<>();
+    Map<String, GeneratedGraph> stored = new LinkedHashMap<>();
     try (URLClassLoader first = compile(schemas, 0, folder);
         URLClassLoader second = compile(schemas, 1, folder)) {
       try (Application application = start(first, folder)) {
@@ -188,7 +188,7 @@ class ValuePropertiesTest {
           try {
             OFFERED.put(name, new GeneratedGraph(schema, seed, first, lines).root);
             if (throughNode(graph, application, name)) {
-              stored.put(name, graph.root);
+              stored.put(name, graph);
               throughJsonAndReleases(graph, first, second);
             }
           } catch (Exception | AssertionError failed) {
@@ -197,7 +197,7 @@ class ValuePropertiesTest {
         }
       }
       try (Application restarted = start(first, folder)) {
-        for (Map.Entry<String, Object> child : stored.entrySet()) {
+        for (Map.Entry<String, GeneratedGraph> child : stored.entrySet()) {
           assertEqual(
               child.getValue(),
               restarted.supervisor().child(Vault.class, child.getKey()).proxy().value());
@@ -242,18 +242,18 @@ class ValuePropertiesTest {
       }
       return false;
     }
-    assertEqual(graph.root, vault.echo(graph.root));
+    assertEqual(graph, vault.echo(graph.root));
     assertThatThrownBy(vault::clearAndFail).isInstanceOf(IllegalStateException.class);
-    assertEqual(graph.root, vault.value());
+    assertEqual(graph, vault.value());
     application.supervisor().restartChild(name);
-    assertEqual(graph.root, vault.value());
+    assertEqual(graph, vault.value());
     vault.moveToReminder();
     await()
         .atMost(SOON)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(2))
         .until(vault::isReminded);
-    assertEqual(graph.root, vault.value());
+    assertEqual(graph, vault.value());
     return true;
   }
 
@@ -264,15 +264,15 @@ class ValuePropertiesTest {
     Snapshot saved = original.take();
     String json = StateJson.show(saved, original.rules, original.codec);
     assertEqual(
-        graph.root,
+        graph,
         new Release(first)
             .restore(StateJson.parse(json, saved, original.rules, original.codec, LEVEL))
             .vault
             .value);
     try {
       Release next = new Release(second).restore(saved);
-      assertEqual(graph.root, next.vault.value);
-      assertEqual(graph.root, new Release(first).restore(next.take()).vault.value);
+      assertEqual(graph, next.vault.value);
+      assertEqual(graph, new Release(first).restore(next.take()).vault.value);
     } catch (UnreadableStateException | SerializationException refusal) {
       // Only Java serialization may refuse a release change, and only these graphs can need it.
       assertThat(graph.refusals).as(refusal.getMessage()).isNotEmpty();
