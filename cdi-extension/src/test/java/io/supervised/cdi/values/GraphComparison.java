@@ -1,5 +1,6 @@
 package io.supervised.cdi.values;
 
+import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -111,7 +112,8 @@ final class GraphComparison {
     for (Field field : fields(expected.getClass())) {
       Field other = theirs.get(logicalName(field));
       if (Modifier.isTransient(field.getModifiers())) {
-        boolean constructed = initializesTransient && Stream.of(actual.getClass().getDeclaredConstructors())
+        // A call leaves those of a serializable class null.
+ boolean constructed = !(actual instanceof Serializable) && initializesTransient && Stream.of(actual.getClass().getDeclaredConstructors())
             .anyMatch(each -> each.getParameterCount() == 0);
         require(
             true,

@@ -57,7 +57,8 @@ final class ClassModel {
     constructor = byField
         ? constructor(type, parameters).filter(Constructor::trySetAccessible).orElse(null)
         : null;
-    boolean hasTransient = byField && !StateSerialization.transientFields(type).isEmpty();
+    // In a call, a serializable class keeps the rule of Java serialization, on which programs rely.
+ boolean hasTransient = byField && stored && !StateSerialization.transientFields(type).isEmpty();
     boolean hasCollections =
         byField && stored && fields.stream().map(Field::getType).anyMatch(ClassModel::isContainer);
     Object sample = hasCollections || (hasTransient && isSerializable(type)) ? sample() : null;
