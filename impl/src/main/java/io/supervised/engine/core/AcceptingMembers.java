@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which members take segments, as far as this node knows. Times are its own, monotonic.
+ * This node's view of which members accept segments. Times are local and monotonic.
  *
  * @param since when each became a member
- * @param drained who wants to hold nothing, and when each last said so
- * @param lastSaid when this node last said so
+ * @param drained the members that request a drain, and when each last announced it
+ * @param lastSaid when this node last broadcast a drain or rebalance request
  */
 record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long lastSaid) {
 
@@ -22,7 +22,7 @@ record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long
     return since.getOrDefault(member, LONG_AGO) > earliest;
   }
 
-  /** Whether it has said since then that it wants to hold nothing: who does not say so again has changed its mind. */
+  /** Whether the member has announced a drain since then. A drain that is not repeated counts as cancelled. */
   boolean isDrained(NodeId member, long earliest) {
     return drained.getOrDefault(member, LONG_AGO) > earliest;
   }
@@ -41,7 +41,7 @@ record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long
     return new AcceptingMembers(since, Collections.unmodifiableSortedMap(changed), lastSaid);
   }
 
-  /** Nobody is new any more. */
+  /** Ends the rebalancing delay of all members. */
   AcceptingMembers settled() {
     SortedMap<NodeId, Long> changed = new TreeMap<>(since);
     changed.replaceAll((member, joined) -> LONG_AGO);

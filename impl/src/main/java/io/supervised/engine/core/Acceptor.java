@@ -3,15 +3,15 @@ package io.supervised.engine.core;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter's memory in the agreement on the epoch after {@code base}: single-decree Paxos, one instance for each epoch. Also the
- * whole memory of a tie-breaker.
+ * A voter's state in the decision on the epoch after {@code base}: single-decree Paxos, one instance for each epoch. It is also
+ * the entire state of a tie-breaker.
  *
- * @param promised the greatest ballot it has promised; never falls within an instance
- * @param accepted the proposal of the greatest ballot it has accepted, or null
+ * @param promised the highest ballot it has promised; never decreases within an instance
+ * @param accepted the proposal of the highest ballot it has accepted, or null
  */
 public record Acceptor(Epoch base, Epoch promised, @Nullable Proposal accepted) {
 
-  /** A voter on the epoch after {@code base} that has heard of no ballot yet. */
+  /** A voter on the epoch after {@code base} that has not seen a ballot yet. */
   public static Acceptor of(Epoch base) {
     return new Acceptor(base, Epoch.NONE, null);
   }

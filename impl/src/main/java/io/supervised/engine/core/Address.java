@@ -1,6 +1,6 @@
 package io.supervised.engine.core;
 
-/** Where a node listens for its peers: its life socket. */
+/** The address of a node's life socket, on which it listens for its peers. */
 public record Address(String host, int port) implements Comparable<Address> {
 
   /** The distance from a node's configured port to its life socket. */

@@ -10,14 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The leader's table: who holds which segment. Built from what the members of its epoch report, and worked with once all
- * have.
+ * The leader's table of segment holders. It is built from the reports of the epoch's members, and used once all have reported.
  *
- * @param duplicates grants that must be given up because a later one of the same segment stays
- * @param reported members that have said what they hold
- * @param moves those that count against the limits
+ * @param duplicates grants that must be released because a later grant of the same segment wins
+ * @param reported members that have reported their grants
+ * @param moves the moves that count against the limits
  * @param lastGrant number of the last grant in this epoch
- * @param lastSaid when it last repeated what was not answered, by the monotonic clock
+ * @param lastSaid when the leader last resent its unanswered messages, by the monotonic clock
  */
 record Assignment(
     SortedMap<Integer, Entry> table,
@@ -30,10 +29,10 @@ record Assignment(
   static final Assignment NONE = new Assignment(
       Collections.emptySortedMap(), List.of(), Set.of(), Moves.NONE, 0, Long.MIN_VALUE / 2);
 
-  /** A grant that must be given up. */
+  /** A grant that must be released. */
   record Duplicate(int segment, NodeId holder, Rival rival) {}
 
-  /** A segment in a holder's hands. */
+  /** The holder of a segment, with its grant and stage. */
   record Entry(NodeId holder, GrantId grant, Stage stage) {
 
     Entry in(Stage next) {
@@ -41,12 +40,12 @@ record Assignment(
     }
   }
 
-  /** How far a segment has come. */
+  /** The progress of a grant. */
   enum Stage {
-    /** Given, and not known to run. */
+    /** Granted, but not yet confirmed as running. */
     GRANTED,
     HELD,
-    /** Asked for again, and not yet released. */
+    /** Recalled, but not yet released. */
     MOVING
   }
 
@@ -69,7 +68,7 @@ record Assignment(
     return new Assignment(table, duplicates, reported, moves, lastGrant, now);
   }
 
-  /** The table without the duplicates that this member has given up. */
+  /** The table without the duplicates that this member has released. */
   Assignment yieldedBy(NodeId member, SortedMap<Integer, GrantId> released) {
     List<Duplicate> left = duplicates.stream()
         .filter(duplicate -> !duplicate.holder().equals(member)
@@ -78,7 +77,7 @@ record Assignment(
     return new Assignment(table, left, reported, moves, lastGrant, lastSaid);
   }
 
-  /** The table with what one more member holds; of two claims to one segment the later grant stays. */
+  /** Adds the grants of one more member. Of two grants of one segment, the later one wins. */
   Assignment reportedBy(NodeId member, SortedMap<Integer, GrantId> claims) {
     SortedMap<Integer, Entry> more = new TreeMap<>(table);
     List<Duplicate> rivals = new ArrayList<>(duplicates);

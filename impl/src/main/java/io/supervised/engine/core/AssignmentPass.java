@@ -67,8 +67,8 @@ final class AssignmentPass {
   }
 
   /**
-   * What nobody holds does not wait for somebody to learn what it has to know, nor for anybody else to have it than one that is drained.
-   * What is held does: it would move twice.
+   * Grants unheld segments without waiting for their destination to catch up, and to a draining member if no other can take them.
+   * Held segments do wait, because they would otherwise move twice.
    */
   private void grantTheRest() {
     List<Member> informed = new ArrayList<>();
@@ -113,18 +113,18 @@ final class AssignmentPass {
     }
   }
 
-  /** Whether it knows enough to be given segments. */
+  /** Whether the node is in sync, and may therefore receive segments. */
   private boolean isInformed(NodeId node) {
     return RegistryCatchUp.knows(state, epoch, node);
   }
 
-  /** Whether something that runs well elsewhere should be stopped for this node's sake. */
+  /** Whether the node is ready enough to justify stopping a segment that runs elsewhere: in sync and in recent contact. */
   private boolean canTake(NodeId node) {
     long latest = state.mono() - 2 * state.timing().renewEvery();
     return isInformed(node) && (node.equals(state.id()) || state.peers().lastHeard(node) >= latest);
   }
 
-  /** Whether the limits let it go now. Who leaves has stopped everything, and each moment counts. */
+  /** Whether the limits allow the move. They do not apply to a leaving holder, which has already stopped its children. */
   private boolean isDue(NodeId holder, NodeId wanted) {
     if (state.isLeaving(holder)) {
       return true;
@@ -146,8 +146,8 @@ final class AssignmentPass {
   }
 
   /**
-   * A node that runs nothing yet is slow at first, and whoever moves there is silent for longer: it is given one segment, and one more at
-   * a time with each that runs; unless all may move at once.
+   * The limit on concurrent moves to a node. A node that runs nothing yet is slow at first, which prolongs the downtime of moved
+   * children. Its limit therefore starts at one and grows by one with each running segment, unless all segments may move at once.
    */
   private long mostFor(NodeId wanted) {
     boolean limited = limits.most() < destinations.size();

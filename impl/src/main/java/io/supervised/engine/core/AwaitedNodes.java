@@ -5,21 +5,24 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Whom a fresh node waits for that has found no cluster and begun none, for its users: see {@link FoundingQuorum}. */
+/**
+ * Explains to users which nodes a new node is waiting for while it has neither found nor bootstrapped a cluster. See
+ * {@link FoundingQuorum}.
+ */
 public final class AwaitedNodes {
 
   private final State state;
   private final Hosts hosts;
   private final Set<NodeId> candidates;
 
-  /** As that fresh node sees it. */
+  /** Uses the state of the new node. */
   public AwaitedNodes(State state) {
     this.state = state;
     this.hosts = state.setup().hosts();
     this.candidates = FoundingQuorum.holders(state, FoundingQuorum.candidates(state));
   }
 
-  /** Where nodes are awaited before this one can begin a cluster with those that it has met. */
+  /** The addresses at which nodes are awaited before this node can bootstrap with those it has found. */
   public List<Address> addresses() {
     if (hosts.hasDatabase()) {
       return state.nodeTable().rows().values().stream()
@@ -41,7 +44,10 @@ public final class AwaitedNodes {
     return !FoundingQuorum.isOneOf(candidates, state.peers().at(address));
   }
 
-  /** Where somebody may know more, while enough nodes for a cluster are there: nothing refuses there, or there is a disk. */
+  /**
+   * The addresses that may have more data although enough nodes for a bootstrap are present: they do not refuse connections, or
+   * have a disk.
+   */
   public List<Address> silent() {
     if (state.setup().disks()) {
       return areTooFew() ? List.of() : others(this::isNotHere);
@@ -50,9 +56,9 @@ public final class AwaitedNodes {
   }
 
   /**
-   * What keeps this node from beginning a cluster, in words.
+   * Describes what prevents this node from bootstrapping a cluster.
    *
-   * @param names what a user calls an address
+   * @param names formats an address as users know it
    */
   public String whatIsMissing(Function<Address, String> names) {
     if (LinkWatcher.isCandidate(state)) {

@@ -12,19 +12,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt of this node to have the next epoch decided. Times are its own, monotonic.
+ * An attempt by this node to decide the next epoch. Times are local and monotonic.
  *
- * @param number greater than every ballot it knows of
+ * @param number higher than every ballot that this node knows
  * @param deadBefore members of the base that were proved dead before the ballot began
- * @param unbroken whether, when it began, this node had a lease and had promised nobody else's ballot; so nothing can have
- *     been decided without it
- * @param suspects members of the base that may be excluded once no witness can have granted them a lease that still holds
- * @param withTieBreaker whether the witnesses that can answer are exactly half, so that the tie-breaker is asked too
- * @param promises those received
- * @param value the record to accept; null until enough have promised
- * @param accepted by whom
+ * @param unbroken whether, when it began, this node had a lease and had promised no other node's ballot, so that nothing can have
+ *     been decided without this node
+ * @param suspects members of the base that may be evicted once every lease that the voters may have granted them has expired
+ * @param withTieBreaker whether exactly half of the voters can respond, so that the tie-breaker is asked too
+ * @param promises the promises received
+ * @param value the record to accept; null until enough voters have promised
+ * @param accepted the voters that have accepted the record
  * @param begun when it began
- * @param lastAsked when the question was last sent
+ * @param lastAsked when the request was last sent
  */
 record Ballot(
     Epoch number,
@@ -39,14 +39,14 @@ record Ballot(
     long begun,
     long lastAsked) {
 
-  /** A promise, and when it came. */
+  /** A promise, and when it arrived. */
   record Promised(Promise promise, long at) {}
 
   boolean collectsPromises() {
     return value == null;
   }
 
-  /** Who has answered the present question. */
+  /** The voters that have answered the current request. */
   Set<NodeId> answered() {
     return collectsPromises() // against records that are not decided
         ? promises.keySet()
@@ -117,7 +117,7 @@ record Ballot(
         lastAsked);
   }
 
-  /** What may have been decided already, and so must be proposed again: the proposal of the greatest ballot. */
+  /** The proposal of the highest ballot, which may already be decided and must therefore be proposed again. */
   Optional<EpochRecord> binding() {
     return promises.values().stream()
         .map(promised -> promised.promise().accepted())

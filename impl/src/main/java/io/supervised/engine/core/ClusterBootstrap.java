@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How a node finds a cluster, and how the first epoch comes about.
+ * Finds an existing cluster, or bootstraps the first epoch.
  *
- * <p>A fresh node tells everybody it can reach that it looks for a cluster; a leader takes it in. If there is no cluster, fresh
- * nodes begin one, by a ballot in which they all vote: see {@link FoundingQuorum}.
+ * <p>A new node sends {@code Seek} to every reachable node, and a leader admits it. If there is no cluster, the new nodes
+ * bootstrap one by a ballot in which they all vote: see {@link FoundingQuorum}.
  */
 final class ClusterBootstrap {
 
-  /** For so many leases a newcomer waits for its place; then it is told that there is none. */
+  /** The number of leases for which a candidate waits for room in the cluster before it is refused. */
   private static final int CROWDED_FOR = 8;
 
   /** The same for a node with another host list, which may only depend on a host that is still joining. */
@@ -30,7 +30,7 @@ final class ClusterBootstrap {
 
   private ClusterBootstrap() {}
 
-  /** A fresh node looks around. */
+  /** Lets a new node search for a cluster, or bootstrap one. */
   static Step tick(State state) {
     if (state.holdings().leaving()) {
       return Step.of(state.in(Standing.GONE));
@@ -38,7 +38,7 @@ final class ClusterBootstrap {
     return seek(state, false).then(ClusterBootstrap::found);
   }
 
-  /** A member that has been without a lease for too long to get one again looks for others to begin anew with. */
+  /** Lets a member that cannot expect another lease search for nodes with which to bootstrap again. */
   static Step adrift(State state) {
     if (state.standing() != Standing.MEMBER || !isAdrift(state)) { // against being adrift for ever
       return Step.of(state);
@@ -69,7 +69,7 @@ final class ClusterBootstrap {
     return new Step(looking.with(looking.proposer().seeking(now)), calls);
   }
 
-  /** Begins the first ballot, or goes on with it. */
+  /** Begins or continues the first ballot. */
   private static Step found(State state) {
     Ballot ballot = state.proposer().ballot();
     if (ballot != null && !isStale(state, ballot)) {
@@ -82,7 +82,7 @@ final class ClusterBootstrap {
     return now ? Proposer.begin(state) : Step.of(state);
   }
 
-  /** Whether what the ballot was begun on may have changed since, or somebody who promised has fallen silent. */
+  /** Whether the observations behind the ballot may be outdated, or a voter that promised has stopped responding. */
   private static boolean isStale(State state, Ballot ballot) {
     long limit = ballot.collectsPromises() // against ballots on old news
         ? state.timing().vacantFor()
@@ -112,7 +112,7 @@ final class ClusterBootstrap {
     return state.leads() ? answer(sought, epoch, seek.member()) : Step.of(sought);
   }
 
-  /** A member that is adrift gives up what it was, to be taken in where there is a quorum. */
+  /** Resigns a member that cannot expect another lease, so that the cluster with quorum can admit it. */
   static Step elsewhere(State state) {
     return state.standing() == Standing.MEMBER && isAdrift(state)
         ? Epochs.resign(state)
@@ -120,8 +120,8 @@ final class ClusterBootstrap {
   }
 
   /**
-   * A newcomer that can't be taken in is told so, unless the one whose name it has may be gone soon: as its own former life, at
-   * the same address, is.
+   * Refuses a candidate that cannot be admitted, unless the member with its name may be removed soon, such as its own previous
+   * incarnation at the same address.
    */
   private static Step answer(State state, EpochRecord epoch, Member newcomer) {
     List<Member> staying = epoch.members().stream()
@@ -141,7 +141,7 @@ final class ClusterBootstrap {
         .orElseGet(() -> MembershipWatcher.tick(state));
   }
 
-  /** Not said at once: a node whose place the newcomer takes, at another address, may be about to be left out. */
+  /** Refuses only after a wait, because the candidate may replace a node at another address that is about to be evicted. */
   private static Optional<String> isCrowded(State state, Member newcomer, List<Member> staying) {
 
     Hosts hosts = state.setup().hosts();
@@ -163,7 +163,7 @@ final class ClusterBootstrap {
         : Step.of(state);
   }
 
-  /** The place of a fresh node in the order in which they begin. */
+  /** The position of a new node in the order in which nodes begin a ballot. */
   static int rank(State state) {
     if (state.setup().hosts().hasDatabase()) {
       return 0; // the database has chosen one founder
@@ -172,7 +172,10 @@ final class ClusterBootstrap {
         .indexOf(state.id());
   }
 
-  /** Whether a lease is beyond hope: too many witnesses are dead, too few hosts respond, or it has been missing for a long time. */
+  /**
+   * Whether no lease can be expected: too many voters are dead, too few hosts respond, or the lease has been missing for a long
+   * time.
+   */
   static boolean isAdrift(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || state.lease().inForce()) {

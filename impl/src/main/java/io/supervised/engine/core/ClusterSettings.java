@@ -4,15 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What all members must agree on.
+ * The settings on which all members must agree.
  *
  * @param segments how many segments names hash to
  * @param registry how the children's states are kept: {@code replicated} or {@code distributed}
  * @param wire version of the messages
  * @param lease length of a lease in milliseconds
- * @param quorum how many of which places a new cluster needs, as text: {@code 2 of a:17800,b:17800}, {@code 2 of dns:shop:17800}, or {@code 20 of 127.0.0.1:17800-17819}
- * @param tieBreaker who decides between two equal halves: {@code none} or {@code jdbc}
- * @param partition what a part of the cluster without a quorum does: {@code safe} or {@code available}
+ * @param quorum how many of which addresses a new cluster needs, as text: {@code 2 of a:17800,b:17800}, {@code 2 of
+ *     dns:shop:17800}, or {@code 20 of 127.0.0.1:17800-17819}
+ * @param tieBreaker the arbiter between two equal partitions: {@code none} or {@code jdbc}
+ * @param partition the behaviour of a partition without quorum: {@code safe} or {@code available}
  * @param eligible which nodes may run children that are not their own, as text
  */
 public record ClusterSettings(
@@ -28,7 +29,7 @@ public record ClusterSettings(
   /** Replaces the quorum of a node that is not on its host list, so that older releases refuse it. */
   public static final String UNLISTED = "unlisted";
 
-  /** The places of nodes that register in a database. */
+  /** Stands for the addresses of nodes that register in a database. */
   public static final String DATABASE = "database";
 
   private static final String OF = " of ";
@@ -54,7 +55,7 @@ public record ClusterSettings(
         segments, registry, wire, lease, other.quorum, tieBreaker, partition, eligible);
   }
 
-  /** Who has other places needs another number of them: that is not what is wrong then. */
+  /** Reports only the addresses if they differ, because a different quorum size is then merely a consequence. */
   private static void compareQuorum(List<String> differences, String here, String there) {
     String placesHere = places(here);
     String placesThere = places(there);
@@ -80,7 +81,7 @@ public record ClusterSettings(
         : "supervised.transport.hosts";
   }
 
-  /** Empty if a node says it in another form: whatever it sends must not end this one. */
+  /** Empty if a node uses another format: malformed input must not crash this node. */
   private static String places(String quorum) {
     int at = quorum.indexOf(OF);
     return at < 0 ? "" : quorum.substring(at + OF.length());

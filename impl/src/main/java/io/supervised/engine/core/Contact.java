@@ -3,11 +3,11 @@ package io.supervised.engine.core;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was found at an address at the last attempt to connect.
+ * The result of the last attempt to connect to an address.
  *
- * @param node the life of a node that answered, or null if nobody of ours is there: refused, or foreign
- * @param since when a node answered; or when the attempt began that found nobody
- * @param vacantSince since when attempts have found nobody, at intervals too short for a node to join; monotonic
+ * @param node the incarnation that answered, or null if the connection was refused or the listener is not a node of this cluster
+ * @param since when a node answered, or when the attempt that found no node began
+ * @param vacantSince since when attempts have found no node, at intervals too short for a node to join; monotonic
  */
 record Contact(@Nullable NodeId node, Time since, long vacantSince) {
 

@@ -6,14 +6,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where segments should be.
+ * The node that should hold each segment.
  *
- * @param wanted by segment; without those that only a node that is drained may have
- * @param lastResort the same, with those; for segments that nobody holds
+ * @param wanted by segment; without the segments that only a draining node may hold
+ * @param lastResort the same, including those segments; used for unheld segments
  */
 record Destinations(Map<Integer, NodeId> wanted, Map<Integer, NodeId> lastResort) {
 
-  /** For these members, without those that are dead or leave, and with those that are drained only where nobody else may stand in. */
+  /**
+   * Computes the destinations among these members. Excludes dead and leaving members, and uses draining ones only as a last
+   * resort.
+   */
   static Destinations of(State state, List<Member> members) {
     List<Member> able = new ArrayList<>();
     List<Member> drained = new ArrayList<>();
@@ -35,7 +38,7 @@ record Destinations(Map<Integer, NodeId> wanted, Map<Integer, NodeId> lastResort
         state.placement().among(taking, drained), state.placement().among(able));
   }
 
-  /** Whether this node holds nothing, or others may have something, but nothing of what it holds. */
+  /** Whether this node holds nothing, or some segments have a destination but none of its own has one on another node. */
   static boolean areReached(State state) {
     Set<Integer> held = state.holdings().claims().keySet();
     Map<Integer, NodeId> wanted = of(state, state.members()).wanted();

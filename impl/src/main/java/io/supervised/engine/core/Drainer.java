@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a member comes to hold nothing and stays a member: it says so to all, again and again, and the leader moves its segments away
- * as it moves others. What nobody else may have stays, and if nobody else is left, everything does.
+ * Drains a node that remains a member. The node repeatedly announces the drain to all members, and the leader moves its segments
+ * away by ordinary moves. Segments that no other member may hold stay; if no other member is left, all do.
  */
 final class Drainer {
 
@@ -26,7 +26,7 @@ final class Drainer {
         : Step.of(state);
   }
 
-  /** To a leader that may not have heard of it. */
+  /** Announces the drain to a leader that may not know of it. */
   static Step remind(State state, NodeId leader) {
     return state.draining() && !leader.equals(state.id())
         ? Step.of(state, new Send(leader, new Drain(true)))

@@ -3,40 +3,40 @@ package io.supervised.engine.core;
 import io.supervised.Token;
 import java.util.List;
 
-/** Everything a node can do. Performed in order, by the event loop. */
+/** An action that the protocol requests. The event loop performs effects in order. */
 public sealed interface Effect {
 
   record Send(NodeId to, Message message) implements Effect {}
 
-  /** From now on the lease is valid until then; nothing may begin later. */
+  /** The lease is valid until the given time; no work may begin later. */
   record LeaseValid(Time until) implements Effect {}
 
-  /** Run what belongs into a segment; answered by {@link Input.SegmentOpened} or {@link Input.SegmentClosed}. */
+  /** Start the children of a segment; answered by {@link Input.SegmentOpened} or {@link Input.SegmentClosed}. */
   record OpenSegment(int segment, Token token) implements Effect {}
 
-  /** Stop all that runs in a segment, also in one that is still opening; answered by {@link Input.SegmentClosed}. */
+  /** Stop the children of a segment, even if it is still opening; answered by {@link Input.SegmentClosed}. */
   record CloseSegment(int segment, Token token) implements Effect {}
 
   /**
-   * A segment is to move for the sake of balance alone: keep new work from beginning in it as soon as none would be interrupted, and
-   * answer with {@link Input.SegmentIdle} then. If that is not soon, forget it: it is asked for again.
+   * A segment is to move only for rebalancing: as soon as it is idle, block new work in it and answer with
+   * {@link Input.SegmentIdle}. If it does not become idle soon, drop the request, which is repeated.
    */
   record AwaitIdle(int segment, Token token, Epoch epoch) implements Effect {}
 
-  /** Answer with {@link Input.RetryDue} after the pause. */
+  /** Answer with {@link Input.RetryDue} after the delay. */
   record RetryAfter(int segment, Token token, long millis) implements Effect {}
 
-  /** A segment is also open elsewhere, under a later grant: here it is being closed. */
+  /** A segment is also open on another node under a later grant, so this node is closing it. */
   record DuplicateResolved(int segment, Token stopped, Token stays) implements Effect {}
 
   /** The agreed membership changed; all lists oldest first. */
   record MembersChanged(List<Member> members, List<Member> gone, List<Member> come)
       implements Effect {}
 
-  /** This member has lost the quorum, or is with one again. */
+  /** This member has lost or regained quorum. */
   record QuorumChanged(boolean present) implements Effect {}
 
-  /** This node goes on as another life: whatever it was is over, and everybody is to hear of it. */
+  /** This node continues as a new incarnation. The previous one has ended, and all peers must be notified. */
   record NewLife(NodeId self) implements Effect {}
 
   /** Nodes may be at these addresses, which the network does not know yet. */
@@ -48,7 +48,7 @@ public sealed interface Effect {
   /** Exchange nothing but probes in the data grid until the next {@link MembersChanged}, because the links to these members are broken. */
   record LeaveGrid(List<Member> unreachable) implements Effect {}
 
-  /** The cluster does not take this node. */
+  /** The cluster refuses to admit this node. */
   record Refused(String reason) implements Effect {}
 
   /**

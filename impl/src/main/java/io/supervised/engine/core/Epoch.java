@@ -3,12 +3,12 @@ package io.supervised.engine.core;
 import java.util.Comparator;
 
 /**
- * The number of a ballot, and of the epoch whose record was first proposed in it: rounds grow, and the proposer leads the
+ * The number of a ballot, and of the epoch whose record was first proposed in it. Rounds increase, and the proposer leads the
  * epoch.
  */
 public record Epoch(long round, NodeId leader) implements Comparable<Epoch> {
 
-  /** What comes before the first epoch. */
+  /** The predecessor of the first epoch. */
   public static final Epoch NONE = new Epoch(0, NodeId.NOBODY);
 
   private static final Comparator<Epoch> ORDER =

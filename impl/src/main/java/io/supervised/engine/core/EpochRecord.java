@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A membership: the value that is decided for each epoch.
  *
  * @param enrolled the members, oldest first
- * @param ghosts nodes that were excluded without proof of their death, and may still be there; with their addresses
+ * @param ghosts nodes that were evicted without proof of death and may still be running, with their addresses
  * @param hostLists see {@link HostLists#toRecord}
  * @param generation of a cluster with {@link DatabaseArbitration}, otherwise {@link Epoch#NONE}
  */
@@ -29,8 +29,8 @@ public record EpochRecord(
   /**
    * A member.
    *
-   * @param since the epoch in which it became one; so a node that was excluded in between can tell
-   * @param informed whether it is known to have all that was acknowledged
+   * @param since the epoch that admitted it, by which a node detects that it was evicted in between
+   * @param informed whether it is known to be in sync
    */
   public record Enrolled(Member member, Epoch since, boolean informed) {
 

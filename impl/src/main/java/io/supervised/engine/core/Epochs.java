@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a node does when it learns of an epoch that is decided: it installs the epoch if it has been a member all along, and
- * begins a new life if it was left out.
+ * Handles a decided epoch. A node installs the epoch if it has been a member without interruption, and begins a new incarnation
+ * if it was evicted.
  *
  * <pre>{@code
- *  a member is dead or silent, or somebody wants to join or leave  (MembershipWatcher)
+ *  a member is dead or silent, or a node wants to join or leave  (MembershipWatcher)
  *       |
  *       |  Prepare                                                (Proposer, Voter)
  *       v
- *   PROMISED <----------------- greater ballot ------------------+
+ *   PROMISED <----------------- higher ballot -------------------+
  *       |                                                        |
  *       |  Accept, once a quorum has promised, and nothing can   |
  *       |  run where the new epoch has no member                 |  (Quorum, Exclusion)
@@ -31,7 +31,7 @@ import java.util.Set;
  *       |
  *       |  Commit, once a quorum has accepted
  *       v
- *   DECIDED --- where it has no member ---> a new life, once all segments are closed
+ *   DECIDED --- where it has no member ---> a new incarnation, once all segments are closed
  *       |
  *       |  Report, by each member
  *       v
@@ -72,8 +72,8 @@ final class Epochs {
   }
 
   /**
-   * A fresh node that voted on a first epoch said by that that it is in no other; what was decided before, and comes late, must
-   * not make a liar of it. Only the record that it voted for may be older than its last promise.
+   * Whether a bootstrap vote bars this node from the epoch. The vote asserted that the node is in no other epoch, and an earlier
+   * decision that arrives late must not falsify that. Only the record that it voted for may be older than its last promise.
    */
   private static boolean isSpokenFor(State state, EpochRecord next) {
     Acceptor vote = state.witness().acceptor();
@@ -85,7 +85,9 @@ final class Epochs {
         && (accepted == null || !accepted.epoch().epoch().equals(next.epoch()));
   }
 
-  /** Two parts of a cluster that both went on have met: this node asks the later one to take it in, with all it holds. */
+  /**
+   * Merges two partitions that both kept running: this node asks the one with the later epoch to admit it with all its segments.
+   */
   private static Step goOver(State state, EpochRecord other) {
     Set<NodeId> asked = FormatLevels.of(other) >= LinkWatcher.LEVEL
         ? other.ids() // each of them must report that it reaches this node
@@ -94,7 +96,7 @@ final class Epochs {
     return new Step(state, asked.stream().<Effect>map(id -> new Send(id, seek)).toList());
   }
 
-  /** A node that was left out in between can find itself named again, by an old message of its own; it is not meant. */
+  /** A delayed message from an evicted incarnation can cause a later epoch to list it again. That membership does not count. */
   private static boolean isStillMember(State state, EpochRecord next) {
     Epoch since = next.since(state.id());
     return since != null
@@ -117,7 +119,7 @@ final class Epochs {
         .then(Epochs::report);
   }
 
-  /** Tells the leader of the epoch what this node holds. */
+  /** Reports this node's grants to the leader of the epoch. */
   private static Step report(State state) {
     EpochRecord epoch = requireNonNull(state.epoch());
     NodeId leader = epoch.epoch().leader();
@@ -133,7 +135,7 @@ final class Epochs {
     return SegmentHolder.closeEverything(state.in(Standing.RESIGNING)).then(Epochs::beginNewLife);
   }
 
-  /** Gives up the present life: it holds nothing any more once everything has stopped. */
+  /** Ends the current incarnation. Its grants are dropped once all segments have closed. */
   static Step resign(State state) {
     return leftOut(state);
   }

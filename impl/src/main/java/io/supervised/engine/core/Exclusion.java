@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Whom a new epoch may leave out: who is proved dead, who has let go of everything, and who can have no lease any more
- * because enough witnesses have promised to grant none, and have waited for the end of those they had granted.
+ * Decides which members an epoch may evict: dead, departed or fenced ones. A member is fenced once enough voters have promised
+ * not to renew its lease, and the leases that they granted have expired.
  */
 final class Exclusion {
 
   private Exclusion() {}
 
-  /** Whether everybody who did not answer, or is suspect, may be left out now. */
+  /** Whether every voter that did not answer, and every suspect, may be evicted. */
   static boolean isSafe(State state, Ballot ballot) {
     if (state.epoch() == null || state.setup().available()) {
       return true;
@@ -33,14 +33,14 @@ final class Exclusion {
   }
 
   /**
-   * Whether the ballot would evict members without which nobody can have a lease. Nothing could fail over, and their return would need a new
-   * bootstrap.
+   * Whether the ballot would evict members without which no node can have a lease. Nothing could fail over, and their return
+   * would need a new bootstrap.
    */
   static boolean isFutile(State state, Ballot ballot) {
     return needsOthers(state, id -> id.equals(state.id()) || !applies(state, ballot, id));
   }
 
-  /** Whether this voter hears a majority of the voters, but too few hosts for a lease. */
+  /** Whether this voter is in contact with a majority of the voters, but with too few hosts for a lease. */
   static boolean needsSilentMembers(State state) {
     long voters = state.witnesses().stream()
         .filter(id -> !state.peers().isDead(id) && isResponsive(state, id))
@@ -68,14 +68,14 @@ final class Exclusion {
     return member.equals(state.id()) || state.mono() < MembershipWatcher.silentSince(state, member);
   }
 
-  /** Whether the new epoch leaves this member of the base out. */
+  /** Whether the new epoch removes this member of the base. */
   static boolean applies(State state, Ballot ballot, NodeId member) {
     return state.peers().isDead(member)
         || hasLeft(state, member)
         || (ballot.suspects().contains(member) && !isBack(state, ballot, member));
   }
 
-  /** Whether the member wants to leave, holds nothing any more, and takes nothing with it that nobody else knows. */
+  /** Whether the member is leaving, has released all segments, and has no data that would be lost with it. */
   static boolean hasLeft(State state, NodeId member) {
     EpochRecord epoch = state.epoch();
     return epoch != null
@@ -83,7 +83,7 @@ final class Exclusion {
         && RegistryCatchUp.canSpare(state, epoch);
   }
 
-  /** A suspect that shows itself alive: a witness by its promise, any other by what it says. */
+  /** Whether a suspect has shown that it is alive: a voter by its promise, any other member by its messages. */
   private static boolean isBack(State state, Ballot ballot, NodeId suspect) {
     return state.isWitness(suspect)
         ? ballot.promises().containsKey(suspect)
@@ -101,7 +101,7 @@ final class Exclusion {
             && isFenced(state, ballot, member)); // against silence taken for death
   }
 
-  /** Half of the witnesses are enough: a lease needs more than the other half. */
+  /** Half of the voters suffice, because a lease needs more than the other half. */
   private static boolean isFenced(State state, Ballot ballot, NodeId member) {
     int waited = 0;
     for (Map.Entry<NodeId, Promised> promise : ballot.promises().entrySet()) {

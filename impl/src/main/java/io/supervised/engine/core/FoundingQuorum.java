@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When fresh nodes are enough to begin a cluster: once every address either votes or is vacant, so that nothing can be running
- * anywhere; or, if fewer addresses are asked for, once that many vote and no lease can be left of the time before they started.
+ * Decides when new nodes may bootstrap a cluster. Either every address votes or is vacant, so that no cluster can be running; or,
+ * with a smaller quorum, that many addresses vote and all leases from before their start have expired.
  */
 final class FoundingQuorum {
 
   private FoundingQuorum() {}
 
-  /** Those who could begin a cluster together: this node, and whoever it has heard looking for one. */
+  /** The nodes that could bootstrap together: this node, and those that have recently sent it {@code Seek}. */
   static Set<NodeId> candidates(State state) {
     long earliest = state.mono() - state.timing().lease() / 2;
     Set<NodeId> candidates = new TreeSet<>(Set.of(state.id()));
@@ -31,8 +31,8 @@ final class FoundingQuorum {
   }
 
   /**
-   * Whether these votes are enough for the first epoch: whatever was before is over since before the ballot began, so that the
-   * round of the ballot, which is taken from the wall clock, is later than any of that time.
+   * Whether these votes suffice for the first epoch. Any previous cluster must have ended before the ballot began, so that the
+   * ballot's round, which is taken from the wall clock, is higher than all of that cluster's rounds.
    */
   static boolean of(State state, Ballot ballot, Set<NodeId> voters) {
     if (!voters.containsAll(ballot.promises().keySet())) {
@@ -119,7 +119,7 @@ final class FoundingQuorum {
             && state.mono() - contact.vacantSince() <= state.timing().granted());
   }
 
-  /** Whether all hosts vote that may know something, if each finds on a disk of its own what it knew. */
+  /** Whether all hosts vote, which matters if each restores its data from its own disk. */
   private static boolean haveAllDisks(State state, Set<NodeId> voters) {
     return !state.setup().disks()
         || countAddresses(state, voters) == state.setup().hosts().addresses().size();
@@ -133,14 +133,16 @@ final class FoundingQuorum {
   }
 
   /**
-   * Whether a first epoch that may have been decided can still come to life. If none of the voters is a member of it, it can't:
-   * its members are dead, or too few for a lease.
+   * Whether a first epoch that may have been decided can still take effect. It cannot if none of the voters is a member of it:
+   * its members are then dead, or too few for a lease.
    */
   static boolean mayLive(Ballot ballot, EpochRecord first) {
     return ballot.promises().keySet().stream().anyMatch(first::has);
   }
 
-  /** Whether these nodes could begin a cluster if they all voted, by what was found since then. */
+  /**
+   * Whether these nodes could bootstrap if they all voted. Only vacancies observed at least {@code sinceAtLeast} ms ago count.
+   */
   static boolean suffice(State state, Set<NodeId> voters, long sinceAtLeast) {
     Hosts hosts = state.setup().hosts();
     if (state.setup().available() && state.age() > state.timing().lease()) {
@@ -163,9 +165,9 @@ final class FoundingQuorum {
   }
 
   /**
-   * Whether each address is that of one of these nodes, or has been vacant for so many milliseconds at least. All were found
-   * vacant in less time than any node takes from listening to being taken in; so no cluster can have moved on from address to
-   * address behind this node's back.
+   * Whether each address belongs to one of these nodes, or has been vacant for at least the given milliseconds. All vacancies
+   * were observed within less time than a node needs from listening to admission, so no cluster can have migrated between
+   * addresses unnoticed.
    */
   private static boolean coversAll(State state, Set<NodeId> voters, long sinceAtLeast) {
     Map<Address, Contact> contacts = state.peers().contacts();
@@ -184,7 +186,7 @@ final class FoundingQuorum {
         && state.mono() - contact.since().mono() >= sinceAtLeast;
   }
 
-  /** How many of the addresses of the cluster are those of these nodes. */
+  /** The number of the cluster's addresses that these nodes occupy. */
   static long countAddresses(State state, Set<NodeId> voters) {
     long count = 0;
     for (Address address : state.setup().hosts().addresses()) {

@@ -14,7 +14,7 @@ public record GrantId(Epoch epoch, long number) implements Comparable<GrantId> {
     return ORDER.compare(this, other);
   }
 
-  /** The token of the start number {@code restart} under this grant; of the grant, not of the epoch it outlives. */
+  /** The token for restart number {@code restart} under this grant. It uses the grant's epoch, which the grant may outlive. */
   Token token(long restart) {
     return new Token(epoch.round(), epoch.leader().incarnation().toString(), number, restart);
   }

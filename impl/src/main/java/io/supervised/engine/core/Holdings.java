@@ -10,25 +10,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments this node holds. The holder is the truth: no table elsewhere overrules it.
+ * The segments that this node holds. The holder is authoritative: no table on another node overrides it.
  *
- * @param seen the greatest number of a grant of this epoch that came here, or never must, by segment; so a late one is known
- * @param leaving whether the node is on its way out and gives everything up
+ * @param seen by segment, the highest grant number of this epoch that was received or must never be accepted; detects late grants
+ * @param leaving whether the node is leaving and releases all segments
  */
 public record Holdings(
     SortedMap<Integer, Segment> bySegment, Map<Integer, Long> seen, boolean leaving) {
 
-  /** Stands for "this node": the segment of whatever each node has of its own, held from joining to leaving and granted by nobody. */
+  /** The segment of this node's own children. It is held from joining to leaving, and no leader grants it. */
   public static final int LOCAL = -1;
 
   static final Holdings NONE = new Holdings(Collections.emptySortedMap(), Map.of(), false);
 
   /**
-   * A segment in this node's hands.
+   * A segment that this node holds.
    *
    * @param moving whether it is to be released as soon as it is closed
-   * @param token of its last opening; before the first, one that is smaller than any
-   * @param failures how often in a row it closed by itself
+   * @param token of its last opening; before the first, a token lower than that of any opening
+   * @param failures how many consecutive times it closed by itself
    */
   public record Segment(GrantId grant, boolean moving, Phase phase, Token token, int failures) {
 
@@ -58,24 +58,24 @@ public record Holdings(
       return new Segment(grant, moving, Phase.FAILED, token, times);
     }
 
-    /** Whether something runs in it, or is about to, that was not told to stop. */
+    /** Whether it is opening or open, so that children may run that were not asked to stop. */
     boolean mayBeAtWork() {
       return phase == Phase.OPENING || phase == Phase.OPEN;
     }
 
-    /** Whether something runs in it, or may. */
+    /** Whether children may be running in it. */
     boolean isInUse() {
       return phase != Phase.FAILED && phase != Phase.CLOSED;
     }
   }
 
-  /** Where a segment stands. */
+  /** The lifecycle phase of a segment. */
   public enum Phase {
     OPENING,
-    /** All that belongs into it runs. */
+    /** All its children are running. */
     OPEN,
     CLOSING,
-    /** Closed by itself; is opened again after a pause. */
+    /** Closed by itself; reopens after a delay. */
     FAILED,
     /** Closed as asked, or not yet opened. */
     CLOSED
@@ -127,7 +127,7 @@ public record Holdings(
     return with(Map.of(number, segment));
   }
 
-  /** These segments as they are now; all at once, since each change is a copy. */
+  /** Replaces these segments in one step, because each change copies the map. */
   Holdings with(Map<Integer, Segment> segments) {
     if (segments.isEmpty()) {
       return this;
@@ -143,7 +143,7 @@ public record Holdings(
     return new Holdings(Collections.unmodifiableSortedMap(changed), seen, leaving);
   }
 
-  /** These grants have come here, or never must; by segment. */
+  /** Records, by segment, grants that were received or must never be accepted. */
   Holdings seeing(Map<Integer, Long> grants) {
     if (grants.isEmpty()) {
       return this;
@@ -153,7 +153,7 @@ public record Holdings(
     return new Holdings(bySegment, Collections.unmodifiableMap(changed), leaving);
   }
 
-  /** Grants are numbered anew in each epoch, and what the leader of the last one asked for counts no more. */
+  /** Resets the grant numbers, which restart in each epoch, and cancels the moves that the previous leader requested. */
   Holdings inNewEpoch() {
     SortedMap<Integer, Segment> kept = new TreeMap<>(bySegment);
     kept.replaceAll((number, segment) -> segment.toStay());

@@ -94,7 +94,7 @@ public final class HostLists {
     return list.count(present) >= list.floor();
   }
 
-  /** The voters of an epoch, oldest first. A leader that was taken off the list still votes, because it must hear all members. */
+  /** The voters of an epoch, oldest first. A leader that was taken off the list still votes, because it needs messages from all members. */
   static List<NodeId> voters(EpochRecord epoch, Hosts hosts) {
     if (epoch.hostLists().isEmpty()) {
       return epoch.oldest(hosts.witnesses());

@@ -5,17 +5,17 @@ import java.util.List;
 /**
  * The addresses at which nodes of this cluster may be, and how many of them a new cluster needs.
  *
- * <p>One dial: a cluster begins with {@code quorum} addresses, and its leases need grants from so many that no two groups
- * can have both. With all of them as the quorum, a cluster runs down to one node, and begins only once every other address
- * answers or refuses; with a majority, it begins and runs with a majority.
+ * <p>One setting controls both bootstrap and leases: a bootstrap needs {@code quorum} addresses, and a lease needs so many that
+ * the others cannot bootstrap. If the quorum is all addresses, a cluster can shrink to one node, but bootstraps only once every
+ * other address answers or refuses. If it is a majority, the cluster bootstraps and runs with a majority.
  *
- * <p>Where addresses come and go, as those of pods, there are never more nodes at a time than two groups that both have the quorum would need.
+ * <p>If addresses change, as those of pods do, the number of nodes always stays below what two disjoint quorums would need.
  *
  * @param addresses of all nodes, this one included; if they change, those that are known
  * @param quorum how many of them a new cluster needs, 1 to all
- * @param patience how long a new cluster waits for addresses that are silent: a node there may only be cut off, and know what the
- *     others would forget; in milliseconds
- * @param changing whether addresses come and go
+ * @param patience how long a bootstrap waits for unresponsive addresses, in milliseconds: a node there may only be partitioned,
+ *     and have data that the others lack
+ * @param changing whether the set of addresses changes
  * @param claimMillis how long a claim in the database is valid; 0 without {@link DatabaseArbitration}
  */
 public record Hosts(
@@ -40,14 +40,14 @@ public record Hosts(
     return claimMillis > 0;
   }
 
-  /** How many nodes there can be at a time. */
+  /** The maximum number of nodes at a time. */
   public int most() {
     return changing ? 2 * quorum - 1 : addresses.size();
   }
 
   /**
-   * How many members grant leases and vote on the next epoch: five, or more where leases need grants from more addresses than that, or
-   * from all five. Lists for which five are just enough keep them, since nodes of the first release count so.
+   * The number of voters: five, or more if a lease needs more than five addresses, or all five. Fixed lists for which five just
+   * suffice keep five, because the first release counts that way.
    */
   int witnesses() {
     int enough = 2 * floor() - 1;
@@ -55,8 +55,8 @@ public record Hosts(
   }
 
   /**
-   * The quorum in {@link ClusterSettings}. Nodes of the first release know five voters and no more, so that where there are more, neither
-   * takes the other for one of its cluster.
+   * The quorum text for {@link ClusterSettings}. The first release supports only five voters, so a higher number is part of the
+   * text. Its nodes and newer ones then refuse each other.
    *
    * @param places the addresses as text
    */
@@ -69,7 +69,7 @@ public record Hosts(
     return quorum == most();
   }
 
-  /** From how many addresses a lease must be granted. */
+  /** The number of addresses that must grant a lease. */
   int floor() {
     return most() - quorum + 1;
   }

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Something that happened to a node, and when. */
+/** An event at a node, with its time. */
 public record Input(Time time, Event event) {
 
-  /** Everything that can happen to a node. */
+  /** An event that the protocol handles. */
   public sealed interface Event {}
 
-  /** Time has passed; whatever was said without an answer is said again. */
+  /** Time has passed; unanswered messages are resent. */
   public record Tick() implements Event {}
 
   public record Received(NodeId from, Message message) implements Event {}
 
-  /** A connection to the address was made just now, and this life of a node answered there. */
+  /** A connection to the address has just been established, and this incarnation answered. */
   public record Met(Address address, NodeId node) implements Event {}
 
   /**
@@ -27,13 +27,13 @@ public record Input(Time time, Event event) {
   public record Refused(Address address, Time begun) implements Event {}
 
   /**
-   * Something answers at the address that is no node of this cluster.
+   * The listener at the address is not a node of this cluster.
    *
    * @param begun when the attempt began
    */
   public record Foreign(Address address, Time begun) implements Event {}
 
-  /** Where nodes may be has changed. */
+  /** The addresses at which nodes may be have changed. */
   public record HostsFound(List<Address> addresses) implements Event {}
 
   /** The database has answered a heartbeat with the latest generation and all rows. */
@@ -46,31 +46,31 @@ public record Input(Time time, Event event) {
   /** These nodes respond to {@link Effect.ProbeGrid}, by their addresses in the data grid. */
   public record GridReached(Set<UUID> nodes) implements Event {}
 
-  /** All that was to run in a segment does now. */
+  /** All children of a segment have started. */
   public record SegmentOpened(int segment, Token token) implements Event {}
 
-  /** Nothing runs in a segment any more: it was closed as asked, closed by itself, or could not be opened. */
+  /** A segment has stopped: it was closed on request, closed by itself, or could not be opened. */
   public record SegmentClosed(int segment, Token token, long openMillis) implements Event {}
 
-  /** Nothing is at work in a segment that is to move, and nothing begins in it for a moment. */
+  /** A segment that is to move is idle, and briefly blocks new work. */
   public record SegmentIdle(Effect.AwaitIdle order) implements Event {}
 
-  /** The pause before a segment is opened again is over. */
+  /** The delay before a segment reopens has elapsed. */
   public record RetryDue(int segment, Token token) implements Event {}
 
   /**
-   * This node is to hold nothing that others may have, and stays a member.
+   * This node is to hand off every segment that another member may hold, and remain a member.
    *
-   * @param wanted false if it is to take its share again
+   * @param wanted false to cancel the drain, so that the node takes its share again
    */
   public record Drain(boolean wanted) implements Event {}
 
-  /** Members are to have their shares now, also those that have just joined. */
+  /** Segments are to be rebalanced immediately, also to members that have just joined. */
   public record Rebalance() implements Event {}
 
-  /** This node is to leave the cluster, in order. */
+  /** This node is to leave the cluster gracefully. */
   public record Leave() implements Event {}
 
-  /** This node runs nothing any more and waits no longer: it ends now. */
+  /** This node has stopped its children, and ends without waiting for its removal. */
   public record End() implements Event {}
 }

@@ -25,11 +25,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one assigner of an epoch: it makes the consistent hash true, segment by segment. A segment that is held is moved
- * away first, and granted again only once its holder has released it, or is dead.
+ * Assigns the segments of an epoch according to the consistent hash; each epoch has one leader. A held segment is first recalled,
+ * and granted again only once its holder has released it or is dead.
  *
- * <p>It begins when every member has reported what it holds. It needs no lease: what it grants after another epoch was
- * decided reaches only members that have not reported there, and are waited for.
+ * <p>The leader begins when every member has reported its grants. It needs no lease: a grant that it sends after a later epoch
+ * was decided is accepted only by members that have not reported in that epoch, whose leader waits for them.
  */
 final class Leader {
 
@@ -59,7 +59,7 @@ final class Leader {
         .then(now -> settled(now, held));
   }
 
-  /** What has moved runs again: the next ones may go, at once or after a pause. */
+  /** Completes the moves whose segments run again, so that further moves may begin, immediately or after a pause. */
   private static Step settled(State state, Held held) {
     Assignment assignment = state.assignment();
     SortedMap<Integer, GrantId> running = new TreeMap<>(held.segments());
@@ -104,7 +104,7 @@ final class Leader {
     return Step.of(state.with(state.assignment().with(table, state.assignment().lastGrant())));
   }
 
-  /** Closes the difference between what the hash wants and what the table says, by level. */
+  /** Reconciles the table with the consistent hash. Level-triggered. */
   static Step assign(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null
@@ -115,7 +115,7 @@ final class Leader {
     return new AssignmentPass(state, epoch).run().then(now -> publish(now, epoch));
   }
 
-  /** Has given up what two members hold. */
+  /** Orders the release of duplicate grants. */
   private static Step resolve(State state) {
     Map<NodeId, SortedMap<Integer, Rival>> yields = new TreeMap<>();
     for (Duplicate duplicate : state.assignment().duplicates()) {
@@ -129,7 +129,7 @@ final class Leader {
     return new Step(state, orders);
   }
 
-  /** Members that may hold something nobody has told of yet. */
+  /** The members that may hold grants that they have not reported yet. */
   private static Set<NodeId> missing(State state, EpochRecord epoch) {
     if (state.assignment().reported().size() == epoch.ids().size()) {
       return new TreeSet<>();
@@ -140,7 +140,7 @@ final class Leader {
     return missing;
   }
 
-  /** Goes on where there is room for another move, and says again what was not answered. */
+  /** Resends unanswered messages, and continues to assign if another move is allowed. */
   static Step tick(State state) {
     return sayAgain(state)
         .then(now -> now.assignment().moves().hasFreed(now.mono()) ? assign(now) : Step.of(now));
@@ -191,7 +191,7 @@ final class Leader {
     return orders;
   }
 
-  /** Tells everybody the table if it is not the one last told. */
+  /** Broadcasts the table if it differs from the last one published. */
   private static Step publish(State state, EpochRecord epoch) {
     List<@Nullable NodeId> holders = new ArrayList<>();
     SortedMap<Integer, Entry> table = state.assignment().table();
@@ -213,7 +213,7 @@ final class Leader {
     return Step.of(state.with(next), news);
   }
 
-  /** Tells the table to a member that has an older one. */
+  /** Sends the table to a member that has an older version. */
   static Step remind(State state, NodeId member, long version) {
     Routes routes = state.routes();
     boolean behind =

@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's own lease: as long as it is valid, no other node may run what this one holds.
+ * This node's lease. While it is valid, no other node may run the segments that this node holds.
  *
  * @param until when it ends
  * @param inForce whether segments may be open; false from shortly before its end until it is renewed
  * @param lost whether it was in force before
- * @param lapsedAt since when it is not in force, by the monotonic clock
+ * @param lapsedAt when it last ceased to be in force, by the monotonic clock
  * @param number of the last request to renew it
  * @param lastAsked when that was, by the monotonic clock
- * @param requests those that may still be granted, oldest first and numbered consecutively
+ * @param requests the requests that may still be granted, oldest first and numbered consecutively
  */
 record Lease(
     Time until,
@@ -26,7 +26,7 @@ record Lease(
 
   private static final int REQUESTS_REMEMBERED = 6;
 
-  /** A request to renew: when it was sent, which witnesses have granted it, and whether one of them had a {@link Claim}. */
+  /** A renewal request: when it was sent, which voters have granted it, and whether one of them had a {@link Claim}. */
   record Request(Time sent, List<NodeId> granted, boolean claimed) {}
 
   static Lease none(boolean lost, long now) {
@@ -71,7 +71,7 @@ record Lease(
     return new Lease(Time.later(until, end), inForce, lost, lapsedAt, number, lastAsked, requests);
   }
 
-  /** What was asked of the witnesses of an earlier epoch counts no more; what they granted does. */
+  /** Discards the requests to the voters of an earlier epoch, but keeps the lease that they granted. */
   Lease inNewEpoch() {
     return new Lease(until, inForce, lost, lapsedAt, number, Long.MIN_VALUE / 2, List.of());
   }

@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Leases: a member asks all witnesses of its epoch, and may have segments open while a majority of them has granted the same
- * request not too long ago.
+ * Requests and grants leases. A member asks all voters of its epoch, and may keep segments open for a limited time after a
+ * majority of them has granted the same request.
  *
- * <p>A lease that is not renewed is out of force some time before its end, so that there is time to close them. It stays
- * the node's own decision alone: whoever wants to take over waits until no lease can be left.
+ * <p>A lease that is not renewed lapses some time before it expires, which leaves time to close the segments. The node decides
+ * this by itself, and a failover waits until all its leases must have expired.
  */
 final class LeaseKeeper {
 
   private LeaseKeeper() {}
 
-  /** The first thing at every input: what must not run any more is stopped before anything else is considered. */
+  /** Runs first for every input, so that segments without a lease begin to close before the input is handled. */
   static Step lapse(State state) {
     if (!state.lease().inForce()
         || state.isLeasedFor(state.timing().stopEarly())) { // against running without a lease
@@ -39,8 +39,8 @@ final class LeaseKeeper {
   }
 
   /**
-   * The last thing at every input. A lease comes into force only if it lasts until the next one can be there: where witnesses
-   * answer slowly, as while many nodes start, children would start and stop with every answer.
+   * Runs last for every input. A lease comes into force only if it lasts until the next renewal can arrive. Otherwise, if voters
+   * reply slowly, as when many nodes start, children would start and stop with every reply.
    */
   static Step regain(State state) {
     long enough = state.timing().stopEarly() + state.timing().renewEvery();
@@ -53,8 +53,8 @@ final class LeaseKeeper {
   }
 
   /**
-   * Since when a member without a lease could have one again. It may have waited for others for long before there was an epoch
-   * in which to ask for one. A database outage does not count: no new epoch or bootstrap would end it.
+   * Since when a member without a lease could have obtained one. It may have waited long for other nodes before there was an
+   * epoch in which to request one. A database outage does not count: no new epoch or bootstrap would end it.
    */
   static long missingSince(State state) {
     long since = Math.max(state.lease().lapsedAt(), state.witness().installedAt());
@@ -94,7 +94,7 @@ final class LeaseKeeper {
     return new Step(state.with(asking), questions);
   }
 
-  /** A member asks this witness. */
+  /** Handles a member's renewal request. */
   static Step asked(State state, NodeId from, Renew renew) {
     EpochRecord epoch = state.epoch();
     if (epoch == null) {
@@ -151,15 +151,15 @@ final class LeaseKeeper {
     return Step.of(leased, validity(leased));
   }
 
-  /** A majority of the witnesses, at enough addresses. */
+  /** Whether a majority of the voters, at enough addresses, has granted the request. */
   private static boolean suffices(State state, EpochRecord epoch, List<NodeId> granted) {
     return 2 * granted.size() > state.witnesses().size() // against leases from half
         && HostLists.blockBootstrap(state, epoch, granted); // against leases from too few hosts
   }
 
   /**
-   * The only witness accepts an epoch in which it is not alone: from this moment on it needs a lease as all do, and has one
-   * as if it had just been granted.
+   * Handles a sole voter's acceptance of an epoch with other members. From then on it needs a lease like any member, and receives
+   * a fresh one.
    */
   static Step boundBy(State before, State accepting) {
     if (!before.needsNoLease()

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a member leaves: it is given nothing more, lets go of everything it holds, and is then left out by the next epoch, in
- * which it still votes; so the others never have to find out by themselves that it has gone.
+ * Implements a graceful leave. The member receives no more grants, releases its segments, and is then removed by the next epoch,
+ * on which it still votes. The other members therefore never have to detect its departure.
  */
 final class Leaver {
 
   private Leaver() {}
 
-  /** Tells the witnesses, again and again, until an epoch without this node comes. */
+  /** Repeatedly notifies all members until an epoch without this node is decided. */
   static Step tick(State state) {
     ProposerState proposer = state.proposer();
     EpochRecord epoch = state.epoch();
@@ -44,7 +44,7 @@ final class Leaver {
         state.with(state.peers().seeingOff(from, leaving.departed(), state.mono())));
   }
 
-  /** The end without waiting any longer: nothing runs here, and nothing ever will. */
+  /** Ends the node without waiting for its removal. It runs no children, and never will again. */
   static Step farewell(State state) {
     List<Effect> news = new ArrayList<>();
     for (Member member : state.members()) {

@@ -18,7 +18,7 @@ final class LinkGraph {
 
   private final State state;
 
-  /** Whether each node that this one hears has reported without a gap for long enough. */
+  /** Whether each node whose reports arrive here has reported without a gap for long enough. */
   private final Map<NodeId, Boolean> steady = new TreeMap<>();
 
   private final Map<NodeId, Links> reports = new TreeMap<>();
@@ -63,7 +63,7 @@ final class LinkGraph {
     return state.member(node).isPresent();
   }
 
-  /** For a node that this one does not hear, another member's report counts. */
+  /** For a node whose reports do not arrive here, another member's report counts. */
   private boolean isRunning(NodeId node) {
     Boolean heard = steady.get(node);
     return heard != null

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about the links between nodes. Times are its own, monotonic.
+ * This node's view of the links between nodes. Times are local and monotonic.
  *
  * @param byNode the latest report of each member, including this node, and of each candidate for admission
  * @param grid the nodes that respond in the data grid; null if the grid is not probed
  * @param sentAt when this node last sent its report, or as a candidate replied to one
- * @param excluded the member that this leader last told to resign
+ * @param excluded the member that this leader last ordered to resign
  * @param excludedAt when it did so
  */
 record LinkReports(

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Keeps every member connected to every other, as replication requires. Each member reports which nodes it reaches. The leader tells one end of a
+ * Keeps every member connected to every other, as replication requires. Each member reports which nodes it reaches. The leader orders one end of a
  * broken link to resign, and admits a candidate only once all members reach it.
  *
  * <p>A resignation is always safe, so these rules affect only availability.
@@ -209,7 +209,7 @@ public final class LinkWatcher {
         : Step.of(state, new Effect.LeaveGrid(unreachable));
   }
 
-  /** Whether this voter is the end of a broken link that should go, rather than the members that it suspects. */
+  /** Whether this voter is the end of a broken link that should be evicted, rather than the members that it suspects. */
   static boolean isAtFault(State state) {
     return LinkGraph.suspected(state).toEvict().equals(Optional.of(state.id()));
   }

@@ -5,11 +5,11 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A node as it presents itself.
+ * The identity and configuration that a node announces.
  *
  * @param address of its life socket
  * @param data its address in the data grid, by which the consistent hash names it
- * @param labels what its administrator says of it; of no interest to the protocol
+ * @param labels those that its administrator has set, and internal ones such as the format level
  */
 public record Member(
     NodeId id,

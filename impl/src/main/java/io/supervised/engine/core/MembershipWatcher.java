@@ -7,19 +7,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Watches the members, and has a new epoch formed when one is needed: because a member died, fell silent, has no lease, or
- * has let go of everything; because somebody wants to join; or because an attempt got stuck.
+ * Monitors the members, and starts a ballot when a new epoch is needed: a member has died, is unresponsive, has no lease or has
+ * departed; a node asks to join; or a ballot is stuck.
  *
- * <p>The leader begins, if it can be heard; else the oldest witness; each next one a little later, in case nothing comes of it.
+ * <p>The leader begins if it is responsive, otherwise the oldest voter. Each further voter begins a little later, in case the
+ * earlier ones fail.
  */
 final class MembershipWatcher {
 
-  /** Far in the future, and still comparable after a little was added. */
+  /** Far in the future, with room for small additions without overflow. */
   private static final long NEVER = Long.MAX_VALUE / 2;
 
   private MembershipWatcher() {}
 
-  /** A connection to the address was made, and this life of a node answered: whoever was there before is dead. */
+  /** Handles a connection that this incarnation answered, which proves any previous incarnation at the address dead. */
   static Step met(State state, Address address, NodeId node) {
     Peers peers = state.peers().finding(address, new Contact(node, state.now()));
     State met =
@@ -28,7 +29,10 @@ final class MembershipWatcher {
     return before == null || before.equals(node) ? Step.of(met) : proved(met, before);
   }
 
-  /** Whether nothing was heard of the node since it answered last: its protocol hangs, though its network does not. */
+  /**
+   * Whether no message has arrived from the node since it last answered a connection: its protocol hangs, but its network layer
+   * works.
+   */
   private static boolean saysNothing(State state, Address address, NodeId node) {
     Contact last = state.peers().contacts().get(address);
     return last != null
@@ -36,7 +40,7 @@ final class MembershipWatcher {
         && state.peers().lastHeard(node) <= last.since().mono();
   }
 
-  /** Nothing listens at the address: whoever was met there before the attempt began is dead. */
+  /** Handles a refused connection, which proves dead the incarnation that was found at the address before the attempt began. */
   static Step refused(State state, Address address, Time begun) {
     Contact before = state.peers().contacts().get(address);
     if (before != null && before.since().mono() >= begun.mono()) { // against refusals from before
@@ -61,7 +65,7 @@ final class MembershipWatcher {
             : state.mono());
   }
 
-  /** A life of a node is over, for certain. */
+  /** Handles the proof that an incarnation has ended. */
   static Step proved(State state, NodeId dead) {
     if (dead.equals(state.id())) {
       return Step.of(state);
@@ -71,8 +75,8 @@ final class MembershipWatcher {
   }
 
   /**
-   * Whether a node that was excluded is proved dead by now: by what was found at its address since. A process that has only begun a new incarnation
-   * still has its data, so it counts until that incarnation is a member.
+   * Whether an evicted node is proved dead by what was found at its address since. A process that has only begun a new
+   * incarnation still has its data, so it counts until that incarnation is a member.
    */
   static boolean isGone(State state, NodeId ghost, Address address) {
     Contact contact = state.peers().contacts().get(address);
@@ -91,8 +95,9 @@ final class MembershipWatcher {
   }
 
   /**
-   * When a member of the next epoch counts as last heard. A voter remembers silence across epochs, or successive epochs of a leader that hears
-   * everybody would prolong a partial partition. Every member gets two renewal intervals to respond.
+   * The time of last contact with which a member enters the next epoch. A voter remembers silence across epochs, or successive
+   * epochs of a leader that reaches all members would prolong a partial partition. Every member gets two renewal intervals to
+   * respond.
    */
   static long heardIn(State state, NodeId member) {
     EpochRecord before = state.epoch();
@@ -106,7 +111,7 @@ final class MembershipWatcher {
         state.mono() - timing.silentAfter() + 2 * timing.renewEvery());
   }
 
-  /** Begins a ballot if there is need of one, and it is this node's turn. */
+  /** Begins a ballot if one is needed and it is this node's turn. */
   static Step tick(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || !state.isWitness(state.id())) {
@@ -135,8 +140,8 @@ final class MembershipWatcher {
   }
 
   /**
-   * Since when somebody waits whom this leader can take in. Who can't be yet, as a new life of a node whose former one is a
-   * member still, must not make one epoch after the other begin: each gives its members new time to respond.
+   * Since when a candidate that this leader can admit has been waiting. An inadmissible one, such as a node whose previous
+   * incarnation is still a member, must not trigger a series of epochs, because each gives its members more time to respond.
    */
   private static long isAwaitedSince(State state, EpochRecord epoch) {
     if (!state.leads() || state.peers().seekers().isEmpty() || !canTakeIn(state, epoch)) {
@@ -150,7 +155,7 @@ final class MembershipWatcher {
         .orElse(NEVER);
   }
 
-  /** Since when the member has been dead, without anything to hold, silent or without a lease for too long. */
+  /** Since when the member has been dead or departed, or has been silent or without a lease for too long. */
   private static long isOutSince(State state, NodeId id) {
     Peers peers = state.peers();
     Long died = peers.dead().get(id);
@@ -164,7 +169,7 @@ final class MembershipWatcher {
     return isSuspect(state, id) ? Math.min(since, suspectSince(state, id)) : since;
   }
 
-  /** Since when something that was begun waits for its end, or this node has no lease for no visible reason. */
+  /** Since when an accepted proposal has been overdue, or this node has lacked a lease for no visible reason. */
   private static long isStuckSince(State state) {
     Timing timing = state.timing();
     Witness witness = state.witness();
@@ -178,7 +183,7 @@ final class MembershipWatcher {
     return since <= state.mono() ? since : NEVER;
   }
 
-  /** Members that are not proved dead, and may have to be left out nevertheless. */
+  /** The members that are not proved dead, but may have to be evicted. */
   static Set<NodeId> suspects(State state) {
     Set<NodeId> suspects = new TreeSet<>();
     EpochRecord epoch = state.epoch();
@@ -205,8 +210,8 @@ final class MembershipWatcher {
   }
 
   /**
-   * This node's place in the order in which witnesses begin: the leader, then by age; the dead and the suspect not counted,
-   * and those that want to leave last.
+   * This node's position in the order in which voters begin a ballot: the leader, then by age, and leaving voters last. Dead and
+   * suspected voters do not count.
    */
   static int rank(State state) {
     EpochRecord epoch = state.epoch();
@@ -225,7 +230,7 @@ final class MembershipWatcher {
     return Math.max(0, order.indexOf(state.id()));
   }
 
-  /** Who looks for a cluster, is no member of this one, and has been heard of lately. */
+  /** The non-members that have recently asked for admission. */
   static List<Seeker> joiners(State state) {
     EpochRecord epoch = state.epoch();
     long earliest = state.mono() - state.timing().lease() / 2;
@@ -238,8 +243,8 @@ final class MembershipWatcher {
   }
 
   /**
-   * Whether a newcomer can be taken in at once: a ballot that waits for somebody would hold up everything else. An admission would also abort
-   * the ballot with which another voter resolves a partial partition.
+   * Whether a candidate can be admitted immediately: a ballot that waits for a member would block all other changes. An admission
+   * would also abort the ballot with which another voter resolves a partial partition.
    */
   private static boolean canTakeIn(State state, EpochRecord epoch) {
     long earliest = state.mono() - 2 * state.timing().renewEvery();

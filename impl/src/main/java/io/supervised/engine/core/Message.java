@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes say to each other. Any of them may be lost, doubled, late or out of order; whatever matters is said again until
- * it is answered.
+ * A protocol message between nodes. Messages may be lost, duplicated, delayed or reordered; essential ones are resent until they
+ * are answered.
  *
  * <p>To become a member: {@link Seek}. The next epoch: {@link Prepare} → {@link Promise} → {@link Accept} → {@link Accepted} → {@link Commit}.
  * A lease: {@link Renew} → {@link Renewed}. A segment, inside an epoch: {@link Report}, then {@link Move} → {@link Release} → {@link Grant} →
@@ -19,17 +19,17 @@ public sealed interface Message {
   /**
    * A node looks for a cluster.
    *
-   * @param adrift whether it is still a member of one, but has been without a lease for too long to hope for it
+   * @param adrift whether it is still a member of a cluster, but has lacked a lease for too long to expect one
    */
   record Seek(Member member, boolean adrift) implements Message {}
 
-  /** The leader can't take the sought-for place, and says why. */
+  /** The leader denies admission, with the reason. */
   record Refuse(String reason) implements Message {}
 
-  /** To a node that is adrift: there is a cluster with a quorum, and the node is no member of it. */
+  /** Notifies a node that cannot expect a lease that a cluster with quorum is running without it. */
   record Elsewhere() implements Message {}
 
-  /** To a node that looks for a cluster, where no list has their addresses: others have answered at these. */
+  /** Lists responsive addresses for a node that looks for a cluster, if no host list contains them all. */
   record Neighbours(List<Address> addresses) implements Message {
     public Neighbours {
       addresses = List.copyOf(addresses);
@@ -37,18 +37,18 @@ public sealed interface Message {
   }
 
   /**
-   * A proposer asks a witness of the base to promise that it takes part in no smaller ballot for the epoch after it, and
-   * grants no more leases to the suspects.
+   * A proposer asks a voter of the base to promise that it takes part in no lower ballot for the next epoch, and grants no more
+   * leases to the suspects.
    */
   record Prepare(Epoch base, Epoch ballot, Set<NodeId> suspects) implements Message {}
 
   /**
-   * A witness promises.
+   * A voter's promise.
    *
-   * @param accepted what it had accepted before, with the greatest ballot, or null
-   * @param waits for how many milliseconds each suspect may still have a lease that this witness helped to grant
+   * @param accepted the proposal of the highest ballot that it has accepted, or null
+   * @param waits for how many milliseconds each suspect may still have a lease that this voter helped to grant
    * @param age of the promising node, in milliseconds
-   * @param informed whether it has all that was acknowledged
+   * @param informed whether it is in sync
    */
   record Promise(
       Epoch base,
@@ -59,94 +59,94 @@ public sealed interface Message {
       boolean informed)
       implements Message {}
 
-  /** A proposer asks a witness to accept the record of the epoch after the base. */
+  /** A proposer asks a voter to accept the record of the epoch after the base. */
   record Accept(Epoch base, Epoch ballot, EpochRecord epoch) implements Message {}
 
   record Accepted(Epoch base, Epoch ballot) implements Message {}
 
-  /** The ballot is too small: a greater one was promised. */
+  /** The ballot is too low: the voter has promised a higher one. */
   record Reject(Epoch base, Epoch promised) implements Message {}
 
-  /** An epoch that is decided. */
+  /** Announces a decided epoch. */
   record Commit(EpochRecord epoch) implements Message {}
 
   /**
-   * A member asks a witness for a lease.
+   * A member asks a voter for a lease.
    *
    * @param lapsed whether it has none at the moment
-   * @param table version of the leader's table it was told last
-   * @param informed whether it has all that was acknowledged
+   * @param table the last version of the leader's table that it has received
+   * @param informed whether it is in sync
    */
   record Renew(Epoch epoch, long number, boolean lapsed, long table, boolean informed)
       implements Message {}
 
-  /** A witness grants the lease that was asked for with this number. */
+  /** A voter grants the lease request with this number. */
   record Renewed(Epoch epoch, long number) implements Message {}
 
   /** As {@link Renewed}, from a voter that has a valid claim in the database. */
   record RenewedWithClaim(Renewed renewed) implements Message {}
 
   /**
-   * A member tells the leader of a new epoch which grants it holds, by segment.
+   * A member reports its grants, by segment, to the leader of a new epoch.
    *
-   * @param informed whether it has all that was acknowledged
+   * @param informed whether it is in sync
    */
   record Report(Epoch epoch, SortedMap<Integer, GrantId> claims, boolean informed)
       implements Message {}
 
-  /** The leader gives these segments, with the numbers of the grants. */
+  /** The leader grants these segments, with the numbers of the grants. */
   record Grant(Epoch epoch, SortedMap<Integer, Long> segments) implements Message {}
 
   /** The holder has taken these segments, and they are open. */
   record Held(Epoch epoch, SortedMap<Integer, GrantId> segments) implements Message {}
 
-  /** The leader wants the holder to give up these segments, held under these grants. */
+  /** The leader recalls these segments, held under these grants. */
   record Move(Epoch epoch, SortedMap<Integer, GrantId> segments) implements Message {}
 
-  /** Two members of a cluster that was divided hold the same segments; the holder of these grants gives them up. */
+  /** After a network partition, two members hold the same segments; the holder of these grants must release them. */
   record Yield(Epoch epoch, SortedMap<Integer, Rival> segments) implements Message {}
 
   /**
    * Two grants of one segment.
    *
-   * @param yields the one that is given up
+   * @param yields the grant that is released
    * @param stays the later one
    */
   record Rival(GrantId yields, GrantId stays) {}
 
-  /** These grants are not held any more, or never will be: nothing of them runs here. */
+  /** The sender has released these grants, or will never accept them; it runs no children under them. */
   record Release(Epoch epoch, SortedMap<Integer, GrantId> segments) implements Message {}
 
-  /** The leader's table, a hint for everyone else: the holder of each segment, null while it has none. */
+  /** The leader's table, a routing hint for the other members: the holder of each segment, null while it has none. */
   record Table(Epoch epoch, long version, List<@Nullable NodeId> holders) implements Message {}
 
   /**
-   * A member is about to leave: give it nothing more.
+   * A member is about to leave, and must receive no more grants.
    *
-   * @param departed whether it holds nothing any more, and waits to be let go
+   * @param departed whether it has released all segments and waits for its removal
    */
   record Leaving(boolean departed) implements Message {}
 
   /**
-   * A member wants to hold nothing that others may have, or takes that back. It stays a member, says so as long as it is so,
-   * and holds what nobody else may have.
+   * A member starts or cancels a drain. It remains a member, repeats the message while the drain lasts, and keeps the segments
+   * that no other member may hold.
    *
-   * @param wanted false if it is taken back
+   * @param wanted false to cancel the drain
    */
   record Drain(boolean wanted) implements Message {}
 
-  /** A user wants the present members to have their shares now, however short a time they have been members. */
+  /** A user requests immediate rebalancing among the current members, however recently they joined. */
   record Rebalance() implements Message {}
 
   /**
-   * A member reports whom it reaches, both on the control connection and in the data grid. Format level 3.
+   * A member reports which nodes it reaches, both on the control connection and in the data grid. Format level 3.
    *
    * @param missing the members that it does not reach
    * @param candidates the nodes seeking admission that it reaches
    */
   record Links(Epoch epoch, Set<NodeId> missing, Set<NodeId> candidates) implements Message {
 
-    /** What a candidate answers. */
+    /** A candidate's reply. */
     static final Links REPLY = new Links(Epoch.NONE, Set.of(), Set.of());
 
     boolean isReply() {
@@ -168,6 +168,6 @@ public sealed interface Message {
    */
   record Exclude(Epoch epoch, NodeId node, List<Member> unreachable) implements Message {}
 
-  /** The sender has ended: it runs, grants and answers nothing any more. */
+  /** The sender has stopped, and will not run, grant or answer anything again. */
   record Farewell() implements Message {}
 }

@@ -1,12 +1,13 @@
 package io.supervised.engine.core;
 
 /**
- * How fast a leader moves what runs well elsewhere. What nobody holds is granted at once, whatever the limits.
+ * Limits the rate at which a leader moves running segments. Unheld segments are granted immediately, regardless of the limits.
  *
- * @param most how many segments may be on the move at a time: asked for, or granted onwards and not known to run
- * @param pause between the end of a move and the beginning of the next one in its place, in milliseconds
- * @param delay how long somebody must have been a member before anything is moved to it for the sake of balance, in milliseconds
- * @param patience how long a move counts at most, in milliseconds: one that does not end must not hold up the others for ever
+ * @param most the maximum number of concurrent moves: segments that are recalled, or granted again but not yet confirmed as
+ *     running
+ * @param pause between the end of a move and the start of the next one in its slot, in milliseconds
+ * @param delay how long a node must have been a member before rebalancing moves segments to it, in milliseconds
+ * @param patience how long a move counts at most, in milliseconds, so that a stuck move does not block the others forever
  */
 public record MoveLimits(int most, long pause, long delay, long patience) {
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /**
  * The moves that count against the leader's limits.
  *
- * @param until when the place of each is free again, by segment and the monotonic clock
+ * @param until when the slot of each move becomes free, by segment and the monotonic clock
  */
 record Moves(SortedMap<Integer, Long> until) {
 
@@ -18,12 +18,12 @@ record Moves(SortedMap<Integer, Long> until) {
     return until.size();
   }
 
-  /** Whether a place has become free by now. */
+  /** Whether a slot has become free. */
   boolean hasFreed(long now) {
     return !until.isEmpty() && until.values().stream().anyMatch(end -> end <= now);
   }
 
-  /** Those that still count. */
+  /** The moves that still count. */
   Moves at(long now) {
     if (!hasFreed(now)) {
       return this;
@@ -39,7 +39,7 @@ record Moves(SortedMap<Integer, Long> until) {
     return new Moves(Collections.unmodifiableSortedMap(more));
   }
 
-  /** These segments run again; their places stay taken until then. */
+  /** Completes the moves of these running segments; their slots stay occupied until {@code end}. */
   Moves over(Map<Integer, ?> running, long end) {
     Moves changed = this;
     for (int segment : running.keySet()) {

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How nodes find each other where no list has their addresses. The DNS may know some of them, late, and others on each node. So whoever
- * looks for a cluster is told where others are.
+ * Exchanges addresses between nodes that no host list contains. DNS answers may be incomplete, late and different on each node,
+ * so a node that looks for a cluster is sent the addresses of others.
  */
 final class Neighbourhood {
 
   private Neighbourhood() {}
 
-  /** Where nodes may be by now, as the network of this node sees it. */
+  /** Handles the addresses that this node's network currently knows. */
   static Step found(State state, List<Address> addresses) {
     Hosts hosts = state.setup().hosts();
     State found = hosts.changing() ? state.with(hosts.at(addresses)) : state;
@@ -31,7 +31,7 @@ final class Neighbourhood {
     return Step.of(found.with(state.peers().found(contacts, state.peers().seekers())));
   }
 
-  /** Tells somebody who looks for a cluster. */
+  /** Sends the responsive addresses to a node that looks for a cluster. */
   static Step tell(State state, NodeId seeker) {
     if (!tells(state)) {
       return Step.of(state);

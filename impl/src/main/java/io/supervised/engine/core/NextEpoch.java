@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The record that a proposer would like for the next epoch. */
+/** Composes the record that a proposer proposes for the next epoch. */
 final class NextEpoch {
 
   private NextEpoch() {}
@@ -59,7 +59,7 @@ final class NextEpoch {
         .removeIf(ghost -> MembershipWatcher.isGone(state, ghost.getKey(), ghost.getValue()));
     for (Member newcomer : newcomers(state, enrolled)) {
       enrolled.add(new Enrolled(newcomer, ballot.number(), false));
-      // one that never heard that it had been a member
+      // a node that never learned of its earlier membership
       ghosts.remove(newcomer.id()); // against ghosts that are back
     }
     return EpochRecord.of(ballot.number(), enrolled, ghosts);
@@ -71,7 +71,7 @@ final class NextEpoch {
         || (promised != null && promised.promise().informed());
   }
 
-  /** Only a node that has a lease takes others in: a group that has lost its quorum must not grow back into one. */
+  /** Only a node with a lease admits others: a group that has lost its quorum must not regain one by growing. */
   private static List<Member> newcomers(State state, List<Enrolled> enrolled) {
     if (!state.isLeasedFor(0)) { // against growth without a quorum
       return List.of();
@@ -88,7 +88,7 @@ final class NextEpoch {
     return newcomers;
   }
 
-  /** Whether these members can take in another one now. */
+  /** Whether these members can currently admit the candidate. */
   static boolean canJoin(State state, Member candidate, List<Member> members) {
     return objection(candidate, members).isEmpty()
         && FormatLevels.objection(candidate, state.epoch()).isEmpty()
@@ -98,7 +98,7 @@ final class NextEpoch {
         && HostListAdmission.objection(state, candidate, members).isEmpty();
   }
 
-  /** Whether there are fewer nodes than there can be; a node takes the place of its own former life. */
+  /** Whether the cluster is below its maximum size. A node replaces its own previous incarnation. */
   static boolean hasRoom(State state, Member candidate, List<Member> members) {
     Hosts hosts = state.setup().hosts();
     return !hosts.changing()
@@ -111,7 +111,7 @@ final class NextEpoch {
             < hosts.most();
   }
 
-  /** Why these members, one of them at least, can't take in another one. */
+  /** The reason why at least one of these members cannot admit the candidate. */
   static Optional<String> objection(Member candidate, List<Member> members) {
     for (Member member : members) {
       ClusterSettings settings = HostLists.isElastic(candidate) && HostLists.isElastic(member)

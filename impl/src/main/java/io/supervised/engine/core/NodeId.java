@@ -2,7 +2,7 @@ package io.supervised.engine.core;
 
 import java.util.UUID;
 
-/** One life of a node: its incarnation, never its address. */
+/** Identifies one incarnation of a node, independently of its address. */
 public record NodeId(UUID incarnation) implements Comparable<NodeId> {
 
   /** The proposer of the epoch before the first. */
@@ -11,10 +11,10 @@ public record NodeId(UUID incarnation) implements Comparable<NodeId> {
   /** Sorts before every node. {@link #NOBODY} does not, because UUIDs compare as signed numbers. */
   static final NodeId LOWEST = new NodeId(new UUID(Long.MIN_VALUE, Long.MIN_VALUE));
 
-  /** The third opinion that two equal halves ask; it votes, and is never a member. */
+  /** The arbiter between two equal partitions. It votes, but is never a member. */
   public static final NodeId TIE_BREAKER = new NodeId(new UUID(0, 1));
 
-  /** The next life of the same process, after it gave up everything of this one. */
+  /** The next incarnation of the same process, after this one has resigned. */
   NodeId next() {
     return new NodeId(
         new UUID(incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits() + 1));

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the parts of a divided cluster that all went on become one again, where availability counts more than running once: the
- * leader of each tells its epoch to whoever it can reach and does not have as a member. Those of an earlier epoch ask to be taken
- * in, and bring what they hold; of what is held twice the later grant stays.
+ * Merges partitions that all kept running, if availability takes precedence over single activation. The leader of each sends its
+ * epoch to all reachable non-members. Members of an earlier epoch ask for admission and keep their segments; of two grants of one
+ * segment, the later one wins.
  */
 final class PartitionMerge {
 
@@ -32,7 +32,9 @@ final class PartitionMerge {
     return new Step(state.with(state.proposer().seeking(state.mono())), news);
   }
 
-  /** The leader of an earlier epoch is told the later one by any of its members: the leader of that may be dead. */
+  /**
+   * Sends the later epoch to the leader of an earlier one. Every member does so, because the later epoch's leader may be dead.
+   */
   static Step heardOfEarlier(State state, EpochRecord earlier) {
     EpochRecord epoch = state.epoch();
     NodeId leader = earlier.epoch().leader();

@@ -11,14 +11,14 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows of others, by its own eyes. Times are its own, monotonic.
+ * This node's own observations of other nodes. Times are local and monotonic.
  *
- * @param heard when something was last heard of each
- * @param lapsed since when each says it has no lease
- * @param dead the lives of nodes that are proved to be over, and since when this is known
+ * @param heard the time of the last contact with each node
+ * @param lapsed since when each node has reported that it has no lease
+ * @param dead the incarnations that are proved dead, and since when this is known
  * @param leaving members that want to leave: since when they hold nothing, or {@link Long#MAX_VALUE} while they do
- * @param informed members that say they know everything that was acknowledged
- * @param seekers nodes that look for a cluster, in the order in which they came
+ * @param informed members that report being in sync
+ * @param seekers nodes that look for a cluster, in order of arrival
  * @param contacts what was found at each address
  */
 record Peers(
@@ -53,7 +53,7 @@ record Peers(
     return since != null && since != Long.MAX_VALUE;
   }
 
-  /** When something was last heard of it; long ago if never. */
+  /** The time of the last contact with the node; far in the past if there was none. */
   long lastHeard(NodeId id) {
     return heard.getOrDefault(id, Long.MIN_VALUE / 2);
   }
@@ -112,7 +112,7 @@ record Peers(
     return new Peers(heard, lapsed, dead, leaving, informed, changed, contacts);
   }
 
-  /** Forgets those who have not sought for a while. */
+  /** Removes the candidates that have not sent {@code Seek} since the given time. */
   Peers seekingSince(long earliest) {
     if (seekers.isEmpty()
         || seekers.values().stream().noneMatch(seeker -> seeker.last() < earliest)) {
@@ -128,7 +128,9 @@ record Peers(
         heard, lapsed, dead, leaving, informed, seekers, put(contacts, address, contact));
   }
 
-  /** A new epoch: its members count as heard at the given times, and whoever it does not name is forgotten. */
+  /**
+   * Enters a new epoch: sets the last contact with its members to the given times, and forgets the nodes that it does not name.
+   */
   Peers enrolling(EpochRecord epoch, ToLongFunction<NodeId> heardAt) {
     NodeTimes fresh = NodeTimes.of(epoch.ids(), heardAt);
     Map<NodeId, Long> remembered = new TreeMap<>(dead);

@@ -3,7 +3,7 @@ package io.supervised.engine.core;
 import java.util.List;
 import java.util.Map;
 
-/** The consistent hash as a pure function: who should have each segment, if only these nodes could have any. */
+/** The consistent hash as a pure function: maps each segment to one of the given nodes. */
 @FunctionalInterface
 public interface Placement {
 

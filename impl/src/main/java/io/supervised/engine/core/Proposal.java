@@ -1,4 +1,4 @@
 package io.supervised.engine.core;
 
-/** A record for the next epoch, as a witness accepted it in a ballot. */
+/** A record for the next epoch, as a voter accepted it in a ballot. */
 public record Proposal(Epoch ballot, EpochRecord epoch) {}

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A witness that has the next epoch decided: it collects promises, makes sure that whoever the new record leaves out can run
- * nothing any more, has the record accepted, and tells it once it is decided.
+ * Runs a voter's ballot for the next epoch. It collects promises, ensures that the members to be removed cannot run children, has
+ * the record accepted, and announces the decision.
  */
 final class Proposer {
 
   private Proposer() {}
 
-  /** Begins a ballot greater than all known ones, with what is known of the members now. */
+  /** Begins a ballot higher than all known ones, based on the current view of the members. */
   static Step begin(State state) {
     ProposerState proposer = state.proposer();
     long promised = state.witness().acceptor().promised().round();
@@ -64,7 +64,7 @@ final class Proposer {
     return advance(state.with(state.proposer().with(ballot.acceptedBy(from))));
   }
 
-  /** A greater ballot is under way: this node leaves it some time, the longer the younger it is. */
+  /** Backs off because a higher ballot is in progress. Younger nodes wait longer. */
   static Step rejected(State state, Reject reject) {
     ProposerState knowing = state.proposer().knowing(reject.promised().round());
     Ballot ballot = knowing.ballot();
@@ -78,7 +78,7 @@ final class Proposer {
     return Step.of(state.with(knowing.withdrawing(state.mono() + patience)));
   }
 
-  /** Goes on as far as what is known allows. */
+  /** Advances the ballot as far as the replies allow. */
   static Step advance(State state) {
     Ballot ballot = state.proposer().ballot();
     if (ballot == null || !Quorum.of(state, ballot, ballot.answered())) {
@@ -100,7 +100,7 @@ final class Proposer {
     return ask(state.with(state.proposer().with(ballot.proposing(proposed))));
   }
 
-  /** Says again what was not answered, or begins anew if more is known than when the ballot began. */
+  /** Resends unanswered requests, or restarts the ballot if more failures are known than when it began. */
   static Step insist(State state) {
     Ballot ballot = state.proposer().ballot();
     if (ballot == null) {
@@ -114,7 +114,7 @@ final class Proposer {
     return asked.then(Proposer::advance);
   }
 
-  /** Whether somebody who has not answered is known to be dead or silent now, and was not when the ballot began. */
+  /** Whether a node that has not answered was found dead or silent after the ballot began. */
   private static boolean knowsMore(State state, Ballot ballot) {
     EpochRecord base = state.epoch();
     Set<NodeId> missing = new TreeSet<>(base == null ? founders(state, ballot) : base.ids());

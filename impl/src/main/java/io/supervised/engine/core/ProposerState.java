@@ -3,13 +3,13 @@ package io.supervised.engine.core;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node as a proposer.
+ * This node's state as a proposer.
  *
- * @param ballot the one it has running, or null
- * @param highestRound the highest round it knows of; never falls, so that no round is used twice
- * @param quietUntil before when it begins no ballot, because another node is at it; by the monotonic clock
- * @param coveredSince since when enough is known of all addresses to begin a cluster, or {@link Long#MAX_VALUE}
- * @param lastSought when it last looked for a cluster, or told others of its leaving
+ * @param ballot the ballot in progress, or null
+ * @param highestRound the highest round it knows of; never decreases, so that no round is used twice
+ * @param quietUntil until when it begins no ballot, because another node's is in progress; by the monotonic clock
+ * @param coveredSince since when enough is known of all addresses to bootstrap, or {@link Long#MAX_VALUE}
+ * @param lastSought when it last looked for a cluster, or announced that it is leaving
  */
 record ProposerState(
     @Nullable Ballot ballot,

@@ -47,13 +47,14 @@ import java.util.List;
 /**
  * The protocol as one function.
  *
- * <p>Who should have a segment: its primary by the consistent hash, as the leader of the epoch sees it. Who
- * does: its one holder ({@link SegmentHolder}). The leader ({@link Leader}) closes the difference by MOVE → RELEASE → GRANT,
- * so that within an epoch a segment has one holder at most, and a new leader begins from what its members report to hold.
+ * <p>Each segment should be on its primary by the consistent hash, as the leader of the epoch sees it, and runs on its one holder
+ * ({@link SegmentHolder}). The leader ({@link Leader}) reconciles the two by MOVE → RELEASE → GRANT, so a segment has at most one
+ * holder within an epoch. A new leader starts from the grants that its members report.
  *
- * <p>Who is a member, and who leads: the record of the epoch. Each record is decided by the witnesses of the epoch before
- * ({@link Proposer}, {@link Voter}, {@link Quorum}), after whoever it leaves out is proved dead, or can have no lease any more. Who may
- * run anything at all: who has a lease from a majority of the witnesses ({@link LeaseKeeper}). The first epoch: {@link ClusterBootstrap}.
+ * <p>The record of the epoch defines the members and the leader. The voters of the previous epoch decide each record
+ * ({@link Proposer}, {@link Voter}, {@link Quorum}), after every member that it evicts is proved dead or fenced. A node may run
+ * children only with a lease from a majority of the voters ({@link LeaseKeeper}). {@link ClusterBootstrap} creates the first
+ * epoch.
  */
 public final class Protocol {
 
@@ -70,7 +71,7 @@ public final class Protocol {
         .then(LeaseKeeper::regain));
   }
 
-  /** Delivers at once what the node says to itself. */
+  /** Immediately delivers the messages that the node sends to itself. */
   private static Step withinNode(Step step) {
     if (!sendsToItself(step)) {
       return step;

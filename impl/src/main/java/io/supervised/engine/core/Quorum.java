@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * When the voters that answered in one ballot are enough to decide the next epoch. Any two such sets have a living voter in
- * common, or the later one knows that the earlier can't have been.
+ * Decides whether the voters that answered in a ballot suffice to decide the next epoch. Any two such sets share a live voter, or
+ * the later one knows that the earlier one cannot have existed.
  */
 final class Quorum {
 
@@ -29,14 +29,14 @@ final class Quorum {
         || isUnbrokenSurvivor(state, ballot, base, voters);
   }
 
-  /** The dead stay in the denominator. */
+  /** Dead voters stay in the denominator. */
   private static boolean isMajority(int votes, List<NodeId> witnesses) {
     return 2 * votes > witnesses.size(); // against decisions of a minority
   }
 
   /**
-   * Half, if all others were dead before the ballot began: no majority can be without one of these, and another half
-   * can't have decided anything after its own death. With a tie-breaker it is for the tie-breaker to say.
+   * Half of the voters suffice if all others were dead before the ballot began: every majority includes one of this half, and the
+   * other half cannot have decided anything after its death. If a tie-breaker is configured, it decides instead.
    */
   private static boolean isHalfAgainstTheDead(
       State state, Ballot ballot, int votes, List<NodeId> witnesses, Set<NodeId> voters) {
@@ -51,8 +51,8 @@ final class Quorum {
   }
 
   /**
-   * Every other member was dead before the ballot began, and this node still had a lease and had promised nobody else's
-   * ballot: whoever had decided without it would have had to wait for the end of its lease first.
+   * Whether every other member was dead before the ballot began, while this node still had a lease and had promised no other
+   * node's ballot. A decision without this node would have had to wait for its lease to expire.
    */
   private static boolean isUnbrokenSurvivor(
       State state, Ballot ballot, EpochRecord base, Set<NodeId> voters) {

@@ -4,11 +4,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Who knows everything that was acknowledged: a member is informed once its data grid holds every living member, and one of
- * them is informed. It stays so, since nothing is acknowledged that not all living members have. Founders know that there is
- * nothing to know.
+ * Determines which members are in sync ({@code informed}), which means that they have all acknowledged data. A member is in sync
+ * once its data grid contains every live member, and one of them is in sync. It stays in sync, because a write is acknowledged
+ * only when all live members have it. Founders without earlier data are in sync from the start.
  *
- * <p>A member that is not informed holds no segment and writes nothing: from its old copy it would bring back what was stopped.
+ * <p>A member that is not in sync holds no segment and writes nothing, because its stale copy would resurrect terminated
+ * children.
  */
 final class RegistryCatchUp {
 
@@ -18,7 +19,7 @@ final class RegistryCatchUp {
     return Leader.assign(lookUp(state.with(placement).with(grid)));
   }
 
-  /** Looks whether this node knows everything now. */
+  /** Marks this node as in sync if it has caught up. */
   static State lookUp(State state) {
     EpochRecord epoch = state.epoch();
     boolean now = epoch != null
@@ -46,13 +47,13 @@ final class RegistryCatchUp {
     return somebodyKnows || areAllGone(state, epoch);
   }
 
-  /** Only voters receive the renewals in which members say that they are informed. The others infer it from the leader's table. */
+  /** Only voters receive the renewals in which members report being in sync. The others infer it from the leader's table. */
   private static boolean holdsSegment(State state, NodeId member) {
     Routes routes = state.routes();
     return routes.versionIn(state.base()) > 0 && routes.holders().contains(member);
   }
 
-  /** Whether nobody is left who could know more than the members do. */
+  /** Whether no node remains that could have more data than the members. */
   private static boolean areAllGone(State state, EpochRecord epoch) {
     Map<NodeId, Address> former = new TreeMap<>(epoch.ghosts());
     epoch.members().stream()
@@ -63,8 +64,8 @@ final class RegistryCatchUp {
   }
 
   /**
-   * Whether a member that holds nothing any more can be left out: what it knows must not go with it. Somebody who stays is
-   * informed, or nobody stays, or nobody is informed anyway. Until then it is asked to wait; it does so for a while.
+   * Whether a departed member can be removed without losing data: a remaining member is in sync, no member remains, or no member
+   * is in sync anyway. Until then the departed member waits, for a limited time.
    */
   static boolean canSpare(State state, EpochRecord epoch) {
     boolean somebodyKnows = false;
@@ -84,7 +85,7 @@ final class RegistryCatchUp {
     return !somebodyStays || !somebodyKnows;
   }
 
-  /** Whether this node knows a member to be informed. */
+  /** Whether this node knows that a member is in sync. */
   static boolean knows(State state, EpochRecord epoch, NodeId member) {
     return epoch.isInformed(member)
         || (member.equals(state.id()) ? state.informed() : state.peers().isInformed(member));

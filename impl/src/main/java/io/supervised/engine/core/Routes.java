@@ -7,20 +7,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holder of each segment as the leader last told it: a hint, since the holder itself is the truth.
+ * The holder of each segment as the leader last published it. It is only a hint, because the holder itself is authoritative.
  *
  * @param holders null where a segment has none at the moment
  */
 public record Routes(@Nullable Epoch epoch, long version, List<@Nullable NodeId> holders) {
 
-  /** Nobody has told anything. */
+  /** No table has been received. */
   public static final Routes NONE = new Routes(null, 0, List.of());
 
   public Routes {
     holders = Collections.unmodifiableList(new ArrayList<>(holders));
   }
 
-  /** Whether a leader has told anything. */
+  /** Whether a leader has published a table. */
   public boolean areTold() {
     return epoch != null;
   }
@@ -29,12 +29,12 @@ public record Routes(@Nullable Epoch epoch, long version, List<@Nullable NodeId>
     return segment < holders.size() ? Optional.ofNullable(holders.get(segment)) : Optional.empty();
   }
 
-  /** The version told in this epoch, or 0. */
+  /** The version published in this epoch, or 0. */
   long versionIn(Epoch number) {
     return number.equals(epoch) ? version : 0;
   }
 
-  /** Whether the leader of the same or a later epoch drew this table after that one. */
+  /** Whether the leader of the same or a later epoch published this table after the other one. */
   boolean isNewerThan(Routes other) {
     if (epoch == null || other.epoch == null) {
       return epoch != null;

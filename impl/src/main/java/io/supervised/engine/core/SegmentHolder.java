@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a member does with the segments in its hands: keep them open while its lease is in force, and give up a segment only when
- * nothing runs in it any more.
+ * Manages the segments that a member holds. It keeps them open while the lease is in force, and releases a segment only when
+ * nothing runs in it.
  *
  * <pre>{@code
  *   Grant          lease in force          SegmentOpened
@@ -38,11 +38,11 @@ import java.util.TreeMap;
  *            +----- SegmentClosed -- CLOSING <-----+  to be closed
  * }</pre>
  *
- * <p>A segment is to be closed when the lease is over, when it is to move, and when the node leaves or was left out. If it is only
- * the lease, the segment is not released: it opens again with the next one, under a greater token.
+ * <p>A segment is closed when the lease lapses, when it is to move, and when the node leaves or is evicted. After a mere lapse,
+ * the segment is not released: it reopens with the next lease, under a higher token.
  *
- * <p>A node that neither leaves nor is drained is asked for segments only for the sake of balance, which is worth no interrupted work:
- * such a segment stays open until nothing is at work in it. There is nothing to remember, since the leader asks again and again.
+ * <p>Unless the node is leaving or draining, the leader recalls segments only for rebalancing, which does not justify
+ * interrupting work. Such a segment stays open until it is idle. The request is not stored, because the leader repeats it.
  */
 final class SegmentHolder {
 
@@ -82,7 +82,7 @@ final class SegmentHolder {
     return asked(state, from, move, state.holdings().leaving() || state.draining());
   }
 
-  /** If it is urgent, work is interrupted if need be. */
+  /** Handles a recall. An urgent one interrupts work if necessary. */
   private static Step asked(State state, NodeId from, Move move, boolean urgent) {
     if (!follows(state, from, move.epoch())) {
       return Step.of(state);
@@ -90,7 +90,7 @@ final class SegmentHolder {
     Holdings holdings = state.holdings();
     SortedMap<Integer, Segment> going = new TreeMap<>();
     SortedMap<Integer, GrantId> notHeld = new TreeMap<>();
-    SortedMap<Integer, Long> never = new TreeMap<>(); // to be taken, however late they come
+    SortedMap<Integer, Long> never = new TreeMap<>(); // grants to reject if they arrive late
     List<Effect> waits = new ArrayList<>();
     for (var asked : move.segments().entrySet()) {
       Segment segment = holdings.segment(asked.getKey());
@@ -113,7 +113,10 @@ final class SegmentHolder {
             now -> tell(now, notHeld, new Release(move.epoch(), notHeld))); // against lost releases
   }
 
-  /** A segment that was asked for can go now; in another epoch nobody may have asked, and the leader counts on what was reported. */
+  /**
+   * Moves a recalled segment that has become idle. A recall from another epoch is void, because the current leader relies on the
+   * reported grants.
+   */
   static Step idle(State state, AwaitIdle order) {
     int number = order.segment();
     Segment segment = state.holdings().opened(number, order.token());
@@ -122,7 +125,7 @@ final class SegmentHolder {
         : Step.of(state);
   }
 
-  /** Gives up segments that another member holds under a later grant, and says which were open twice. */
+  /** Releases segments that another member holds under a later grant, and reports those that were open twice. */
   static Step yielded(State state, NodeId from, Yield order) {
     if (!follows(state, from, order.epoch())) {
       return Step.of(state);
@@ -150,7 +153,7 @@ final class SegmentHolder {
         : Step.of(state);
   }
 
-  /** A new epoch: what waited for it goes on, and this node has the segment of its own from now on. */
+  /** Handles a new epoch: reconciles the segments that waited for it, and adds this node's local segment. */
   static Step membershipAgreed(State state) {
     EpochRecord epoch = state.epoch();
     Holdings holdings = state.holdings();
@@ -174,7 +177,7 @@ final class SegmentHolder {
     return tellOfOpen(number == Holdings.LOCAL ? open : open.serving(), Set.of(number));
   }
 
-  /** Tells the leader which of these segments, if it has granted them, are open. */
+  /** Reports to the leader those of these segments that it has granted and that are open. */
   private static Step tellOfOpen(State state, Set<Integer> segments) {
     SortedMap<Integer, GrantId> open = new TreeMap<>();
     for (int number : segments) {
@@ -211,7 +214,7 @@ final class SegmentHolder {
         : Step.of(state);
   }
 
-  /** Closes all segments of a node that was left out; what it held is nobody's business any more. */
+  /** Closes all segments of an evicted node, without reporting their release. */
   static Step closeEverything(State state) {
     return reconcile(state);
   }
@@ -220,7 +223,7 @@ final class SegmentHolder {
     return reconcile(state, state.holdings().bySegment().keySet());
   }
 
-  /** Closes the difference between how these segments should be and how they are, by level. */
+  /** Reconciles the actual phases of these segments with the desired ones. Level-triggered. */
   private static Step reconcile(State state, Collection<Integer> segments) {
     SortedMap<Integer, Segment> changed = new TreeMap<>();
     List<Effect> orders = new ArrayList<>();
@@ -262,7 +265,7 @@ final class SegmentHolder {
     }
   }
 
-  /** Its last token is remembered: the segment may stay here after all. */
+  /** Keeps the last token, because the segment may stay on this node after all. */
   private static Segment toClose(Segment segment) {
     return switch (segment.phase()) {
       case OPENING, OPEN -> segment.in(Phase.CLOSING);
@@ -271,7 +274,7 @@ final class SegmentHolder {
     };
   }
 
-  /** Gives up segments that are closed. */
+  /** Releases closed segments. */
   private static Step release(State state, SortedMap<Integer, GrantId> drained) {
     Holdings holdings = state.holdings().without(drained.keySet());
     SortedMap<Integer, GrantId> granted = new TreeMap<>(drained);
@@ -283,7 +286,7 @@ final class SegmentHolder {
         : tell(released, granted, new Release(epoch.epoch(), granted));
   }
 
-  /** Tells the leader, if there is something to tell. */
+  /** Sends the message to the leader, unless it concerns no segments. */
   private static Step tell(State state, SortedMap<Integer, GrantId> about, Message message) {
     EpochRecord epoch = state.epoch();
     return about.isEmpty() || epoch == null

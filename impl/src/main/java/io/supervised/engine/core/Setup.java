@@ -1,12 +1,12 @@
 package io.supervised.engine.core;
 
 /**
- * What a node is told once, before it starts.
+ * The configuration that a node receives before it starts.
  *
- * @param tieBreaker whether there is a third opinion for two equal halves
- * @param available whether each part of a divided cluster runs everything, instead of one at most
- * @param disks whether each host finds on a disk of its own what it knew: so any of them may know what others don't, also one where nobody
- *     answers yet
+ * @param tieBreaker whether an arbiter decides between two equal partitions
+ * @param available whether every partition runs all children, instead of at most one partition
+ * @param disks whether each host restores its data from its own disk, so that any host may have data that the others lack, even
+ *     one where no node answers yet
  * @param limits of the moves, while this node leads
  */
 public record Setup(

@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All that a node knows. A value: never changed once it was handed out; every change makes a copy. */
+/** The complete protocol state of a node. Immutable once published: every change makes a copy. */
 public final class State {
 
-  /** Where a life of a node stands. */
+  /** The lifecycle phase of an incarnation. */
   public enum Standing {
     /** It looks for a cluster. */
     FRESH,
     MEMBER,
-    /** It was excluded, and stops everything before it begins a new life. */
+    /** It was evicted or has resigned, and stops all children before it begins a new incarnation. */
     RESIGNING,
-    /** It has left, and does nothing any more. */
+    /** It has left, and ignores all input. */
     GONE
   }
 
@@ -50,7 +50,7 @@ public final class State {
   private LinkReports links = LinkReports.NONE;
   private boolean watchesLinks;
 
-  /** A node that knows nobody yet. */
+  /** Creates the state of a node that knows no other node yet. */
   public State(Setup setup, Member self, Time now) {
     this.setup = setup;
     this.self = self;
@@ -90,7 +90,7 @@ public final class State {
     watchesLinks = other.watchesLinks;
   }
 
-  /** How many segments may be on the move at a time, by this node's own configuration. */
+  /** The maximum number of concurrent moves, by this node's own configuration. */
   public int mostMoves() {
     return setup.limits().most();
   }
@@ -119,7 +119,7 @@ public final class State {
     return now;
   }
 
-  /** When the last input came, by the monotonic clock. */
+  /** The time of the last input, by the monotonic clock. */
   long mono() {
     return now.mono();
   }
@@ -136,18 +136,18 @@ public final class State {
     return acceptingMembers;
   }
 
-  /** Whether this node was asked to hold nothing that others may have. */
+  /** Whether this node was asked to drain. */
   public boolean draining() {
     return draining;
   }
 
-  /** Whether a member wants to hold nothing that others may have. */
+  /** Whether a member is draining. */
   public boolean isDraining(NodeId member) {
     long earliest = mono() - timing().lease(); // against drains that nobody wants any more
     return member.equals(id()) ? draining : acceptingMembers.isDrained(member, earliest);
   }
 
-  /** Whether a member gives up everything, to leave. */
+  /** Whether a member is releasing all segments in order to leave. */
   public boolean isLeaving(NodeId member) {
     return peers.isLeaving(member) || (member.equals(id()) && holdings.leaving());
   }
@@ -210,7 +210,7 @@ public final class State {
     return epoch == null ? List.of() : announced;
   }
 
-  /** The members that were last told to be up; kept over a new life. */
+  /** The members that were last announced as up; retained across incarnations. */
   List<Member> announced() {
     return announced;
   }
@@ -232,24 +232,24 @@ public final class State {
     return epoch != null && epoch.epoch().leader().equals(id());
   }
 
-  /** This node as a proposer. */
+  /** This node's state as a proposer. */
   ProposerState proposer() {
     return proposer;
   }
 
-  /** This node as a witness. */
+  /** This node's state as a voter. */
   Witness witness() {
     return witness;
   }
 
-  /** This node's own. */
+  /** This node's lease. */
   Lease lease() {
     return lease;
   }
 
   /**
-   * Whether the lease is valid for so many milliseconds more. The only witness of an epoch has no need to ask itself: as long
-   * as it has not accepted a next epoch, there can be none.
+   * Whether the lease is valid for the given further milliseconds. The sole voter of an epoch needs no renewal, because no next
+   * epoch can exist until it has accepted one.
    */
   boolean isLeasedFor(long millis) {
     if (epoch == null) {
@@ -266,7 +266,7 @@ public final class State {
         lease.until(), DatabaseArbitration.claimEnd(this)); // against lone members without a claim
   }
 
-  /** Whether segments may stay open for so many milliseconds more, even if the lease is not renewed. */
+  /** Whether segments may stay open for the given further milliseconds, even if the lease is not renewed. */
   public boolean mayRunFor(long millis) {
     return lease.inForce() && isLeasedFor(timing().stopEarly() + millis);
   }
@@ -280,12 +280,12 @@ public final class State {
             && !witness.hasAccepted());
   }
 
-  /** Whether this node is with the quorum, so that what it knows is true and its segments may be open. */
+  /** Whether this node has quorum, so that its view is current and its segments may be open. */
   public boolean hasQuorum() {
     return lease.inForce();
   }
 
-  /** Whether this node was with the quorum, and is not at the moment. */
+  /** Whether this node had quorum and currently lacks it. */
   public boolean hasLostQuorum() {
     return lease.lost();
   }
@@ -306,8 +306,8 @@ public final class State {
   }
 
   /**
-   * The node that should have each segment, as this node sees it: nobody who leaves, and of those who are to be drained only
-   * what they have; without the segments that nobody else may have.
+   * The node that should hold each segment, as this node sees it. Excludes leaving and draining members, and omits the segments
+   * that no other member may hold.
    */
   public Map<Integer, NodeId> destinations() {
     return Destinations.of(this, members()).wanted();
@@ -320,7 +320,7 @@ public final class State {
     return Destinations.of(this, others).wanted();
   }
 
-  /** Whether this node was asked to hold nothing, and has nothing that anybody else may have. */
+  /** Whether this node was asked to drain, and holds no segment that another member may hold. */
   public boolean isDrained() {
     return draining && Destinations.areReached(this);
   }
@@ -330,25 +330,25 @@ public final class State {
     return grid;
   }
 
-  /** Whether this node has all that was acknowledged: see {@link RegistryCatchUp}. */
+  /** Whether this node is in sync: see {@link RegistryCatchUp}. */
   public boolean informed() {
     return informed;
   }
 
   /**
-   * Whether a former life of this node knew what had been acknowledged: its part of the data grid has it still, and a cluster that
-   * begins anew must not begin with nothing.
+   * Whether a previous incarnation of this node had acknowledged data. Its part of the data grid still holds that data, so a new
+   * cluster must not start empty.
    */
   boolean remembers() {
     return remembers;
   }
 
-  /** The leader's table; idle on every other node. */
+  /** The leader's table; unused on every other node. */
   Assignment assignment() {
     return assignment;
   }
 
-  /** The holder of each segment as far as this node was told. */
+  /** The holder of each segment according to the last table from the leader. */
   public Routes routes() {
     return routes;
   }
@@ -359,7 +359,7 @@ public final class State {
     return copy;
   }
 
-  /** This state as it would be if something happened at that time: leases may have ended meanwhile. */
+  /** This state at the given time, by which leases may have expired. */
   public State at(Time time) {
     return copy(copy -> copy.now = time);
   }
@@ -437,7 +437,7 @@ public final class State {
     return copy(copy -> copy.routes = changed);
   }
 
-  /** This node as a member of a new epoch: as a witness it begins anew, and what it holds it keeps. */
+  /** Installs a new epoch: resets the voter state and keeps the held segments. */
   State installing(EpochRecord next) {
     State copy = new State(this);
     copy.standing = Standing.MEMBER;
@@ -458,10 +458,10 @@ public final class State {
   }
 
   /**
-   * A node that knows nobody yet, but has what a former life of the cluster has left: no cluster begins with it without looking at that, nor in a
-   * round that was before, whatever the clocks say.
+   * Marks a new node that has stored data from a previous run of the cluster. A bootstrap with this node must take that data into
+   * account, and must not reuse an earlier round, regardless of the clocks.
    *
-   * @param round the last one of which this node knows
+   * @param round the last round that this node knows
    */
   public State remembering(long round) {
     return remembering(round, 0);
@@ -486,7 +486,10 @@ public final class State {
         && next.round() > storedRound;
   }
 
-  /** The next life: it knows the addresses it found, who seeks, the greatest round, and whether there is something to remember. */
+  /**
+   * The state of the next incarnation. It retains the contacts, the candidates, the highest round, and whether the node has
+   * acknowledged data.
+   */
   State reborn() {
     State fresh = new State(setup, Survivors.reborn(self, served), now);
     fresh.peers = Peers.NONE.found(peers.contacts(), peers.seekers());

@@ -19,7 +19,7 @@ public record Step(State state, List<Effect> effects) {
     return new Step(state, List.of(effects));
   }
 
-  /** Goes on from this state by another rule; the effects add up. */
+  /** Applies another rule to this state, and appends its effects. */
   Step then(Function<State, Step> rule) {
     Step next = rule.apply(state);
     if (effects.isEmpty()) {

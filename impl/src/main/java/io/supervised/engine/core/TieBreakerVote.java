@@ -9,10 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a tie-breaker answers, and what it remembers from then on. It votes like any witness, but grants no leases; and it
- * learns of a decided epoch by being asked about the one after it.
+ * A tie-breaker's answer and its new state. It votes like any voter, but grants no leases. It learns of a decided epoch from a
+ * request about the next one.
  *
- * @param answer null if there is nothing to say
+ * @param answer null if there is no reply
  */
 public record TieBreakerVote(Acceptor row, @Nullable Message answer) {
 
@@ -49,7 +49,7 @@ public record TieBreakerVote(Acceptor row, @Nullable Message answer) {
     return new TieBreakerVote(accepting, new Accepted(row.base(), asked.ballot()));
   }
 
-  /** Whoever asks about the epoch after a later one knows that one to be decided. */
+  /** A request with a later base proves that this base is decided. */
   private static Acceptor about(Acceptor row, Epoch base) {
     return base.isAfter(row.base()) ? Acceptor.of(base) : row;
   }

@@ -1,8 +1,8 @@
 package io.supervised.engine.core;
 
 /**
- * A node's two clocks, read at one moment, in milliseconds. The monotonic one measures; the wall clock tells of a machine
- * that was suspended, since it runs on while the other stands still.
+ * A node's two clocks, read at one moment, in milliseconds. The monotonic clock measures durations. The wall clock detects a
+ * suspended machine, because it advances while the monotonic clock stands still.
  */
 public record Time(long mono, long wall) {
 

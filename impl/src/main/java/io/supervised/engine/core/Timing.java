@@ -1,14 +1,13 @@
 package io.supervised.engine.core;
 
 /**
- * The times of the protocol, all derived from the length of a lease. In milliseconds.
+ * The intervals of the protocol in milliseconds, all derived from the length of a lease.
  *
- * <p>A holder counts a lease from the moment it asked, and a witness from the moment it granted, which is later; each
- * allows for a clock that runs wrong by the drift. So a lease is over for its holder, at least a margin before its
- * witnesses take it to be.
+ * <p>A holder measures a lease from its request, and a voter from the grant, which is later; both allow for clock drift. A lease
+ * therefore expires for its holder at least one margin before it expires for its voters.
  *
  * @param lease length of a lease
- * @param margin kept between the end of a lease for its holder and for its witnesses
+ * @param margin between the expiry of a lease for its holder and for its voters
  * @param driftPermille by how much the rates of two clocks may differ, in thousandths
  */
 public record Timing(long lease, long margin, int driftPermille) {
@@ -21,7 +20,7 @@ public record Timing(long lease, long margin, int driftPermille) {
     return new Timing(leaseMillis, leaseMillis / SHARE_OF_MARGIN, DRIFT_PERMILLE);
   }
 
-  /** How long a lease serves its holder, counted from asking for it. */
+  /** The validity of a lease at its holder, measured from the request. */
   long valid() {
     return lease - drift(lease) - margin; // against holders with slow clocks
   }
@@ -31,12 +30,12 @@ public record Timing(long lease, long margin, int driftPermille) {
     return lease / 5;
   }
 
-  /** How long a witness must take a lease to be valid, counted from granting it. */
+  /** The validity of a lease at a voter, measured from the grant. */
   long granted() {
     return lease + drift(lease) + margin; // against witnesses with fast clocks
   }
 
-  /** A time measured elsewhere, as it must be waited for here. */
+  /** Extends a duration measured on another node by the clock drift. */
   long stretched(long millis) {
     return millis + drift(millis);
   }
@@ -45,7 +44,7 @@ public record Timing(long lease, long margin, int driftPermille) {
     return lease / 6;
   }
 
-  /** How long nothing is heard from a member that is then taken to be silent. */
+  /** The time without contact after which a member counts as silent. */
   long silentAfter() {
     return lease + renewEvery();
   }
@@ -65,27 +64,27 @@ public record Timing(long lease, long margin, int driftPermille) {
     return lease / 12;
   }
 
-  /** How much later each next witness begins, when all see the same need. */
+  /** The delay between successive voters that begin a ballot for the same reason. */
   long stagger() {
     return lease / 6;
   }
 
-  /** How old a node is at least when it asks to be taken in. */
+  /** The minimum age at which a node asks for admission. */
   long settling() {
     return lease / 6;
   }
 
-  /** How long a vacant address is taken to be vacant still, for a first epoch; less than any node takes to be taken in. */
+  /** How long an observed vacancy is valid for a bootstrap; less than any node needs to be admitted. */
   long vacantFor() {
     return settling() - drift(2 * settling()) - 1;
   }
 
-  /** How long a proposal that this node has accepted may stay undecided; short, for it grants no lease meanwhile. */
+  /** How long a proposal that this node has accepted may stay undecided; short, because it grants no lease meanwhile. */
   long acceptHangs() {
     return lease / 4;
   }
 
-  /** How long a member does without a lease before it looks for others to begin anew with. */
+  /** How long a member lacks a lease before it looks for nodes with which to bootstrap again. */
   long adriftAfter() {
     return 5 * lease;
   }

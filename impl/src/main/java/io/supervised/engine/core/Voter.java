@@ -8,8 +8,8 @@ import io.supervised.engine.core.Message.Prepare;
 import io.supervised.engine.core.Message.Reject;
 
 /**
- * A witness as a voter on the next epoch: it promises, and accepts, as in Paxos. A node that is in no epoch yet votes on the
- * first one.
+ * Implements the Paxos acceptor for the next epoch, which promises and accepts. A node that is in no epoch yet votes on the first
+ * one.
  */
 final class Voter {
 
@@ -19,7 +19,7 @@ final class Voter {
     Witness witness = state.witness();
     if (state.isElastic() && asked.base().equals(Epoch.NONE) && ClusterBootstrap.isAdrift(state)) {
       return Epochs.resign(
-          state); // with its own list, it may be unable to tell that a bootstrap has a quorum
+          state); // with its own list, it may be unable to see that a bootstrap has a quorum
     }
     if (!asked.base().equals(state.base())) {
       return elsewhere(state, from, asked.base());
@@ -57,7 +57,7 @@ final class Voter {
         .then(now -> Step.of(now, new Send(from, new Accepted(asked.base(), asked.ballot()))));
   }
 
-  /** A proposer in an earlier epoch is told of this one; one in a later epoch will tell this node. */
+  /** Sends this epoch to a proposer in an earlier one. A proposer in a later epoch will send that epoch to this node. */
   private static Step elsewhere(State state, NodeId from, Epoch base) {
     EpochRecord epoch = state.epoch();
     return epoch != null && epoch.epoch().isAfter(base)
@@ -71,7 +71,7 @@ final class Voter {
         new Send(from, new Reject(state.base(), state.witness().acceptor().promised())));
   }
 
-  /** Ends this node's own ballot for a greater one of another node, and leaves that one its time. */
+  /** Abandons this node's ballot in favour of a higher one of another node, and gives that one time to finish. */
   private static State giveWay(State state, Epoch ballot, boolean another) {
     ProposerState proposer = state.proposer().knowing(ballot.round());
     return state.with(

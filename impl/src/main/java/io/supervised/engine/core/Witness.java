@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a witness remembers: its votes on the next epoch, and the leases it has granted. Times are its own, monotonic.
+ * A voter's state: its votes on the next epoch, and the leases it has granted. Times are local and monotonic.
  *
  * @param swayed whether it has promised a ballot of another node in this instance
  * @param acceptedAt when it first accepted a proposal
  * @param installedAt when the present epoch was installed; every lease of an earlier one was granted before
  * @param granted when it last granted a lease to each member in this epoch
- * @param refused members to which it has promised to grant no more
+ * @param refused members whose leases it has promised not to renew
  */
 record Witness(
     Acceptor acceptor,
@@ -33,8 +33,8 @@ record Witness(
   }
 
   /**
-   * Whether it grants a lease to this member now. Nothing is granted to anybody once a next epoch was accepted: so every
-   * lease of an epoch was granted before the next one was decided.
+   * Whether the voter grants a lease to this member. It grants none once it has accepted a next epoch, so every lease of an epoch
+   * predates the decision on the next one.
    */
   boolean grants(NodeId member) {
     return !hasAccepted() // against leases beside the next epoch

@@ -1,22 +1,22 @@
 package io.supervised.engine.core;
 
 /**
- * When what a holder writes to the registry about a name of its segment may be called done.
+ * Decides when a holder may write a registry entry of its segment, and when the write may be acknowledged.
  *
- * <p>The data grid alone does not say: it goes on in every part of a divided cluster, and each part keeps its own. A write that
- * all living members have, made under a lease that is still valid, is known to whoever may hold the segment next.
+ * <p>The data grid alone cannot decide this, because it keeps running in every partition, each with its own data. A write that
+ * all live members have, made under a lease that is still valid, is known to every possible next holder.
  *
- * <p>Of two entries of a name the one with the newer operation of a user must count, and of one operation the one that its
- * holder wrote last. A cluster that was begun anew while the only node that knew of an operation hung has entries of its own
- * by the time that node is back; they are newer, and must undo nothing.
+ * <p>Of two entries for a name, the one with the newer user operation must win, and for the same operation, the one that its
+ * holder wrote last. A cluster that bootstrapped while the only node that knew of an operation hung has its own entries when that
+ * node returns. They are newer, but must not undo the operation.
  */
 public final class WriteRule {
 
   private WriteRule() {}
 
   /**
-   * Whether this node may write about names of the segment: it alone does, while it holds the segment, has a lease, and knows
-   * everything that was acknowledged before.
+   * Whether this node may write entries of the segment. It is the only writer while it holds the segment, has a lease and is in
+   * sync.
    */
   public static boolean mayWrite(State state, int segment) {
     return state.holdings().segment(segment) != null
@@ -25,8 +25,8 @@ public final class WriteRule {
   }
 
   /**
-   * Whether a write has reached everybody who counts: the grid did not change under it, and had every member that is not proved
-   * dead; and this node may still write now.
+   * Whether a write may be acknowledged: the data grid did not change during it and contained every member that is not proved
+   * dead, and this node may still write.
    */
   public static boolean mayAcknowledge(State state, int segment, GridView before, GridView after) {
     return mayWrite(state, segment)

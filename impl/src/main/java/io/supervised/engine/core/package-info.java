@@ -1,15 +1,16 @@
 /**
- * The protocol, pure: which node has which segment is decided here and nowhere else, as {@code state + input → new state + effects}.
+ * The protocol as a pure function, {@code state + input → new state + effects}. It alone decides which node holds which segment.
  *
- * <p>Begin with {@link io.supervised.engine.core.Protocol}, which says who does what, and hands each input to its part. Then follow one
- * of the two pictures: the life of a segment in {@code SegmentHolder}, and that of an epoch in {@code Epochs}. What nodes say to each other is
- * in {@link io.supervised.engine.core.Message}, what a node knows in {@link io.supervised.engine.core.State}.
+ * <p>Begin with {@link io.supervised.engine.core.Protocol}, which describes the roles and dispatches each input. Then follow one
+ * of the two diagrams: the lifecycle of a segment in {@code SegmentHolder}, or that of an epoch in {@code Epochs}.
+ * {@link io.supervised.engine.core.Message} defines the messages between nodes, and {@link io.supervised.engine.core.State} the
+ * state of a node.
  *
- * <p>A comment that begins with "against" at the end of a line marks a rule, and says what would happen without it. A test takes
- * each of them out, and looks whether it does.
+ * <p>A comment that begins with "against" at the end of a line marks a rule, and names the failure that it prevents. A mutation
+ * test removes each rule and checks that the failure occurs.
  *
- * <p>There is no clock, thread, random number or I/O in this package; time and names come in with the inputs. Everything is
- * immutable and deterministic, so a simulator can drive many nodes in one thread.
+ * <p>This package uses no clock, thread, random number or I/O; times and names arrive with the inputs. Everything is immutable
+ * and deterministic, so a simulator can drive many nodes in one thread.
  */
 @NullMarked
 package io.supervised.engine.core;

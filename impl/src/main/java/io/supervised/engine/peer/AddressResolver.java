@@ -29,14 +29,14 @@ final class AddressResolver {
     this.dns = dns;
   }
 
-  /** A node that says it has this address has called from that machine: the next search looks there too. */
+  /** Records the host from which a node with this address has connected, so that the next search also tries it. */
   void calledFrom(InetAddress machine) {
     visitor.set(machine);
   }
 
   /**
-   * Tries one machine after the other until the node answers, first the one where it was met. Refused is only what all of them refuse:
-   * where it was not met, a refusal says nothing about its former life.
+   * Tries each host until the node answers, starting with the one where it last answered. The result is a refusal only if all
+   * hosts refuse, because a refusal by another host proves nothing about the previous incarnation.
    */
   ConnectAttempt search(Function<InetAddress, ConnectAttempt> attempt) {
     Set<InetAddress> machines = machines();
@@ -58,7 +58,7 @@ final class AddressResolver {
       if (found.isFrom(address)) {
         return met(called, found, result);
       }
-      found.close(); // it may have called through something that hides where it is
+      found.close(); // a proxy or NAT may have hidden its real address
     }
     return result == null ? ConnectAttempt.SILENT : result;
   }
@@ -79,7 +79,7 @@ final class AddressResolver {
       machines.add(before);
     }
     try {
-      Class<?> family = dns.find(self.host())[0].getClass(); // all nodes listen in the same one
+      Class<?> family = dns.find(self.host())[0].getClass(); // the same for all nodes
       Stream.of(dns.find(address.host())).filter(family::isInstance).forEach(machines::add);
     } catch (UnknownHostException notNow) {
       PeerLog.LOG.tracef("the DNS does not know %s", address);

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to connect to an address, and what came of it.
+ * The result of one attempt to connect to an address.
  *
  * @param socket open if a node answered
- * @param hello what it said
+ * @param hello the node's hello
  * @param distrust why the two ends do not trust each other
  */
 record ConnectAttempt(
@@ -30,31 +30,31 @@ record ConnectAttempt(
 
   static final ConnectAttempt SILENT = without(Outcome.SILENT);
 
-  /** By then a refusal has come, while no operating system gives up yet on an address from which nothing comes. */
+  /** A refusal arrives within this time, and no operating system times out an unresponsive address so early. */
   private static final long REFUSED_WITHIN_MILLIS = 1_000;
 
   enum Outcome {
     ANSWERED,
-    /** The operating system there says that nothing listens. */
+    /** The remote operating system reports that nothing listens. */
     REFUSED,
-    /** Something listens that does not speak as a node does. */
+    /** The listener does not use this protocol. */
     FOREIGN,
-    /** Something listens that is not trusted, or does not trust this node. */
+    /** The listener is not trusted, or does not trust this node. */
     DISTRUSTED,
-    /** Nothing can be said: no answer in time, or a connection that broke. */
+    /** Inconclusive: no answer in time, or a broken connection. */
     SILENT
   }
 
   /**
-   * Connects, and says who we are. Who hangs up instead of an answer is no node; unless it did so late, for so does a node that
-   * has waited in vain for what we say, because this process did not get to say it.
+   * Connects and exchanges hellos. A listener that closes the connection instead of answering is not a node, unless it closes
+   * late: a node does that too if this process was delayed and did not send its hello in time.
    */
   static ConnectAttempt to(
       InetSocketAddress place, Hello self, int patienceMillis, Sockets sockets) {
     Socket socket = sockets.client();
     long begun = System.nanoTime();
     try {
-      // so that others see where to call back
+      // shows the peer the address to connect back to
       socket.bind(new InetSocketAddress(self.address().host(), 0));
       socket.connect(place, patienceMillis);
     } catch (IOException failed) {
@@ -114,9 +114,9 @@ record ConnectAttempt(
   }
 
   /**
-   * Whether the other end said so itself; a time-out, or no route to the host, says nothing about it. The JDK has one exception
-   * for a refusal and for a time-out of the operating system, with a message in the language of the machine: what tells them
-   * apart is how long it took.
+   * Whether the remote host refused the connection; a timeout or a missing route proves nothing. The JDK throws the same
+   * exception, with a localized message, for a refusal and for an operating system timeout, so the elapsed time distinguishes
+   * them.
    */
   static boolean isRefusal(IOException failed, long millis) {
     return failed instanceof ConnectException

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Nodes that register in the application's database, which also decides who bootstraps.
+ * Discovers nodes that register in the application's database, which also decides which node bootstraps.
  *
  * @param outageTolerance how long children keep running while no voter reaches the database
  */

@@ -5,42 +5,42 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the nodes of a cluster can be. */
+/** Provides the addresses at which the nodes of a cluster can be. */
 public sealed interface Discovery
     permits LocalDiscovery, HostsDiscovery, DnsDiscovery, DatabaseDiscovery {
 
-  /** All places at which nodes can be, including this node's unless it is unlisted. */
+  /** All addresses at which nodes can be, including this node's unless it is unlisted. */
   List<NodePorts> places();
 
-  /** What is done once this node has its place, while no other node of this machine looks for one. */
+  /** An action that runs once this node has its address, while no other node on this machine selects one. */
   interface Settling<V> {
     V at(NodePorts place) throws Exception;
   }
 
-  /** Finds the place of this node, and does there what is to be done before others look for theirs. */
+  /** Selects this node's address, and runs the action before other nodes select theirs. */
   <V> V settle(Duration patience, Settling<V> settling) throws Exception;
 
-  /** Whether something listens at some other place. */
+  /** Whether a process listens at any other address. */
   boolean isAnybodyThere(NodePorts except);
 
-  /** The name of a node at a place, if it was given none. */
+  /** The default name of a node at an address. */
   String nameAt(NodePorts place);
 
-  /** How many of the places a new cluster needs, if nothing else is said. */
+  /** The default number of addresses that a new cluster needs. */
   int defaultQuorum();
 
-  /** The places in words; the same for all nodes that can be in one cluster. */
+  /** The addresses as text; identical on all nodes that can form one cluster. */
   String describe();
 
-  /** What is trusted, in words for the log. */
+  /** Describes for the log which clients are trusted. */
   String trust();
 
-  /** Whether places come and go, so that they are to be asked for again and again. */
+  /** Whether the addresses change, so that they must be polled. */
   default boolean changes() {
     return false;
   }
 
-  /** Where the life sockets are. */
+  /** The addresses of the life sockets. */
   default List<Address> addresses() {
     return places().stream().map(NodePorts::life).toList();
   }

@@ -3,9 +3,9 @@ package io.supervised.engine.peer;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** What finds addresses by names: {@link InetAddress#getAllByName}. */
+/** Resolves names to addresses, like {@link InetAddress#getAllByName}. */
 public interface Dns {
 
-  /** All addresses of a name; may wait. */
+  /** All addresses of a name; may block. */
   InetAddress[] find(String name) throws UnknownHostException;
 }

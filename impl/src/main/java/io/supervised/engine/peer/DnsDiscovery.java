@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Nodes at the addresses that the DNS has for one name, as it has those of the pods behind a headless service. They come and go.
+ * Discovers nodes at the changing addresses of one DNS name, such as the pods behind a headless service.
  *
  * @param service the name
- * @param self the place of this node, whether the DNS has it yet or not
+ * @param self the address of this node, whether or not the DNS lists it yet
  * @param dns finds all addresses of a name
  */
 public record DnsDiscovery(String service, NodePorts self, Dns dns) implements Discovery {
 
-  /** Where nodes are at the moment; may wait for the DNS. */
+  /** The current addresses of the nodes; may block on the DNS. */
   @Override
   public List<NodePorts> places() {
     List<NodePorts> places = new ArrayList<>(List.of(self));
@@ -65,7 +65,7 @@ public record DnsDiscovery(String service, NodePorts self, Dns dns) implements D
     return now().nameAt(place);
   }
 
-  /** The least that keeps two nodes that do not see each other from beginning two clusters. */
+  /** The smallest quorum that keeps two mutually unreachable nodes from bootstrapping two clusters. */
   @Override
   public int defaultQuorum() {
     return 2;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what messages are made of; {@link FrameReader} is its mirror. */
+/** Writes the fields of messages; {@link FrameReader} reads them. */
 final class FrameWriter extends DataOutputStream {
 
   /** Precedes the fields of format level 2, where level 1 has the number of members. */

@@ -7,17 +7,17 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The first thing that both ends of a connection say: who they are. Its form never changes, so that nodes of any two versions
- * can tell each other from strangers.
+ * The first message from each end of a connection, which identifies the node. Its format never changes, so that nodes of any two
+ * versions can distinguish each other from foreign processes.
  *
- * @param wire version of the messages that the sender speaks
+ * @param wire version of the messages that the sender uses
  */
 record Hello(String cluster, int wire, NodeId node, Address address) {
 
   private static final int MAGIC = 0x53555056; // SUPV
   private static final int LONGEST = 2_048;
 
-  /** What was said is no hello. */
+  /** The received bytes are not a hello. */
   static final class Stranger extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Nodes at listed places, one at each.
+ * Discovers nodes from a fixed list, with one node at each address.
  *
- * @param self the place of this node, which is not in the list if the node is unlisted
+ * @param self the address of this node, which is not in the list if the node is unlisted
  */
 public record HostsDiscovery(NodePorts self, List<NodePorts> places) implements Discovery {
 
@@ -48,7 +48,7 @@ public record HostsDiscovery(NodePorts self, List<NodePorts> places) implements 
     return "node-" + place.host().replace(':', '-') + "-" + place.port();
   }
 
-  /** A majority, so that a cluster begins and runs without the rest. */
+  /** A majority, so that a cluster bootstraps and runs without the rest. */
   @Override
   public int defaultQuorum() {
     return places.size() / 2 + 1;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The connections that each life of a node has made to this one, oldest first. There is more than one while a new one takes
- * the place of another, or after the other end has lost one without a word. Thread-safe.
+ * The inbound connections from each incarnation, oldest first. There is more than one while a connection is being replaced, or
+ * after the other end has silently lost one. Thread-safe.
  */
 final class InboundConnections {
 
@@ -19,14 +19,14 @@ final class InboundConnections {
     open.computeIfAbsent(node, first -> new ArrayList<>()).add(socket);
   }
 
-  /** The connections that the node has given up for this one, since it speaks by the newest alone. */
+  /** The node's connections that this one supersedes, because a node sends only on its newest connection. */
   synchronized List<Socket> before(NodeId node, Socket socket) {
     List<Socket> sockets = open.getOrDefault(node, List.of());
     int index = sockets.indexOf(socket);
     return index > 0 ? List.copyOf(sockets.subList(0, index)) : List.of();
   }
 
-  /** Forgets a connection that ended; whether the node has none any more. */
+  /** Removes an ended connection, and returns whether it was the node's last. */
   synchronized boolean removeLast(NodeId node, Socket socket) {
     List<Socket> sockets = open.getOrDefault(node, List.of());
     if (!sockets.remove(socket) || !sockets.isEmpty()) {

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The socket by which others know that this process lives: opened before anything else, and closed after everything else.
- * While it is closed, a connection to it is refused, and that is taken as proof that nothing of this node runs any more.
+ * The listening socket that shows peers that this process is alive. It is opened first and closed last, so peers take a refused
+ * connection as proof that nothing runs on this node.
  */
 final class LifeSocket {
 
@@ -34,7 +34,7 @@ final class LifeSocket {
   /** Room for two grants of each of the 65,536 segments that there can be. */
   private static final int LONGEST_FRAME = 8 << 20;
 
-  /** Who comes when so many have not said yet who they are is hung up on, and calls again. */
+  /** The limit on connections that have not sent a hello yet. Further ones are closed, and their nodes reconnect. */
   static final int MOST_UNKNOWN = 500;
 
   private static final int CLOSE_MILLIS = 1_000;
@@ -54,12 +54,12 @@ final class LifeSocket {
   private final CountDownLatch opened = new CountDownLatch(1);
   private volatile Inquiry.@Nullable Responder responder;
 
-  /** Who is told of what comes in. */
+  /** Receives inbound connections and messages. */
   interface Visitors {
 
     void said(Hello hello, Message message);
 
-    /** A connection was made; its other end has introduced itself. */
+    /** A connection was established, and its other end has sent its hello. */
     void came(Hello hello, Socket socket);
 
     /** The other end has closed its last connection, or died. */
@@ -67,9 +67,9 @@ final class LifeSocket {
   }
 
   /**
-   * Listens from now on; connections wait until it is opened.
+   * Binds the socket; connections wait until it is opened.
    *
-   * @param serving does what there is to do with each connection, at once and until its end
+   * @param serving serves each connection, starting immediately and until the connection ends
    */
   LifeSocket(PeerOptions options, Supplier<Hello> self, Visitors visitors, Executor serving)
       throws IOException {
@@ -78,7 +78,7 @@ final class LifeSocket {
     this.visitors = visitors;
     this.serving = serving;
     this.listening = options.sockets().server();
-    boolean mayHangUp = // elsewhere that would say that no node is here
+    boolean mayHangUp = // otherwise closing would signal that no node is here
         options.sockets().areSecure() && !options.isOneMachine();
     this.unknown = new Semaphore(mayHangUp ? MOST_UNKNOWN : Integer.MAX_VALUE);
     this.door = DaemonThreads.create(this::acceptAll, options.threadPrefix() + "door");
@@ -97,7 +97,7 @@ final class LifeSocket {
     startAccepting();
   }
 
-  /** Answers inquiries from now on. Other connections still wait until the socket is opened. */
+  /** Starts to answer inquiries. Other connections still wait until the socket is opened. */
   void answerInquiries(Inquiry.Responder answering) {
     responder = answering;
     startAccepting();
@@ -125,7 +125,7 @@ final class LifeSocket {
     }
   }
 
-  /** If no thread can be started the connection stays open, until the next life: why, see {@link #serve}. */
+  /** If no thread can be started, the connection stays open until the next incarnation; see {@link #serve} for the reason. */
   private void accept() throws IOException {
     Socket socket = listening.accept();
     if (!unknown.tryAcquire()) {
@@ -142,8 +142,8 @@ final class LifeSocket {
   }
 
   /**
-   * Whoever is soon hung up on without a word takes this node for gone. So when it can't answer, say for lack of memory, it
-   * hangs up after the other end has done so.
+   * A peer whose connection is closed early without an answer concludes that this node is gone. So if this node cannot answer,
+   * for example for lack of memory, it closes the connection only after the peer has.
    */
   private void serve(Socket socket) {
     try {
@@ -182,7 +182,7 @@ final class LifeSocket {
     }
   }
 
-  /** Waits as long as the visitor does, which therefore takes this node for silent and not for gone. */
+  /** Waits as long as the peer does, so that the peer regards this node as unresponsive and not as gone. */
   private boolean awaitOpening() {
     try {
       return opened.await(options.patienceMillis(), TimeUnit.MILLISECONDS);
@@ -201,7 +201,7 @@ final class LifeSocket {
     }
   }
 
-  /** Until the other end has lost its patience, which is as long as this one's. */
+  /** Waits until the peer has timed out; both nodes use the same timeout. */
   private void outwait() {
     try {
       TimeUnit.MILLISECONDS.sleep(options.patienceMillis());
@@ -215,7 +215,7 @@ final class LifeSocket {
     ConnectAttempt.close(socket);
   }
 
-  /** The visitor may end its former connection once it is answered: so this one is noted before. */
+  /** Registers the connection before answering, because the peer may then close its previous one. */
   private void receive(Hello visitor, Hello ours, Socket socket, DataInputStream in)
       throws IOException {
     arrivals.add(visitor.node(), socket);
@@ -229,7 +229,7 @@ final class LifeSocket {
     }
   }
 
-  /** The visitor is answered: from here on it is hung up on when something goes wrong, and so it calls again. */
+  /** Serves a peer that has been answered. From this point, an error closes the connection, and the peer reconnects. */
   private void converse(Hello visitor, Socket socket, DataInputStream in) throws IOException {
     try {
       socket.setSoTimeout(0);
@@ -260,14 +260,14 @@ final class LifeSocket {
           new IOException(
               "a frame of " + length + " bytes, where " + LONGEST_FRAME + " are allowed"));
     }
-    byte[] frame = in.readNBytes(length); // makes room for what comes, not for what was announced
+    byte[] frame = in.readNBytes(length); // allocates as bytes arrive, not as announced
     if (frame.length < length) {
       throw new EOFException();
     }
     return frame;
   }
 
-  /** Reported once for each node: what is wrong with it does not pass. */
+  /** Logs once for each node, because the cause is persistent. */
   private IOException notUnderstood(Hello visitor, IOException reason) {
     Address address = visitor.address();
     if (options.addresses().contains(address) && notUnderstood.add(address)) {
@@ -276,7 +276,7 @@ final class LifeSocket {
     return reason;
   }
 
-  /** Ends the connections that were made to the former life of this node; it goes on listening. */
+  /** Closes the connections to this node's previous incarnation, and keeps listening. */
   void dismissAll() {
     open.forEach(ConnectAttempt::close);
   }
@@ -291,7 +291,7 @@ final class LifeSocket {
     awaitDoor();
   }
 
-  /** The port is free once the thread that waits for connections has noticed. */
+  /** Waits for the accepting thread, because the port is free only once that thread has noticed the close. */
   private void awaitDoor() {
     try {
       door.join(CLOSE_MILLIS);

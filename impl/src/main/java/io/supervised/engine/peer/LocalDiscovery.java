@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Nodes of one machine: each takes the first free port of a range of 127.0.0.1. They start in turn.
+ * Discovers nodes on one machine. Each takes the first free port of a range on 127.0.0.1, and they start one at a time.
  *
  * @param port the first of the range
- * @param range how many ports, so how many nodes
+ * @param range the number of ports, and therefore the maximum number of nodes
  */
 public record LocalDiscovery(int port, int range) implements Discovery {
 
@@ -50,7 +50,7 @@ public record LocalDiscovery(int port, int range) implements Discovery {
     return "node-" + place.port();
   }
 
-  /** All of them: on one machine, whoever does not run refuses. */
+  /** All addresses, because on one machine every address without a node refuses connections. */
   @Override
   public int defaultQuorum() {
     return range;

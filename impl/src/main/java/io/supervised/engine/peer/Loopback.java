@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
-/**
- * Ports of 127.0.0.1. Whether one is free is found out by listening on it for a moment, which no neighbour notices.
- */
+/** Checks whether ports of 127.0.0.1 are free by binding them briefly, which other nodes do not notice. */
 final class Loopback {
 
   private Loopback() {}

@@ -35,9 +35,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as bytes: a version, a kind, then the fields. No class name travels and nothing is instantiated by name; a
- * frame of another version or length is an {@link IOException}. Builds that differ understand each other: a message gets no further
- * fields, but a kind of its own, with a greater number than all before, of which builds that don't know it take no notice.
+ * Serializes messages as a version, a kind and the fields. Frames contain no class names, and nothing is instantiated by name. A
+ * frame with another version or a wrong length causes an {@link IOException}. To keep releases compatible, a message never gains
+ * fields: an extension is a new kind with the next higher number, which releases that do not know it ignore.
  */
 public final class MessageCodec {
 
@@ -78,7 +78,7 @@ public final class MessageCodec {
     return frame(out -> write(out, message));
   }
 
-  /** The message in a frame; empty if it is of a kind that only later builds know. */
+  /** Decodes a frame; empty if only newer releases know its kind. */
   static Optional<Message> decode(byte[] frame) throws IOException {
     FrameReader in = open(frame);
     int kind = in.unsignedByte();
@@ -90,7 +90,7 @@ public final class MessageCodec {
     return Optional.of(message);
   }
 
-  /** What a tie-breaker remembers, as bytes for its row. */
+  /** Serializes a tie-breaker's state for its row. */
   public static byte[] encode(Acceptor row) {
     return frame(out -> {
       out.epoch(row.base());
@@ -99,7 +99,7 @@ public final class MessageCodec {
     });
   }
 
-  /** The mirror of {@link #encode(Acceptor)}. */
+  /** The inverse of {@link #encode(Acceptor)}. */
   public static Acceptor decodeAcceptor(byte[] frame) throws IOException {
     FrameReader in = open(frame);
     Acceptor row = new Acceptor(in.epoch(), in.epoch(), in.proposalOrNull());

@@ -3,19 +3,19 @@ package io.supervised.engine.peer;
 import io.supervised.engine.core.Address;
 
 /**
- * Where a node listens: a port for the data grid, one above it for the grid's failure detector, and its life socket.
+ * The ports of a node: one for the data grid, one above it for the grid's failure detector, and its life socket.
  *
  * @param port of the data grid
  */
 public record NodePorts(String host, int port) {
 
-  /** How far above its own port a node listens for the failure detector of its neighbours. */
+  /** The offset from a node's port to that of the grid's failure detector. */
   public static final int DETECTOR_OFFSET = 100;
 
-  /** How far above its own port a node has its life socket. */
+  /** The offset from a node's port to its life socket. */
   public static final int LIFE_OFFSET = Address.LIFE_OFFSET;
 
-  /** The node whose life socket is there. */
+  /** The ports of the node with this life socket. */
   public static NodePorts of(Address life) {
     return new NodePorts(life.host(), life.port() - LIFE_OFFSET);
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * A connection to a life of a node, for messages to it. Written by a thread of its own; a message that finds no room is
- * dropped, for whatever matters is said again.
+ * A connection for messages to one incarnation, with its own writer thread. If the queue is full, a message is dropped, because
+ * the protocol resends essential messages.
  */
 final class OutboundConnection {
 
@@ -69,7 +69,7 @@ final class OutboundConnection {
     }
   }
 
-  /** Ends it on purpose, even in the middle of a message: that is no break. */
+  /** Closes the connection, even in the middle of a message, without reporting a break. */
   void close() {
     closed = true;
     writer.interrupt();

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One address: it is dialled by one attempt at a time, so that what is found there is told in the order in which it was
- * true, and holds the line to the node that answered last.
+ * Manages one address, and holds the connection to the node that last answered there. Only one connection attempt runs at a time,
+ * so results are reported in the order in which they were observed.
  */
 final class Peer {
 
@@ -55,7 +55,7 @@ final class Peer {
         TimeUnit.MILLISECONDS.toNanos(options.patienceMillis()), System.nanoTime());
   }
 
-  /** Looks who is there; once more if that is being done already. */
+  /** Starts a connection attempt, or schedules another if one is in progress. */
   void dial() {
     synchronized (this) {
       if (closed) {
@@ -84,7 +84,7 @@ final class Peer {
     }
   }
 
-  /** Say, no thread could be started: the next look around tries again. */
+  /** Handles a failure such as being unable to start a thread. The next periodic check retries. */
   private void givenUp(Throwable failed) {
     PeerLog.LOG.dialFailed(address, failed);
     synchronized (this) {
@@ -98,7 +98,7 @@ final class Peer {
     ConnectAttempt found = connect(hello);
     if (found.outcome() == ConnectAttempt.Outcome.FOREIGN
         || (found.outcome() == ConnectAttempt.Outcome.DISTRUSTED && options.isOneMachine())) {
-      // a process that is just ending looks like a stranger for a moment
+      // a terminating process briefly looks like a foreign one
       found = connect(hello);
     }
     conclude(found, hello, begun);
@@ -155,7 +155,7 @@ final class Peer {
     }
   }
 
-  /** Takes the new connection for the old one, unless this node has begun another life since it introduced itself. */
+  /** Replaces the old connection, unless this node has begun another incarnation since it sent its hello. */
   private synchronized boolean connect(ConnectAttempt found, Hello hello, Hello asHello) {
     if (closed || !asHello.node().equals(self.get().node())) {
       ConnectAttempt.close(Objects.requireNonNull(found.socket()));
@@ -178,7 +178,7 @@ final class Peer {
     return true;
   }
 
-  /** Something of another kind listens there, unless something between answers in the name of a node. */
+  /** Reports a foreign listener, unless an intermediary may be answering in place of a node. */
   private void foreign(Time begun) {
     hangUp();
     if (options.trustsRefusals()) {
@@ -186,7 +186,7 @@ final class Peer {
     }
   }
 
-  /** Not told at once: a process that is just ending may break off in the middle of an answer. */
+  /** Warns only after several failures, because a terminating process may abort in the middle of an answer. */
   private void distrusted(String reason, Time begun) {
     if (options.isOneMachine()) {
       foreign(begun);
@@ -197,7 +197,7 @@ final class Peer {
     }
   }
 
-  /** Once for each address: what is wrong there does not pass by itself. */
+  /** Warns once for each address, because the cause is persistent. */
   private synchronized void warn(Runnable warning) {
     if (!warned) {
       warned = true;
@@ -213,7 +213,7 @@ final class Peer {
     }
   }
 
-  /** Sends if this life of a node is the one that answers here. No lock: leases must not wait for a thread that dials. */
+  /** Sends if this incarnation is the connected one. Takes no lock, because leases must not wait for a connecting thread. */
   boolean send(NodeId to, byte[] frame) {
     OutboundConnection open = line;
     if (open == null || !open.node().equals(to)) {
@@ -223,7 +223,7 @@ final class Peer {
     return true;
   }
 
-  /** Something came from this address, by a connection of the life {@code from}. */
+  /** Handles a message from this address, on a connection of the incarnation {@code from}. */
   void heard(NodeId from) {
     boolean known;
     synchronized (this) {
@@ -235,7 +235,7 @@ final class Peer {
     }
   }
 
-  /** The life {@code from} has made a connection from this address, which is that machine at the moment. */
+  /** Handles a connection from the incarnation {@code from}, whose address currently belongs to {@code machine}. */
   void called(NodeId from, InetAddress machine) {
     boolean content;
     synchronized (this) {
@@ -253,7 +253,7 @@ final class Peer {
     return open != null && open.node().equals(node);
   }
 
-  /** Dials if it is time to. */
+  /** Starts a connection attempt if one is due. */
   void lookAround(boolean searching, boolean idle) {
     long now = System.nanoTime();
     boolean due;
@@ -266,7 +266,7 @@ final class Peer {
     }
   }
 
-  /** A vacant address is not of interest to a member: who starts there will call. */
+  /** A member rarely tries a vacant address, because a node that starts there connects by itself. */
   private long pauseMillis(boolean searching) {
     if (last == ConnectAttempt.Outcome.DISTRUSTED) {
       return Math.max(DISTRUSTED_MILLIS, options.patienceMillis());
@@ -279,14 +279,14 @@ final class Peer {
     return vacant ? 10L * options.patienceMillis() : options.patienceMillis();
   }
 
-  /** Ends the line, to make it anew with another introduction. */
+  /** Reconnects, to send a new hello. */
   void restart() {
     hangUp();
     dial();
   }
 
   /**
-   * Gives the address up if nobody has answered there for a while.
+   * Abandons the address if no node has answered there for a while.
    *
    * @param delisted whether discovery has withdrawn the address; it is then given up at once if no node has ever answered there
    */

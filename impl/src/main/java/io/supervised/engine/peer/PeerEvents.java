@@ -6,19 +6,19 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
 import java.util.List;
 
-/** What the network tells its node; called on threads of the network, so an implementation only hands over. */
+/** Receives the events of the network. It is called on network threads, so an implementation only passes them on. */
 public interface PeerEvents {
 
-  /** A connection to the address was made, and this life of a node answered. */
+  /** A connection to the address was established, and this incarnation answered. */
   void met(Address address, NodeId node);
 
-  /** The connection that was tried from {@code begun} on was refused: nothing listens there. */
+  /** The connection attempt that started at {@code begun} was refused: nothing listens there. */
   void refused(Address address, Time begun);
 
-  /** Something answered that is no node of this cluster; it was tried from {@code begun} on. */
+  /** The attempt that started at {@code begun} found a listener that is not a node of this cluster. */
   void foreign(Address address, Time begun);
 
-  /** Where nodes may be has changed. */
+  /** The addresses at which nodes may be have changed. */
   default void found(List<Address> addresses) {}
 
   /** The network has stopped dialling an address. */

@@ -27,17 +27,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * The connections of a node to all others: each keeps one to every other for what it has to say, and is told at once when
- * one of the others breaks. Thread-safe.
+ * Manages a node's control connections. Each node keeps one outbound connection to every other, and is notified immediately when
+ * an inbound one breaks. Thread-safe.
  */
 public final class PeerNetwork implements AutoCloseable {
 
-  /** The JDK keeps answers of the DNS for 30 s by itself. */
+  /** The JDK itself caches DNS answers for 30 s. */
   private static final long LOOK_UP_MILLIS = 1_000;
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long QUIET_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(1_200); // one look at the DNS
+      TimeUnit.MILLISECONDS.toNanos(1_200); // covers one DNS lookup
   private static final long LONGEST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(6);
 
   private final PeerOptions options;
@@ -58,9 +58,9 @@ public final class PeerNetwork implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Begins to listen; nobody is answered or called before {@link #open}.
+   * Binds the life socket. Except for inquiries, no connection is answered or initiated before {@link #open}.
    *
-   * @throws IOException if the address is taken, or is none of this machine
+   * @throws IOException if the address is in use, or does not belong to this machine
    */
   public PeerNetwork(PeerOptions options, NodeId self, PeerEvents events) throws IOException {
     this.options = options;
@@ -73,7 +73,7 @@ public final class PeerNetwork implements AutoCloseable {
     options.addresses().forEach(this::add);
   }
 
-  /** The new one, if there was none. */
+  /** Returns the new peer if the address had none. */
   private Optional<Peer> add(Address address) {
     if (address.equals(options.self()) || peers.containsKey(address)) {
       return Optional.empty();
@@ -100,7 +100,7 @@ public final class PeerNetwork implements AutoCloseable {
     return new Hello(options.cluster(), MessageCodec.VERSION, self, options.self());
   }
 
-  /** Answers and calls from now on. */
+  /** Starts to accept and initiate connections. */
   public void open() {
     if (!open.compareAndSet(false, true)) {
       return;
@@ -114,7 +114,7 @@ public final class PeerNetwork implements AutoCloseable {
     }
   }
 
-  /** Answers inquiries from now on, even before {@link #open}. */
+  /** Starts to answer inquiries, even before {@link #open}. */
   public void answerInquiries(Inquiry.Responder responder) {
     life.answerInquiries(responder);
   }
@@ -133,7 +133,7 @@ public final class PeerNetwork implements AutoCloseable {
     Future<?> unused = pace.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Nodes may be at these addresses too. */
+  /** Adds addresses at which nodes may be. */
   public void reach(Collection<Address> addresses) {
     List<Peer> found =
         addresses.stream().map(this::add).flatMap(Optional::stream).toList();
@@ -144,7 +144,8 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /**
-   * Where nodes are, once nobody new has turned up for a while: who is known to this one by the DNS, or has called it. Opens this network.
+   * Opens this network, and returns the known addresses once no new one has appeared for a while. They come from the DNS or from
+   * inbound connections.
    */
   public List<Address> lookAbout() {
     open();
@@ -161,7 +162,7 @@ public final class PeerNetwork implements AutoCloseable {
     return whereNodesAre();
   }
 
-  /** One at a time: the DNS may take long. */
+  /** Runs one lookup at a time, because the DNS may be slow. */
   private void lookUp() {
     if (lookingUp.compareAndSet(false, true)) {
       try {
@@ -180,7 +181,7 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /**
-   * The DNS may forget a node that lives; then there is a connection to it. A copied table of nodes has the addresses of another
+   * An address that the DNS drops is kept while its node is connected. A copied table of nodes has the addresses of another
    * cluster, which this node must not disturb when that cluster starts again.
    */
   private boolean isGone(Address address, Peer peer, List<Address> present) {
@@ -217,12 +218,12 @@ public final class PeerNetwork implements AutoCloseable {
     }
   }
 
-  /** The first name in the certificate by which a node that is connected has proved itself. */
+  /** The first name in the certificate with which a connected node has authenticated. */
   public Optional<String> certificateOf(NodeId node) {
     return Optional.ofNullable(certificates.get(node));
   }
 
-  /** Whether to try vacant addresses often, as a node does that looks for a cluster. */
+  /** Sets whether to try vacant addresses often, as a node does while it looks for a cluster. */
   public void search(boolean often) {
     searching = often;
   }
@@ -232,14 +233,14 @@ public final class PeerNetwork implements AutoCloseable {
     idle = Set.copyOf(members);
   }
 
-  /** This node has begun another life: all connections are made anew, and so everybody hears of it. */
+  /** Switches to a new incarnation, and re-establishes all connections so that every peer learns of it. */
   public void become(NodeId next) {
     self = next;
     life.dismissAll();
     peers.values().forEach(Peer::restart);
   }
 
-  /** Sends, or drops the message if there is no connection to this life of a node. */
+  /** Sends the message, or drops it if there is no connection to this incarnation. */
   public void send(NodeId to, Message message) {
     if (silent) {
       return;
@@ -252,7 +253,7 @@ public final class PeerNetwork implements AutoCloseable {
     }
   }
 
-  /** From now on no message gets through, either way, although connections stay open and new ones are made. */
+  /** Drops all further messages in both directions, although connections stay open and new ones are made. */
   public void silence() {
     silent = true;
   }

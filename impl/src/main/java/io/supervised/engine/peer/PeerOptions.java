@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What the network of a node is made with.
+ * The settings of a node's control connections.
  *
  * @param cluster name of the cluster; a node of another name is foreign
  * @param self the address of this node
  * @param addresses of all nodes, this one included, as far as they are known
- * @param lease length of a lease, by which the pace of looking around is set
- * @param trustsRefusals whether a refused connection proves that nothing listens, and a strange answer that no node does; not
- *     where something between answers for a host
+ * @param lease length of a lease, which determines the intervals between connection attempts
+ * @param trustsRefusals whether a refused connection proves that nothing listens, and a foreign answer that no node does; false
+ *     if an intermediary answers for a host
  * @param clock of the node
  * @param threadPrefix of the names of threads
- * @param sockets by which nodes speak to each other
- * @param lookup finds the addresses again, if they come and go; may wait
+ * @param sockets creates the sockets between nodes
+ * @param lookup finds the current addresses if they change; may block
  * @param admitsUnlisted whether nodes may be at other addresses than those of a fixed list
  */
 public record PeerOptions(
@@ -40,8 +40,8 @@ public record PeerOptions(
   }
 
   /**
-   * Whether all nodes are on one machine. Other clusters may use the same ports there, so whoever is not trusted is one of theirs; on a
-   * host of this cluster alone, it is more likely a node of ours with wrong credentials.
+   * Whether all nodes are on one machine. Other clusters may use the same ports there, so an untrusted listener belongs to one of
+   * them. On a dedicated host, it is more likely a node of this cluster with wrong credentials.
    */
   boolean isOneMachine() {
     return lookup.isEmpty()

@@ -12,9 +12,10 @@ final class RejectedConnectionLog {
 
   private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-  /** A connection was refused.
+  /**
+   * Logs a rejected connection.
    *
-   * @param host at the other end; null if it has gone
+   * @param host the remote host; null if it has disconnected
    */
   void refused(@Nullable InetAddress host, String reason) {
     String from = host == null ? "a disconnected host" : host.getHostAddress();

@@ -19,25 +19,28 @@ final class StaleConnectionDetector {
     made(now);
   }
 
-  /** This node has made its connection. */
+  /** This node has established its connection. */
   void made(long now) {
     made = now;
     heard = now;
     called = now;
   }
 
-  /** Something came from the other node. */
+  /** A message has arrived from the other node. */
   void heard(long now) {
     heard = now;
   }
 
-  /** The other node has made a connection. */
+  /** The other node has established a connection. */
   void called(long now) {
     heard = now;
     called = now;
   }
 
-  /** Nodes that meet call each other at the same time: that is no reason for doubt. */
+  /**
+   * Whether to reconnect. On first contact, both nodes connect at about the same time, which does not indicate a stale
+   * connection.
+   */
   boolean isJustified(long now) {
     return now - heard > patience * 3 / 2 || called - made > patience * 3;
   }

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets the nodes of one machine connect one after the other: whoever looks for a coordinator while another node does the
- * same may find none, and both would begin a cluster of their own.
+ * Lets the nodes of one machine connect one at a time. Two nodes that look for a coordinator concurrently may find none, and each
+ * would form its own cluster.
  *
- * <p>The gate is a listening port, so the operating system opens it again when its holder dies. If it stays shut for too
- * long (something else listens there) the node goes on without it, at that small risk.
+ * <p>The gate is a listening port, so the operating system releases it when its holder dies. If it stays occupied for too long,
+ * because another program listens there, the node accepts that small risk and continues without it.
  */
 final class StartGate {
 
@@ -18,7 +18,7 @@ final class StartGate {
 
   private StartGate() {}
 
-  /** What is done while the gate is held. */
+  /** The action that runs while the gate is held. */
   interface Passage<V> {
     V run() throws Exception;
   }

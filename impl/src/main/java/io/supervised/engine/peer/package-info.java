@@ -1,9 +1,9 @@
 /**
- * The connections between nodes that carry the protocol: who answers at which address, messages there and back, and the refused
- * connection that proves a death.
+ * The control connections, which carry the protocol's messages, identify the node at each address, and detect the refused
+ * connection that proves a node's death.
  *
- * <p>They are the node's own, apart from those of the data grid, with threads of their own: nothing that users do can hold them
- * up. What the findings mean is decided in the core.
+ * <p>They are separate from the data grid's connections and have their own threads, so application work cannot delay them. The
+ * {@code core} package interprets their results.
  */
 @NullMarked
 package io.supervised.engine.peer;

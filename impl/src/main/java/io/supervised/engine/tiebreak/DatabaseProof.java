@@ -29,7 +29,7 @@ import java.util.function.IntSupplier;
 
 /**
  * Proves that this node and the others use the same databases: one node commits a new mark, and the other must find it. An
- * identifier that is stored for good would not do, because a dump copies it.
+ * identifier that is stored permanently would not do, because a dump copies it.
  *
  * <p>A node answers before it asks, so of two nodes that start together, at least one asks the other. Thread-safe.
  */

@@ -16,17 +16,17 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
- * A tie-breaker in a database that the application has already. It is asked only while half of the members can't be heard.
+ * A tie-breaker in the application's existing database. It is asked only while half of the voters are unreachable.
  *
- * <p>Its memory is one row for each cluster, changed by compare-and-set in a transaction of its own, so any database with
- * JDBC will do that has atomic updates and does not lose a commit. What does not fit into the row goes on in further ones. The
- * table is made if it is missing and the database allows it; see {@link Tables#TIE_BREAKER}.
+ * <p>Its state is one row for each cluster, changed by compare-and-set in a separate transaction, so any JDBC database with
+ * atomic updates and durable commits works. Data that does not fit into the row continues in further rows. The table is created
+ * if it is missing and the database allows it; see {@link Tables#TIE_BREAKER}.
  */
 public final class JdbcTieBreaker implements TieBreaker {
 
   private static final int ATTEMPTS = 10;
 
-  /** For what is asked once, before it matters: the first connection of a pool takes its time. */
+  /** The timeout of the initial check, which is not urgent. A pool's first connection can be slow. */
   private static final Duration AT_THE_START = Duration.ofSeconds(30);
 
   private final Transactions transactions;
@@ -35,7 +35,7 @@ public final class JdbcTieBreaker implements TieBreaker {
   private final Duration limit;
 
   /**
-   * A tie-breaker for a cluster.
+   * Creates the tie-breaker of a cluster.
    *
    * @param dataSource is asked for each connection
    * @param limit how long an answer may take, from the connection on

@@ -52,7 +52,7 @@ final class ProofRound {
   private final Map<DatabaseRole, String> writeFailures = new ConcurrentHashMap<>();
   private final List<Reply> replies = new ArrayList<>();
 
-  /** What one node has answered for one role. */
+  /** One node's answer for one role. */
   private record Finding(String node, boolean passed, DatabaseRole role, String result) {}
 
   ProofRound(List<SharedDatabase> databases, Function<SharedDatabase, Duration> limit) {

@@ -3,28 +3,29 @@ package io.supervised.engine.tiebreak;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.TieBreakerVote;
 
-/** A voter's memory outside the cluster, shared by all nodes of it. */
+/** Stores a voter's state outside the cluster, shared by all its nodes. */
 public interface TieBreaker {
 
-  /** What the tie-breaker remembers becomes {@link TieBreakerVote#row()}: as one step, whoever else asks. */
+  /** Computes a vote, whose {@link TieBreakerVote#row()} atomically replaces the stored state, even with concurrent requests. */
   interface Question {
     TieBreakerVote on(Acceptor row);
   }
 
   /**
-   * Asks.
+   * Applies a request to the stored state, and returns the vote.
    *
-   * @throws Exception if it can't be reached, or it is not known whether it remembers; then nothing was answered
+   * @throws Exception if the tie-breaker is unreachable, or the new state may not have been stored; the request then has no
+   *     answer
    */
   TieBreakerVote ask(Question question) throws Exception;
 
   /**
-   * Finds out whether it can be asked, and prepares it for that, without a question.
+   * Checks that the tie-breaker is usable, and prepares it, without voting.
    *
    * @throws Exception if it can't be reached
    */
   void check() throws Exception;
 
-  /** The word for it in {@code supervised.quorum.tie-breaker}. */
+  /** Its value of {@code supervised.quorum.tie-breaker}. */
   String kind();
 }

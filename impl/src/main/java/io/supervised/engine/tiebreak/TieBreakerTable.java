@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** The rows of one cluster in the table of tie-breakers. Part 0 has the version that everybody compares and sets. */
+/** The rows of one cluster in the table of tie-breakers. Part 0 has the version for compare-and-set. */
 final class TieBreakerTable {
 
   private static final int LONGEST_PART = 2_000;
@@ -15,7 +15,7 @@ final class TieBreakerTable {
 
   private static final int ATTEMPTS = 10;
 
-  /** How a database says that it has undone a transaction because of another one: the class of those SQL states. */
+  /** The SQL state class of a transaction that was rolled back because of a conflict with another. */
   private static final String ROLLED_BACK = "40";
 
   private final String cluster;
@@ -25,7 +25,7 @@ final class TieBreakerTable {
   }
 
   /**
-   * What the rows hold at one moment.
+   * The content of the rows at one moment.
    *
    * @param version 0 if there are none yet
    */
@@ -34,7 +34,7 @@ final class TieBreakerTable {
   /**
    * Reads what was written last.
    *
-   * @throws SQLException also if a part of it is missing: an acceptor that forgets its promises would let both halves go on
+   * @throws SQLException also if a part is missing: an acceptor that forgets its promises would let both partitions continue
    */
   Row read(Connection connection) throws SQLException {
     for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
@@ -87,7 +87,7 @@ final class TieBreakerTable {
         + " delete its rows");
   }
 
-  /** Writes the text if nobody has written since the row was read; false if somebody has. */
+  /** Writes the text unless the row has changed since it was read, and returns whether it was written. */
   boolean replace(Connection connection, Row before, String text) throws SQLException {
     try {
       if (write(connection, before, text + END)) {

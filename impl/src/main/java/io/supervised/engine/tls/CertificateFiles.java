@@ -13,19 +13,19 @@ import javax.net.ssl.SSLContext;
  * A certificate, its key and the authorities to trust, in files that may change.
  *
  * @param form of the files
- * @param peers patterns of the names of which a peer's certificate must have one, see {@link PeerNames}; if there are none, it must have
- *     one that this node's certificate has too, or one of {@code hosts}
+ * @param peers name patterns, one of which a peer's certificate must match, see {@link PeerNames}; if empty, it must share a name
+ *     with this node's certificate or have one of {@code hosts}
  * @param hosts at which nodes can be
  */
 public record CertificateFiles(Form form, List<String> peers, List<String> hosts)
     implements Credentials {
 
-  /** Files of one form. */
+  /** Files in one format. */
   public sealed interface Form permits PemFiles, KeyStores {
 
     List<Path> files();
 
-    /** What the contents of the files say, in the same order. */
+    /** Parses the contents of the files, given in the same order. */
     Identity identity(List<byte[]> contents) throws GeneralSecurityException, IOException;
   }
 

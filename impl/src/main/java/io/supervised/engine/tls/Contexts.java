@@ -15,19 +15,19 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Makes the contexts in which connections are made. */
+/** Creates TLS contexts. */
 final class Contexts {
 
   private Contexts() {}
 
-  /** Whom to trust. */
+  /** Decides which peers to trust. */
   interface Rule {
 
     /**
-     * Throws if the other end is not to be trusted; the message goes on after "it is refused since".
+     * Throws if the peer is not trusted. The message must complete the phrase "it is refused since".
      *
-     * @param type how it proves that it has the key
-     * @param calls whether it has made the connection
+     * @param type the authentication type, by which the peer proves that it has the key
+     * @param calls whether the peer initiated the connection
      */
     void check(X509Certificate[] chain, String type, boolean calls) throws CertificateException;
   }
@@ -35,7 +35,7 @@ final class Contexts {
   static SSLContext of(PrivateKey key, List<X509Certificate> chain, Rule trusted)
       throws GeneralSecurityException, IOException {
     char[] unused = {};
-    KeyStore keys = KeyStore.getInstance("PKCS12"); // in memory alone
+    KeyStore keys = KeyStore.getInstance("PKCS12"); // in memory only
     keys.load(null, unused);
     keys.setKeyEntry("node", key, unused, chain.toArray(new Certificate[0]));
     KeyManagerFactory shown =
@@ -90,7 +90,7 @@ final class Contexts {
       rule.check(chain, type, false);
     }
 
-    /** None are named, so that the other end shows what it has. */
+    /** Names no issuers, so that the peer presents whichever certificate it has. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
       return new X509Certificate[0];

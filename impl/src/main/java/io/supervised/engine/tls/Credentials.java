@@ -6,19 +6,19 @@ import java.time.Instant;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** By what a node proves who it is, and knows whom to trust. */
+/** The credentials with which a node authenticates itself and verifies its peers. */
 public interface Credentials {
 
-  /** What they are now. Equal to what was read before as long as nothing has to be renewed. */
+  /** Reads the current credentials. The result equals the previous one unless a renewal is needed. */
   Content read() throws IOException;
 
-  /** What a context is made of; says nothing secret of itself. */
+  /** The material for a TLS context. Its string form reveals no secrets. */
   interface Content {
 
     /**
-     * A context in which this node is known by its name.
+     * Creates a context that identifies this node by its name.
      *
-     * @throws GeneralSecurityException if these credentials are no good; the message says why
+     * @throws GeneralSecurityException if the credentials are unusable; the message gives the reason
      */
     SSLContext context(String node) throws GeneralSecurityException, IOException;
 

@@ -16,7 +16,7 @@ public final class HandshakeFailure {
 
   private HandshakeFailure() {}
 
-  /** Why this end or the other one has refused; empty if none has, but the connection ended, or took too long. */
+  /** The reason why either end refused the handshake; empty if the connection merely ended or timed out. */
   public static Optional<String> reason(IOException failed) {
     if (!(failed instanceof SSLException)
         || causes(failed).anyMatch(cause -> cause instanceof SocketTimeoutException)) {
@@ -41,13 +41,13 @@ public final class HandshakeFailure {
     return Optional.of(isNoise(message) ? "it does not use TLS" : message);
   }
 
-  /** Whether the other end has hung up. */
+  /** Whether the other end has closed the connection. */
   public static boolean isEnd(IOException failed) {
     return causes(failed)
         .anyMatch(cause -> cause instanceof EOFException || cause instanceof SocketException);
   }
 
-  /** What the JDK says of bytes that are not TLS, some of which look like its oldest forms. */
+  /** Matches the JDK's messages for bytes that are not TLS, some of which resemble the oldest SSL versions. */
   private static boolean isNoise(String message) {
     return message.contains("Unsupported or unrecognized") || message.contains("SSL V2.0");
   }

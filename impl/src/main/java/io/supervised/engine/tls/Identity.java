@@ -20,18 +20,18 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * What an operator gives to a node.
+ * The key and certificates that an operator configures for a node.
  *
- * @param chain the node's certificate, then those between it and its authority
- * @param authorities whose certificates are trusted
+ * @param chain the node's certificate, then the intermediate CA certificates
+ * @param authorities the trusted CA certificates
  */
 record Identity(
     PrivateKey key, List<X509Certificate> chain, Collection<X509Certificate> authorities) {
 
-  /** As the JDK calls it in TLS 1.3, where it is settled later. */
+  /** The JDK's authentication type in TLS 1.3, where the actual type is determined later. */
   private static final String ANY_TYPE = "UNKNOWN";
 
-  /** Peers with a name that this certificate has too, or with one of these. */
+  /** Accepts peers that share a name with this certificate, or have one of these host names. */
   PeerNames alike(List<String> hosts) {
     List<String> names = new ArrayList<>(hosts);
     try {
@@ -42,7 +42,7 @@ record Identity(
     return new PeerNames(names);
   }
 
-  /** A context for these peers, once this node would trust itself. */
+  /** Creates a context for these peers, after checking that this node would trust itself. */
   SSLContext context(PeerNames peers) throws GeneralSecurityException, IOException {
     X509TrustManager authority = trustManager(authorities);
     Contexts.Rule trusted = (shown, type, calls) -> {
@@ -58,7 +58,7 @@ record Identity(
     return Contexts.of(key, chain, trusted);
   }
 
-  /** A context for a server whose clients show no certificate. */
+  /** Creates a context for a server whose clients present no certificate. */
   SSLContext serverContext() throws GeneralSecurityException, IOException {
     checkKey();
     return Contexts.of(key, chain, (shown, type, calls) -> {
@@ -80,7 +80,7 @@ record Identity(
 
   static X509TrustManager trustManager(Collection<X509Certificate> authorities)
       throws GeneralSecurityException, IOException {
-    KeyStore trust = KeyStore.getInstance("PKCS12"); // in memory alone
+    KeyStore trust = KeyStore.getInstance("PKCS12"); // in memory only
     trust.load(null, null);
     for (X509Certificate each : authorities) {
       trust.setCertificateEntry("authority-" + trust.size(), each);

@@ -80,7 +80,7 @@ public record KeyStores(Path keys, String keyPassword, Path trust, String trustP
     return authorities;
   }
 
-  /** The JDK tells the two types apart by itself. */
+  /** The JDK detects which of the two types the store has. */
   private static KeyStore open(Path file, byte[] content, String password)
       throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");

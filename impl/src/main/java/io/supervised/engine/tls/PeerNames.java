@@ -17,8 +17,8 @@ import org.wildfly.security.x500.X500;
 import org.wildfly.security.x500.util.X500PrincipalUtil;
 
 /**
- * Which nodes may be peers, by the names in their certificates: an authority signs more than one cluster. In a pattern {@code *} stands
- * for any characters; capitals do not matter.
+ * Restricts peers by the names in their certificates, because a CA may sign for more than one cluster. In a pattern, {@code *}
+ * matches any characters. Matching is case-insensitive.
  */
 final class PeerNames {
 

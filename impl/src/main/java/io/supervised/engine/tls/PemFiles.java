@@ -21,9 +21,9 @@ import org.wildfly.security.asn1.DERDecoder;
 import org.wildfly.security.asn1.DEREncoder;
 
 /**
- * PEM files, as a mounted secret of Kubernetes has them.
+ * PEM files, as in a mounted Kubernetes secret.
  *
- * @param certificate the node's own, then those between it and its authority
+ * @param certificate the node's certificate, then the intermediate CA certificates
  * @param key of the first certificate, not encrypted
  * @param trust certificates of the authorities to trust
  */
@@ -33,7 +33,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
-  /** A part of a file. */
+  /** One PEM block of a file. */
   private record Block(String label, String text) {
 
     byte[] bytes() {
@@ -120,7 +120,9 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
         "the key in " + key + " is damaged, or its algorithm is not one of " + ALGORITHMS);
   }
 
-  /** The JDK reads keys in the form of PKCS #8 alone, which says what an older form leaves to the label. */
+  /**
+   * Wraps a key as PKCS #8, the only format that the JDK reads. It encodes the algorithm, which older formats state in the label.
+   */
   private static byte[] wrapped(String algorithm, @Nullable String parameter, byte[] key) {
     DEREncoder out = new DEREncoder();
     out.startSequence();
@@ -142,7 +144,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
     DERDecoder in = new DERDecoder(key);
     in.startSequence();
     in.skipElement(); // version
-    in.skipElement(); // number
+    in.skipElement(); // private key
     in.startExplicit(0);
     return in.decodeObjectIdentifier();
   }

@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Hands over a connection once its other end has proved who it is. So somebody who connects and says nothing does not hold up the one
- * thread that accepts.
+ * Returns a connection only after its peer has authenticated, so that a client that connects and sends nothing does not block the
+ * single accepting thread.
  */
 final class ProvingServerSocket extends TlsServerSocket {
 
-  /** Who comes when so many have said nothing yet is turned away, and calls again. */
+  /** The limit on concurrent handshakes. Further connections are closed, and their nodes reconnect. */
   private static final int MOST_AT_ONCE = 500;
 
   private static final int PATIENCE_MILLIS = 1_000;
@@ -53,7 +53,7 @@ final class ProvingServerSocket extends TlsServerSocket {
       if (!next.equals(end)) {
         return next;
       }
-      proved.add(end); // for whoever asks again
+      proved.add(end); // for the next caller
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }

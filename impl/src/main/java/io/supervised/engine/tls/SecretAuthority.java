@@ -27,22 +27,22 @@ import javax.security.auth.x500.X500Principal;
 import org.wildfly.security.x500.cert.X509CertificateBuilder;
 
 /**
- * Makes and knows certificates by a secret instead of the signature of an authority: the serial number of each is a code that only
- * somebody with the secret can compute, over its name, its key and its dates. TLS proves that its holder has the key.
+ * Issues and verifies certificates with a shared secret instead of a CA signature. The serial number of each is a MAC over its
+ * name, key and dates, which cannot be computed without the secret. TLS proves that the certificate's holder has the key.
  *
- * <p>Whoever connects sees a certificate, and can try secrets on it. So codes are computed with keys that take long to derive.
+ * <p>Any client that connects sees a certificate and can test guessed secrets against it, so the MAC keys are slow to derive.
  */
 final class SecretAuthority {
 
   private static final int ROUNDS = 210_000;
   private static final int KEY_BITS = 256;
-  private static final int CODE_BYTES = 19; // a serial number has 20 at most, and is positive
+  private static final int CODE_BYTES = 19; // a serial number is positive, with at most 20 bytes
   private static final String CODE = "HmacSHA256";
 
-  /** Clocks may differ by so much. */
+  /** The tolerated clock skew. */
   private static final Duration LENIENCY = Duration.ofDays(1);
 
-  /** A node makes another one long before. */
+  /** A node renews its certificate long before this time has elapsed. */
   private static final Duration VALIDITY = Duration.ofDays(7);
 
   private final List<SecretKeySpec> keys;
@@ -51,7 +51,7 @@ final class SecretAuthority {
     this.keys = keys;
   }
 
-  /** Makes certificates by the first secret, and accepts those of all. */
+  /** Issues certificates with the first secret, and accepts those of all secrets. */
   static SecretAuthority of(List<String> secrets, String cluster) throws GeneralSecurityException {
     SecretKeyFactory derivation = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512");
     byte[] salt = ("supervised " + cluster).getBytes(StandardCharsets.UTF_8);
@@ -100,7 +100,7 @@ final class SecretAuthority {
     mac.update(BigInteger.valueOf(until.getEpochSecond()).toByteArray());
     byte[] code = new byte[CODE_BYTES];
     System.arraycopy(mac.doFinal(), 0, code, 0, CODE_BYTES);
-    return new BigInteger(1, code).setBit(CODE_BYTES * Byte.SIZE); // never zero, always as long
+    return new BigInteger(1, code).setBit(CODE_BYTES * Byte.SIZE); // nonzero, of fixed length
   }
 
   private void check(X509Certificate[] chain, Clock clock) throws CertificateException {

@@ -9,17 +9,16 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /**
- * One secret that all nodes of a cluster know. Each makes a certificate of its own from it, every day.
+ * A secret that all nodes of a cluster share. Each node derives its own certificate from it every day.
  *
- * <p>Several secrets with white space between them are for the time in which one takes the place of another: the first is used, and
- * all are accepted.
+ * <p>For rotation, several secrets can be separated by white space: the first is used, and all are accepted.
  */
 public final class SharedSecret implements Credentials {
 
-  /** Shorter ones can be guessed by somebody who has seen a certificate. */
+  /** An attacker who has seen a certificate could guess a shorter secret. */
   private static final int LEAST_LENGTH = 16;
 
-  /** What a secret has to be, in words. */
+  /** The requirements for a secret, for error messages. */
   public static final String FORM = "at least " + LEAST_LENGTH
       + " characters without spaces, the same on all nodes; 'openssl rand -base64 32'"
       + " generates a suitable value";
@@ -38,7 +37,7 @@ public final class SharedSecret implements Credentials {
     this.clock = clock;
   }
 
-  /** A secret that never changes while the node runs; in another cluster it counts as another one. */
+  /** A secret that never changes while the node runs. The same text yields different keys in another cluster. */
   public static SharedSecret of(String secret, String cluster, Clock clock) {
     return new SharedSecret(() -> secret, cluster, clock);
   }
@@ -48,7 +47,7 @@ public final class SharedSecret implements Credentials {
     return new SharedSecret(() -> CredentialFiles.readText(file), cluster, clock);
   }
 
-  /** Whether each secret in a text is. */
+  /** Whether each secret in a text has the minimum length. */
   public static boolean isLongEnough(String text) {
     return words(text).stream().allMatch(secret -> secret.length() >= LEAST_LENGTH);
   }
@@ -67,7 +66,7 @@ public final class SharedSecret implements Credentials {
     return new Today(words(present), cluster, LocalDate.now(clock), clock);
   }
 
-  /** What certificates are made of on one day. */
+  /** The input for one day's certificates. */
   private record Today(List<String> secrets, String cluster, LocalDate day, Clock clock)
       implements Content {
 

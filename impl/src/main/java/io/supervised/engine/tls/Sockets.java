@@ -5,7 +5,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Optional;
 
-/** Makes the sockets by which nodes speak to each other. */
+/** Creates the sockets for connections between nodes. */
 public interface Sockets {
 
   /** Neither encrypted nor authenticated. */
@@ -36,18 +36,21 @@ public interface Sockets {
     }
   };
 
-  /** One that is yet to be connected. */
+  /** Creates an unconnected socket. */
   Socket client();
 
-  /** One that is yet to be bound. The other end of a connection has to prove who it is once this one reads or writes. */
+  /** Creates an unbound server socket. The peer of a connection must authenticate when this end first reads or writes. */
   ServerSocket server() throws IOException;
 
-  /** The same, for those who can't wait for each other end: they are given only connections whose other end has proved who it is. */
+  /**
+   * Creates an unbound server socket that returns only authenticated connections, for callers that cannot wait for each
+   * handshake.
+   */
   ServerSocket provingServer() throws IOException;
 
-  /** The first name in the certificate of the other end, once that has proved who it is. */
+  /** The first name in the peer's certificate, once the peer has authenticated. */
   Optional<String> peer(Socket socket);
 
-  /** Whether both ends prove who they are before anything is said. */
+  /** Whether both ends authenticate before any data is exchanged. */
   boolean areSecure();
 }

@@ -6,7 +6,9 @@ import java.net.Socket;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Accepts connections without waiting for their other end: it has to prove who it is once somebody wants to read or write. */
+/**
+ * Accepts connections without waiting for a handshake. The peer must authenticate when the connection is first read or written.
+ */
 class TlsServerSocket extends ServerSocket {
 
   private final Supplier<SSLContext> contexts;

@@ -13,14 +13,15 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket whose streams are those of a TLS connection over it. The two ends shake hands when a stream is asked for first, within the
- * time-out for reading. To close it just ends the connection: a goodbye could wait for ever for an end that does not read.
+ * A socket whose streams are those of a TLS connection layered over it. The handshake runs when a stream is first requested,
+ * within the read timeout. Closing just ends the connection, because a TLS closure alert could block forever if the peer does not
+ * read.
  */
 final class TlsSocket extends Socket {
 
   private static final String[] PROTOCOLS = {"TLSv1.3"};
 
-  /** For those who wait without limit. */
+  /** The handshake timeout if the socket has no read timeout. */
   private static final int HANDSHAKE_MILLIS = 2_000;
 
   private static final int GOODBYE_MILLIS = 200;
@@ -29,14 +30,14 @@ final class TlsSocket extends Socket {
   private final SSLContext context;
   private final boolean calling;
   private final Object handshake =
-      new Object(); // not the socket itself: who closes it locks that, and must not wait
+      new Object(); // not the socket itself, which close() locks and must not wait for
   private @Nullable SSLSocket secured;
   private volatile @Nullable Thread layering;
 
   /**
-   * Not connected yet.
+   * Creates an unconnected socket.
    *
-   * @param calling whether this end makes the connection
+   * @param calling whether this end initiates the connection
    */
   TlsSocket(SSLContext context, boolean calling) {
     this.context = context;
@@ -53,7 +54,7 @@ final class TlsSocket extends Socket {
     return isLayer() ? super.getOutputStream() : secured().getOutputStream();
   }
 
-  /** Whether the TLS connection itself asks, which lies over the bare streams. */
+  /** Whether the caller is the TLS layer itself, which needs the raw streams. */
   private boolean isLayer() {
     return Thread.currentThread().equals(layering);
   }
@@ -81,7 +82,7 @@ final class TlsSocket extends Socket {
     return socket;
   }
 
-  /** The first name in the certificate of the other end; empty if that has shown none yet. */
+  /** The first name in the peer's certificate; empty if the peer has not presented one yet. */
   Optional<String> peer() {
     synchronized (handshake) {
       return secured == null ? Optional.empty() : peer(secured);
@@ -98,7 +99,7 @@ final class TlsSocket extends Socket {
     }
   }
 
-  /** Lets the other end read why it is refused: if this one closed at once, what has not been read here would break the connection. */
+  /** Lets the peer read why it was refused. Closing immediately with unread data would reset the connection. */
   private void awaitEnd() {
     try {
       shutdownOutput();

@@ -7,8 +7,8 @@ import java.net.Socket;
 import java.util.Optional;
 
 /**
- * Sockets for TLS 1.3, in which both ends show a certificate. The credentials are read again as connections are made, once a second at
- * most: new ones count from the next connection on, and those that are open stay. Thread-safe.
+ * Creates sockets for TLS 1.3 with mutual authentication. The credentials are reread as connections are made, at most once a
+ * second. New credentials apply from the next connection on, and open connections are unaffected. Thread-safe.
  */
 public final class TlsSockets implements Sockets {
 
@@ -21,9 +21,9 @@ public final class TlsSockets implements Sockets {
   }
 
   /**
-   * Sockets of the node with that name.
+   * Creates the sockets of the node with this name.
    *
-   * @throws StartupException if the credentials can't be read, or are no good
+   * @throws StartupException if the credentials are unreadable or unusable
    */
   public static TlsSockets of(Credentials credentials, String node) {
     return new TlsSockets(

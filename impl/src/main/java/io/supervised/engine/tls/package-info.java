@@ -1,4 +1,4 @@
-/** Connections between nodes that are encrypted, and whose ends have proved who they are. */
+/** Encrypted and mutually authenticated connections between nodes. */
 @NullMarked
 package io.supervised.engine.tls;
 
