@@ -9,21 +9,24 @@ import java.util.Objects;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/** What children are started with, as values: whether two are equal, and how they read. Both may run code of the values' classes. */
+/**
+ * Compares the start arguments of children by value, and formats them as text. Both may run code of the arguments'
+ * classes.
+ */
 record ArgumentValues(Codec codec) {
 
   private static final String ARGUMENT = "argument";
   private static final int LONGEST_TEXT = 200;
 
-  /** The values that are stored, as copies of their own. */
+  /** Deserializes the stored values into new copies. */
   @Nullable
   Object[] read(byte[] stored) {
     return stored.length == 0 ? new Object[0] : codec.decode(stored, 0, stored.length, ARGUMENT);
   }
 
   /**
-   * Whether both are equal by value. Equal bytes are not asked for: sets and maps write their elements in an order that differs from
-   * process to process.
+   * Whether both are equal by value. Equal bytes are not required, because sets and maps serialize their elements in an
+   * order that differs between processes.
    *
    * @throws io.supervised.SerializationException if one of them can't be read on this node
    */
@@ -62,12 +65,15 @@ record ArgumentValues(Codec codec) {
             .allMatch(each -> equal(each.getValue(), other.get(each.getKey())));
   }
 
-  /** Written anew by this process, so that what has no order has the same one. */
+  /** Serializes a value again in this process, so that unordered collections get the same order. */
   private byte[] bytes(Object value) {
     return codec.encode(new Object[] {value}, ARGUMENT);
   }
 
-  /** How they read, in a bounded length; where that is not all of them, with a number that differs if they do. */
+  /**
+   * Formats the arguments with a bounded length; a truncated text includes a checksum that distinguishes different
+   * arguments.
+   */
   String text(byte[] stored) {
     String all;
     try {

@@ -15,9 +15,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of children: those that beans stand for, and the segments that names belong to.
+ * The names of children: those that beans declare, and the segments that names belong to.
  *
- * @param beans all that the node knows
+ * @param beans all beans of the node
  * @param hash the segment of any text
  * @param placed the names that belong elsewhere
  */
@@ -28,7 +28,7 @@ public record ChildNames(
   private static final int LONGEST_NAME = 500;
 
   /**
-   * Checks what a caller gives as the name of a child.
+   * Validates a child name that a caller has supplied.
    *
    * @throws IllegalArgumentException if no child can have it
    */
@@ -49,12 +49,14 @@ public record ChildNames(
     return true;
   }
 
-  /** Half of a character that takes two {@code char}s becomes another one on its way to another node. */
+  /** An unpaired surrogate would turn into another character when it is sent to another node. */
   private static boolean isNoText(int character) {
     return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE;
   }
 
-  /** The children that start by themselves, by segment: {@code name}, {@code name-0 … name-(n-1)}, or {@code name@node}. */
+  /**
+   * The children that start automatically, by segment: {@code name}, {@code name-0 … name-(n-1)}, or {@code name@node}.
+   */
   public Map<Integer, List<DeclaredChild>> declaredOn(String node) {
     Map<Integer, List<DeclaredChild>> declared = new HashMap<>();
     for (SupervisedBean bean : beans) {
@@ -69,7 +71,7 @@ public record ChildNames(
     return declared;
   }
 
-  /** Those of {@link #declaredOn} that each node may run, rather than have of its own. */
+  /** The children of {@link #declaredOn} that any node may run, which excludes per-node children. */
   public static List<DeclaredChild> forAll(Map<Integer, List<DeclaredChild>> declared) {
     return declared.entrySet().stream()
         .filter(segment -> segment.getKey() != Holdings.LOCAL)
@@ -103,7 +105,7 @@ public record ChildNames(
     return numbered;
   }
 
-  /** The segment of a name unless it was placed elsewhere, {@link Holdings#LOCAL} if each node has such a child of its own. */
+  /** The segment of a name unless it was placed elsewhere; {@link Holdings#LOCAL} for a per-node child. */
   public int homeOf(String child) {
     return nodeIn(child) == null ? hash.applyAsInt(child) : Holdings.LOCAL;
   }
@@ -113,7 +115,10 @@ public record ChildNames(
     return placed.segmentOf(child).orElseGet(() -> homeOf(child));
   }
 
-  /** The node in {@code name@node}, or null if the name is not of that form: only beans with a child on every node have such. */
+  /**
+   * The node in {@code name@node}, or null if the name is not of that form. Only beans with a child on every node have
+   * such names.
+   */
   @Nullable
   public String nodeIn(String child) {
     int at = child.lastIndexOf(AT);

@@ -82,7 +82,7 @@ public final class Directory {
         : now.routes().holder(segment).flatMap(now::member).map(Member::asNode);
   }
 
-  /** The segment of a child, also if this node has not come across it yet. */
+  /** The segment of a child, even if this node has not encountered it yet. */
   public int segmentOf(String name) {
     int home = names.homeOf(name);
     if (home == Holdings.LOCAL) {
@@ -92,7 +92,10 @@ public final class Directory {
     return told.isPresent() ? told.getAsInt() : names.placed().segmentOf(name).orElse(home);
   }
 
-  /** The children that were given up with that one, and it itself, if it was; those that were the reason come last. */
+  /**
+   * The given child and those that were given up with it; empty if it was not given up. The children that caused it
+   * come last.
+   */
   public List<String> givenUpWith(String child) {
     if (!isGivenUp(child)) {
       return List.of();
@@ -114,17 +117,17 @@ public final class Directory {
         .isPresent();
   }
 
-  /** Whether it is settled where a name belongs: it was started before, or a bean declares it. */
+  /** Whether the segment of a name is settled: it was started before, or a bean declares it. */
   public boolean hasPlace(String name) {
     return names.declares(name) || registry.entry(name).isPresent();
   }
 
-  /** Whether anything is known of a name, but for where it belongs. */
+  /** Whether a name has an entry, other than one that only records its placement. */
   public boolean isKnown(String name) {
     return registry.of(name).isPresent();
   }
 
-  /** The children that are to be near to that one. */
+  /** The children that are constrained to run near the given one. */
   public List<String> near(String child) {
     int segment = segmentOf(child);
     return segment == Holdings.LOCAL
@@ -180,7 +183,7 @@ public final class Directory {
     return registry.of(name).flatMap(entry -> told(name, entry, segmentOf(name)));
   }
 
-  /** What a child was started from: what was stored, or what its bean declares. */
+  /** The specification of a child: the stored one, or the one that its bean declares. */
   public Optional<StoredSpec> specOf(String name) {
     return registry.of(name).flatMap(this::specOf);
   }
@@ -196,7 +199,7 @@ public final class Directory {
         .or(() -> entry.child().flatMap(child -> specifications.declared(child.bean())));
   }
 
-  /** The same as its users gave it, with arguments and all. */
+  /** The same in the form that the user supplied, including the arguments. */
   public Optional<ChildSpec<?>> specification(String name) {
     return specOf(name).flatMap(stored -> specifications.specification(name, stored));
   }
@@ -213,7 +216,7 @@ public final class Directory {
     return Collections.unmodifiableList(children);
   }
 
-  /** Some of the children that are wanted. */
+  /** One page of the children that match the filter. */
   public ChildPage children(@Nullable String from, int limit, Predicate<ChildInfo> wanted) {
     return pages.read(from, limit, (key, entry) -> told(key, entry).filter(wanted), ChildPage::new);
   }
@@ -245,7 +248,7 @@ public final class Directory {
   private Optional<ChildInfo> told(String key, ChildEntry entry) {
     String name = RegistryKey.name(key);
     if (entry.desired() instanceof DesiredState.Moved && hasArrived(name)) {
-      return Optional.empty(); // it is told of there
+      return Optional.empty(); // the target segment lists it
     }
     return told(name, entry, RegistryKey.segment(key).orElseGet(() -> names.homeOf(name)));
   }
@@ -257,7 +260,10 @@ public final class Directory {
         .isPresent();
   }
 
-  /** What it was started from is read when that is asked for: a list must not fail for one argument, nor take long for all. */
+  /**
+   * The specification is decoded on demand: a listing must not fail because of one argument, or spend time on all of
+   * them.
+   */
   private Optional<ChildInfo> told(String name, ChildEntry entry, int segment) {
     return entry
         .child()
@@ -268,7 +274,7 @@ public final class Directory {
             () -> specOf(entry).flatMap(spec -> specifications.specification(name, spec))));
   }
 
-  /** What a bean declares is there as long as a member has the bean. */
+  /** A declared child exists only while a member has its bean. */
   private boolean isDeclaredByNobody(ChildEntry entry, ChildInfo child) {
     return entry.desired().life().equals(DesiredState.NO_OPERATION) && nobodyHas(child.bean());
   }
@@ -286,8 +292,8 @@ public final class Directory {
   }
 
   /**
-   * The child as it is by now: its node may have died, or lost the child's segment, since it told of it. One that each node has of its
-   * own goes with its node.
+   * Updates a child's report: its node may have died, or lost the child's segment, since it was written. A per-node
+   * child disappears with its node.
    */
   private Optional<ChildInfo> asItIs(ChildInfo told, int segment) {
     Optional<ClusterNode> node = segment == Holdings.LOCAL

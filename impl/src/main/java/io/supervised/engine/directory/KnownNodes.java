@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The names of the nodes that this node has seen as members: one of them may come back, another one is a mistake; and who has gone is still
- * spoken of. Thread-safe.
+ * Remembers the names of the nodes that this node has seen as members. Such a node may return, whereas any other name
+ * is a mistake; messages also name departed nodes. Thread-safe.
  */
 public final class KnownNodes {
 
@@ -39,7 +39,7 @@ public final class KnownNodes {
     }
   }
 
-  /** What a life of a node is called in messages. */
+  /** The name of a node's incarnation in messages. */
   public synchronized String nameOf(NodeId node) {
     return lives.getOrDefault(node, node.toString());
   }

@@ -6,11 +6,11 @@ import io.supervised.engine.log.OperationLog;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Which nodes there are, for whoever names one. */
+/** Checks the node names that callers supply against the membership. */
 public record Membership(Supplier<State> state, ChildNames names, KnownNodes known) {
 
   /**
-   * Checks the name of a child that each node has of its own. One whose node has been a member is waited for, since that may come back.
+   * Checks the name of a per-node child. A node that has been a member is accepted, because it may return.
    *
    * @throws io.supervised.NoSuchChildException if no such node was ever seen
    */
@@ -21,14 +21,14 @@ public record Membership(Supplier<State> state, ChildNames names, KnownNodes kno
     }
   }
 
-  /** Tells, once for each node, that a child can't run before that node is a member. */
+  /** Warns, once for each node, that a child cannot run until that node is a member. */
   public void warnIfAbsent(String child, String node) {
     if (lacks(node) && known.await(node)) {
       OperationLog.LOG.waitsForNode(child, node, members());
     }
   }
 
-  /** Without a quorum this node can't know. */
+  /** Without quorum, this node cannot know that a node is absent. */
   private boolean lacks(String node) {
     State now = state.get();
     return now.hasQuorum() && now.memberNamed(node).isEmpty();

@@ -12,8 +12,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All children, some at a time: segment by segment, and by name within one. So a page costs what one or a few segments cost, and who
- * comes or goes meanwhile moves nobody to another page.
+ * Lists all children in pages: segment by segment, and by name within a segment. A page therefore reads only one or a
+ * few segments, and children that start or end meanwhile shift no other child to another page.
  *
  * @param source reads one segment
  */
@@ -21,7 +21,7 @@ record Pages(int segments, IntFunction<Map<String, ChildEntry>> source) {
 
   private static final char MARK = ':';
 
-  /** Where a page begins: after a name in a segment. */
+  /** The start of a page: after a name in a segment. */
   private record Place(int segment, String after) {
 
     @Override
@@ -30,7 +30,7 @@ record Pages(int segments, IntFunction<Map<String, ChildEntry>> source) {
     }
   }
 
-  /** What a reader of pages makes of what is known under a registry key; nothing if it is to be left out. */
+  /** Maps a registry key and its entry to an element of a page; empty to omit it. */
   @FunctionalInterface
   interface View<T> {
     Optional<T> of(String key, ChildEntry known);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a child is where it is. */
+/** Explains the placement of a child. */
 public record PlacementExplainer(
     Supplier<State> state,
     ChildNames names,
@@ -58,7 +58,7 @@ public record PlacementExplainer(
                 : ""));
   }
 
-  /** A move for the sake of balance interrupts no work, and some beans want none. */
+  /** A move for rebalancing interrupts no work, and some beans disable it. */
   private String whatItWaitsFor(
       State now,
       Optional<ClusterNode> holder,
@@ -82,7 +82,7 @@ public record PlacementExplainer(
         .anyMatch(bean -> !bean.policy().rebalance().allowed());
   }
 
-  /** The one that the placement prefers, then the others that are eligible and suit the constraint. */
+  /** The node that the placement prefers, then the others that are eligible and satisfy the constraint. */
   private List<ClusterNode> candidates(State now, int segment, Optional<Constraint> constraint) {
     NodeId preferred = now.destinations().get(segment);
     List<ClusterNode> candidates = new ArrayList<>();

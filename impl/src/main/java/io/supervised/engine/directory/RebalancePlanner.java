@@ -19,13 +19,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Says what moves, or would if no limit held it back: the difference between where children are and where they should be.
+ * Lists the moves that are in progress or held back by a limit: the difference between where children are and where
+ * they should be.
  *
- * @param staying the names of beans whose children are not moved for the sake of balance
+ * @param staying the names of beans whose children are not moved for rebalancing
  */
 public record RebalancePlanner(Supplier<State> state, Directory directory, Set<String> staying) {
 
-  /** What moves, by the full names of children, in their order. */
+  /** The planned moves, sorted by the full names of the children. */
   public List<PlannedMove> plan() {
     List<ChildInfo> children = directory.children();
     Set<Integer> kept = children.stream()
@@ -36,7 +37,7 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
     return children.stream().flatMap(child -> plan.move(child).stream()).toList();
   }
 
-  /** Whether each segment is where it belongs, so that a child that starts now is not to move soon. */
+  /** Whether each segment is at its destination, so that a newly started child will not move soon. */
   public boolean isAtRest() {
     State now = state.get();
     return now.destinations().entrySet().stream()
@@ -44,7 +45,7 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
             wanted -> now.routes().holder(wanted.getKey()).equals(Optional.of(wanted.getValue())));
   }
 
-  /** Of one moment. */
+  /** The plan for one snapshot of the cluster state. */
   private static final class Plan {
 
     private final State now;
@@ -93,7 +94,7 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
               : "its name hashes to node '" + to.name() + "'");
     }
 
-    /** Whether it would stay if the node it goes to were not there. */
+    /** Whether the segment would stay if its destination node were not a member. */
     private boolean isShare(int segment, Member from, Member to) {
       Map<Integer, NodeId> without = withouts.computeIfAbsent(to.id(), now::destinationsWithout);
       return from.id().equals(without.get(segment));

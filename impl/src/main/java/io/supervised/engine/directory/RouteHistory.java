@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The last changes of the holder of each segment, as this node was told of them. Thread-safe. */
+/** The most recent changes of each segment's holder, as this node has observed them. Thread-safe. */
 public final class RouteHistory {
 
   private static final int REMEMBERED = 8;
@@ -45,7 +45,10 @@ public final class RouteHistory {
     last = routes;
   }
 
-  /** Who held a segment before that node got it, or last if that does not hold it yet; empty if nobody is known to have. */
+  /**
+   * The holder of a segment before the given node, or the last holder if that node does not hold it yet; empty if none
+   * is known.
+   */
   public Optional<ClusterNode> before(int segment, ClusterNode node) {
     List<Optional<ClusterNode>> holders =
         new ArrayList<>(of(segment).stream().map(Move::to).toList());

@@ -22,17 +22,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Turns what users say of a child into what is stored of it, and back. */
+/** Converts users' child specifications to their stored form, and back. */
 public record Specifications(List<SupervisedBean> beans, Codec codec) {
 
   private static final byte[] NO_ARGUMENTS = {};
   private static final String ARGUMENT = "argument";
 
   /**
-   * What is stored.
+   * The stored form of a specification.
    *
    * @throws IllegalArgumentException if the type is not that of exactly one bean
-   * @throws io.supervised.SerializationException if an argument can't travel
+   * @throws io.supervised.SerializationException if an argument cannot be serialized
    */
   public StoredSpec stored(ChildSpec<?> spec) {
     return stored(spec, spec.constraint().map(ConstraintText::of).orElse(StoredSpec.ANYWHERE));
@@ -59,7 +59,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
   }
 
   /**
-   * Refuses an order that can't be sent.
+   * Refuses a command that cannot be sent.
    *
    * @throws io.supervised.SerializationException if it is too large
    */
@@ -67,18 +67,18 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
     codec.encode(new Object[] {order}, ARGUMENT);
   }
 
-  /** Zero stands for another one. */
+  /** At least 1 ms, because zero stands for the default timeout. */
   private static long stopMillis(Duration limit) {
     return Math.max(1, limit.toMillis());
   }
 
-  /** As it is stored, so that what was given equals what is read. */
+  /** Truncates to the stored precision, so that the supplied limit equals the one that is read back. */
   private static RestartLimit inMillis(RestartLimit limit) {
     return new RestartLimit(
         limit.maxRestarts(), Duration.ofMillis(limit.window().toMillis()));
   }
 
-  /** What a bean says of its children; empty if it is not known here. */
+  /** The specification that a bean declares for its children; empty if this node lacks the bean. */
   Optional<StoredSpec> declared(String name) {
     return beans.stream()
         .filter(bean -> bean.name().equals(name))
@@ -86,7 +86,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
         .map(bean -> declared(bean));
   }
 
-  /** What a bean says of its children. */
+  /** The specification that a bean declares for its children. */
   static StoredSpec declared(SupervisedBean bean) {
     BeanPolicy policy = bean.policy();
     return new StoredSpec(
@@ -113,7 +113,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
     return fitting.get(0);
   }
 
-  /** What a user would have said; empty if the bean is not known here. */
+  /** Reconstructs the specification as a user would have written it; empty if this node lacks the bean. */
   public Optional<ChildSpec<?>> specification(String name, StoredSpec stored) {
     return beans.stream()
         .filter(bean -> BeanNames.all(bean).contains(stored.bean()))
@@ -121,7 +121,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
         .map(bean -> specification(name, stored, bean));
   }
 
-  /** Without what its bean says anyhow. */
+  /** Omits the settings that equal the bean's own. */
   private ChildSpec<?> specification(String name, StoredSpec stored, SupervisedBean bean) {
     ChildSpec.Builder<?> spec = ChildSpec.of(bean.type()).named(name);
     StoredSpec usual = declared(bean);
@@ -136,7 +136,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
       spec.shutdownTimeout(Duration.ofMillis(stored.stopMillis()));
     }
     ConstraintText.read(stored.constraint())
-        .filter(where -> BeanLabels.beanIn(where).isEmpty()) // no user has said that
+        .filter(where -> BeanLabels.beanIn(where).isEmpty()) // not set by a user
         .ifPresent(where -> constrain(spec, where));
     return spec.build();
   }
@@ -153,24 +153,24 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
     }
   }
 
-  /** The arguments of a child, as copies of their own. */
+  /** Deserializes the arguments of a child into new copies. */
   public List<Object> arguments(byte[] stored) {
     if (stored.length == 0) {
       return List.of();
     }
     List<Object> arguments = new ArrayList<>();
     for (Object argument : values().read(stored)) {
-      arguments.add(Objects.requireNonNull(argument)); // a specification has no others
+      arguments.add(Objects.requireNonNull(argument)); // a specification has no null arguments
     }
     return List.copyOf(arguments);
   }
 
-  /** What is there, as text, if something else is wanted; empty if both are equal by value. Never throws. */
+  /** The existing specification as text if the wanted one differs; empty if both are equal by value. Never throws. */
   public Optional<String> difference(StoredSpec there, StoredSpec wanted) {
     return areEqual(there, wanted) ? Optional.empty() : Optional.of(text(there));
   }
 
-  /** What can't be read on this node is equal to nothing but itself. */
+  /** A specification that this node cannot read is equal only to itself. */
   private boolean areEqual(StoredSpec one, StoredSpec other) {
     try {
       return one.agreesApartFromArguments(other)
@@ -181,7 +181,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
     }
   }
 
-  /** A specification for a reader, with its arguments. Never throws. */
+  /** Formats a specification for messages, with its arguments. Never throws. */
   public String text(StoredSpec spec) {
     String stop = spec.stopMillis() == StoredSpec.DEFAULT_STOP
         ? ""
@@ -191,7 +191,7 @@ public record Specifications(List<SupervisedBean> beans, Codec codec) {
         + ", arguments " + values().text(spec.arguments());
   }
 
-  /** Where a child may run, for a reader. */
+  /** Formats the placement constraint of a child for messages. */
   public static String where(StoredSpec spec) {
     return spec.constraint().equals(StoredSpec.ANYWHERE)
         ? "anywhere"

@@ -8,11 +8,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of one supervisor among those of all: a named one puts its name and a colon before them; to the one without a name belongs
- * what does not begin so.
+ * The namespace of one supervisor. A named supervisor prefixes its children's names with its own name and a colon; all
+ * other names belong to the unnamed supervisor.
  *
- * @param prefix empty for the supervisor without a name
- * @param supervisors the names of all others
+ * @param prefix empty for the unnamed supervisor
+ * @param supervisors the names of all named supervisors
  */
 public record SupervisorScope(String prefix, Set<String> supervisors) {
 
@@ -50,7 +50,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
   }
 
   /**
-   * What the cluster calls a child that users of this supervisor call so.
+   * Converts a name that users of this supervisor use to the cluster-wide name.
    *
    * @throws IllegalArgumentException if no child of this supervisor can have the name
    */
@@ -88,7 +88,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
     return prefix.isEmpty() ? owner(full) == null : full.startsWith(prefix);
   }
 
-  /** What users of this supervisor call a child of it. */
+  /** Converts a cluster-wide name to the name that users of this supervisor use. */
   public String local(String full) {
     return full.substring(prefix.length());
   }

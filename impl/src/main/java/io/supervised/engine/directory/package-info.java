@@ -1,7 +1,8 @@
 /**
- * Answers questions about nodes and children from the memory of this node: who is there, where each child is, and why.
+ * Answers questions about nodes and children from the memory of this node: which nodes are members, where each child
+ * is, and why.
  *
- * <p>{@link io.supervised.engine.directory.Directory} is the way in.
+ * <p>{@link io.supervised.engine.directory.Directory} is the entry point.
  */
 @NullMarked
 package io.supervised.engine.directory;

@@ -4,7 +4,7 @@ import io.supervised.Strategy;
 import java.util.List;
 
 /**
- * Children whose ends concern each other.
+ * A group of children in which the end of one may restart others.
  *
  * @param children in the order in which they start
  */
@@ -26,7 +26,7 @@ public record ChildGroup(String name, Strategy strategy, List<String> children) 
     return children.stream().filter(other -> !other.equals(child)).toList();
   }
 
-  /** Those whose ends end this one as well. */
+  /** The children whose end also ends the given one. */
   List<String> concerning(String child) {
     return switch (strategy) {
       case ONE_FOR_ONE -> List.of();

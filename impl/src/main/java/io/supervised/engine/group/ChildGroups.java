@@ -23,7 +23,7 @@ public final class ChildGroups {
 
   private final Map<String, ChildGroup> byChild = new HashMap<>();
 
-  /** The groups of beans with which {@link GroupRules} finds no fault. */
+  /** Builds the groups of beans that have passed {@link GroupRules}. */
   public ChildGroups(List<SupervisedBean> beans) {
     byGroup(beans).forEach((name, members) -> {
       List<String> children =
@@ -57,7 +57,7 @@ public final class ChildGroups {
     return byChild.containsKey(child);
   }
 
-  /** All children that belong to one. */
+  /** All children that belong to a group. */
   public Set<String> children() {
     return byChild.keySet();
   }

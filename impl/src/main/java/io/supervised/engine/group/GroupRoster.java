@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** The newest that this node knows of each child that belongs to a group. Thread-safe. */
+/** The newest entry that this node has seen for each child that belongs to a group. Thread-safe. */
 public final class GroupRoster {
 
   private final ChildGroups groups;
@@ -22,7 +22,7 @@ public final class GroupRoster {
     return groups;
   }
 
-  /** Takes note of an entry; false if it is no news, or its child belongs to no group. */
+  /** Records an entry; false if it is not newer, or its child belongs to no group. */
   public boolean learn(String child, ChildEntry entry) {
     ChildEntry before = newest.get(child);
     if (!groups.has(child) || !entry.isOfChild() || (before != null && !isNewer(entry, before))) {
@@ -32,7 +32,7 @@ public final class GroupRoster {
     return true;
   }
 
-  /** Entries of different segments don't compare by themselves. */
+  /** The versions of different segments are not comparable, so the move count decides first. */
   private static boolean isNewer(ChildEntry entry, ChildEntry other) {
     return entry.moves() == other.moves()
         ? entry.isNewerThan(other)
@@ -47,7 +47,7 @@ public final class GroupRoster {
     return of(child).map(entry -> entry.history().standing()).orElse(GroupStatus.NONE);
   }
 
-  /** What a child has to do with the others of its group, if it belongs to one. */
+  /** A child's ties to the rest of its group, if it belongs to one. */
   public Optional<GroupTies> ties(String child, Predicate<ClusterNode> isMember) {
     return groups.of(child).map(group -> new GroupTies(group, child, this, isMember));
   }

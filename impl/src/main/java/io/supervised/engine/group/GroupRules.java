@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What keeps beans from being a group. */
+/** Validates the groups that beans declare. */
 public final class GroupRules {
 
-  /** With more, each end of one would keep all others busy for longer than users may expect. */
+  /** In a larger group, each end of one child would occupy all others for longer than users expect. */
   static final int MOST_CHILDREN = 100;
 
   private GroupRules() {}
 
-  /** The reasons, each as a sentence; empty if there is none. */
+  /** The violations, each as a sentence; empty if there are none. */
   public static List<String> objections(List<SupervisedBean> beans) {
     List<String> objections = new ArrayList<>();
     ChildGroups.byGroup(beans).forEach((group, members) -> {

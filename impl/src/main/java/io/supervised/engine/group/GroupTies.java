@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What a child may do, by what is known of the others of its group.
+ * Determines what a child may do from the entries of the other children in its group.
  *
- * <p>Each child tells which life of it was the last to end in a way that concerns others, and each life is known to follow such ends. Where
- * these have changed since, that life is outdated: it ends, and another one begins. Nobody gives orders, so nothing is left undone when a
- * node dies; and ends that come together make one restart.
+ * <p>Each child publishes the last of its activations that ended in a way that affects others, and each activation
+ * records the ends that it follows. If these have changed since, the activation is outdated: it stops, and a new one
+ * starts. There is no coordinator, so a node failure leaves nothing unfinished, and simultaneous ends cause a single
+ * restart.
  */
 public final class GroupTies {
 
@@ -31,12 +32,12 @@ public final class GroupTies {
     this.isMember = isMember;
   }
 
-  /** Stands for the last ends, as far as they are known now, of those whose ends concern the child. */
+  /** A digest of the last known ends of the children whose end affects this one. */
   public long ends() {
     return ends(child);
   }
 
-  /** Tokens grow, so that one which stands for other ends than before never comes again. */
+  /** Tokens increase, so a digest does not recur once the ends have changed. */
   private long ends(String member) {
     long all = 0;
     for (String other : group.concerning(member)) {
@@ -49,19 +50,19 @@ public final class GroupTies {
     return all;
   }
 
-  /** Whether those before it run, and those after it that are to begin anew have stopped. */
+  /** Whether the earlier children run, and the later ones that must restart have stopped. */
   public boolean mayBegin() {
     return group.before(child).stream().allMatch(this::isReady) && laterOnesHaveStopped();
   }
 
-  /** A name that a user has terminated holds nobody up. */
+  /** A child that a user has terminated blocks no other. */
   private boolean isReady(String member) {
     Optional<ChildEntry> entry = roster.of(member);
     return entry.isPresent()
         && (!entry.get().runs() || (isRunning(entry.get()) && !isOutdated(member)));
   }
 
-  /** Whether those after it that are to begin anew have stopped. */
+  /** Whether the later children that must restart have stopped. */
   public boolean laterOnesHaveStopped() {
     return group.after(child).stream()
         .noneMatch(
@@ -80,7 +81,7 @@ public final class GroupTies {
     return roster.standing(member).follows() != ends(member);
   }
 
-  /** Why the group was given up, if it was because of another child. */
+  /** The reason why the group was given up, if another child caused it. */
   public Optional<String> givenUp() {
     return group.others(child).stream()
         .filter(this::hasGivenUp)
@@ -101,7 +102,7 @@ public final class GroupTies {
         .isPresent();
   }
 
-  /** When the others were started again lately. */
+  /** The times of the other children's recent restarts. */
   public List<Instant> restartsOfOthers() {
     return group.others(child).stream()
         .flatMap(other -> roster.of(other).stream())

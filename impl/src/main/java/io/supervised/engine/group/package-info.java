@@ -1,6 +1,5 @@
 /**
- * What children of one group have to do with each other: who is in it, what is known of them on this node, and what one of them may do by
- * that.
+ * Supervision groups: their members, the entries that this node has for them, and what each child may do as a result.
  */
 @NullMarked
 package io.supervised.engine.group;

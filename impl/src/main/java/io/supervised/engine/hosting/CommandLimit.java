@@ -12,7 +12,7 @@ final class CommandLimit {
     this.most = most;
   }
 
-  /** Counts one more, if there is room for it. */
+  /** Counts one more command; false if the limit is reached. */
   boolean enter() {
     return waiting.getAndUpdate(count -> count < most ? count + 1 : count) < most;
   }

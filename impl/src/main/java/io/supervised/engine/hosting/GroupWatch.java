@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Sees to it that the children of a group that run here hear of what becomes of the others. Thread-safe. */
+/** Notifies the local children of a group of changes to the group's other children. Thread-safe. */
 final class GroupWatch {
 
   private final GroupRoster roster;
@@ -22,7 +22,7 @@ final class GroupWatch {
   /**
    * Watches the children of groups.
    *
-   * @param look has a child looked at, if it runs here or should; called on the thread of the segments
+   * @param look reconciles a child that runs here or should; called on the thread of the segments
    */
   GroupWatch(
       ChildGroups groups, ChildRegistry registry, SegmentThreads threads, Consumer<String> look) {
@@ -36,14 +36,17 @@ final class GroupWatch {
     return roster.groups().children().isEmpty();
   }
 
-  /** Hears of all that is written from now on; the registry is open. */
+  /** Subscribes to all subsequent writes; the registry must be open. */
   void begin() {
     if (!isIdle()) {
       registry.watch(roster.groups()::has, this::heard);
     }
   }
 
-  /** Looks at all of them: where two parts of a grid meet, not all that changes is told of. To be called now and then. */
+  /**
+   * Reads and reconciles all grouped children, because a merge of data grid partitions does not report every change. To
+   * be called periodically.
+   */
   void lookAtAll() {
     if (!isIdle()) {
       threads.poll(this, () -> {
@@ -53,7 +56,7 @@ final class GroupWatch {
     }
   }
 
-  /** Reads what is known of all of them, which may take a while. */
+  /** Reads the entries of all grouped children, which may block. */
   void read() {
     for (String child : roster.groups().children()) {
       registry.of(child).ifPresent(known -> heard(child, known));
@@ -67,7 +70,7 @@ final class GroupWatch {
     }
   }
 
-  /** Who runs on which node counts otherwise now. */
+  /** Reconciles all grouped children, because the membership determines which of them count as running. */
   void membersChanged() {
     if (!isIdle()) {
       threads.execute(() -> roster.groups().children().forEach(look));

@@ -7,10 +7,13 @@ import io.supervised.engine.segment.SegmentHint;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Sends children from segments of this node to others, wherever these are. Thread-safe. */
+/** Sends children from segments of this node to other segments, on any node. Thread-safe. */
 record HandoverSender(SegmentOrders orders, SegmentReader reader, SegmentThreads threads) {
 
-  /** Has a child go on in another segment, and the one of its name refer there; says whether both are done. */
+  /**
+   * Hands off a child to another segment and makes its home segment refer there; reports whether both steps have
+   * succeeded.
+   */
   void send(Handover order, SegmentHint to, Consumer<Boolean> arrived) {
     int home = reader.homeOf(order.child());
     CompletionStage<Reply> received = orders.give(to.segment(), there -> there.receive(order));

@@ -28,14 +28,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** What this node is, has and lets a segment do, as the supervisor of that segment may ask at any time. For the thread of the segments. */
+/**
+ * Provides a segment's supervisor with this node's identity, resources and permissions, which it may query at any time.
+ * For the thread of the segments.
+ */
 abstract class HostContext implements SegmentContext {
 
   final int number;
   final SegmentHost host;
-  private @Nullable Member member; // as which this node was asked for last
+  private @Nullable Member member; // this node at the last query
   private ClusterNode self = new ClusterNode("", new UUID(0, 0));
-  private @Nullable StoredSpec last; // that a child was started with
+  private @Nullable StoredSpec last; // the specification of the last start
 
   HostContext(int number, SegmentHost host) {
     this.number = number;

@@ -31,7 +31,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A segment in this node's hands, and what its supervisor can have done here. For the thread of the segments. */
+/**
+ * A segment that this node holds; carries out the actions that its supervisor requests. For the thread of the segments.
+ */
 final class HostedSegment extends HostContext {
 
   private static final long WRITE_AGAIN_MILLIS = 20;
@@ -93,7 +95,7 @@ final class HostedSegment extends HostContext {
     supervisor.open();
   }
 
-  /** Whether it is still this node's, though it may run nothing at the moment. */
+  /** Whether this node still holds the segment, even if it currently runs nothing. */
   boolean isHeld() {
     return host.state().holdings().grant(number).filter(supervisor::isUnder).isPresent();
   }
@@ -138,12 +140,12 @@ final class HostedSegment extends HostContext {
     return children[0];
   }
 
-  /** Tells of a moment at which the segment can move and no work is interrupted, if that comes soon. */
+  /** Reports when the segment can move without interrupting work, if that happens soon. */
   void awaitIdle(AwaitIdle asked) {
     idle.seek(host::hasRoomForMove, () -> host.events().idle(asked));
   }
 
-  /** Whether it is about to move for the sake of balance. */
+  /** Whether the segment is about to move for rebalancing. */
   boolean isOnTheMove() {
     return idle.isSought();
   }
@@ -155,7 +157,7 @@ final class HostedSegment extends HostContext {
     return running;
   }
 
-  /** Stops all that runs. What its children would leave is kept before, if there is time. */
+  /** Stops all children. Their states are replicated beforehand, if there is time. */
   void close() {
     host.events().go(number, count());
     closing.begin(idle.closing() ? List::of : this::keptAhead, supervisor::close);
@@ -169,17 +171,17 @@ final class HostedSegment extends HostContext {
     return kept;
   }
 
-  /** Children of it run twice: when it is closed, there is no time. */
+  /** Called when children of the segment also run on another node, so that closing it must not wait. */
   void runsElsewhere() {
     closing.hurry();
   }
 
-  /** The lease is about to be over: no call may hold its child up by waiting for others to have its state. */
+  /** Called when the lease is about to expire: no call may delay its child by waiting for replication. */
   void lapsed() {
     closing.lapsed();
   }
 
-  /** The node is with the quorum again: what its last lease has closed can be opened. */
+  /** Called when the node has quorum again: a segment that closed with the last lease can be reopened. */
   void regained() {
     closing.letGoIfWritten();
   }
@@ -216,7 +218,7 @@ final class HostedSegment extends HostContext {
     try {
       host.children().start(plan(beginning), token, self());
     } catch (RuntimeException | Error failed) {
-      // for lack of a thread: one child must not hold up the others
+      // out of threads: one child must not block the others
       SegmentLog.LOG.notStarted(child, failed);
       notTried(child, token);
     }
@@ -289,7 +291,7 @@ final class HostedSegment extends HostContext {
   public void handOver(String child, ChildEntry next, SegmentHint to) {
     if (states.kept().inFlight(child).isPresent()) {
       host.threads()
-          .execute(() -> supervisor.handedOver(child, to.moves(), false)); // it is not kept yet
+          .execute(() -> supervisor.handedOver(child, to.moves(), false)); // not replicated yet
       return;
     }
     var unused = next.storedSpec()

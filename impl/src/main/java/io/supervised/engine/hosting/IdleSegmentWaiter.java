@@ -15,10 +15,10 @@ import java.util.function.Supplier;
  */
 final class IdleSegmentWaiter {
 
-  /** Work that takes no longer is waited for. */
+  /** The move waits for work that takes no longer than this. */
   static final Duration SHORT_WORK = Duration.ofMillis(500);
 
-  /** How long nothing begins after the moment was told of, unless the segment is closed before. */
+  /** The time for which children accept no work after idleness was reported, unless the segment closes earlier. */
   static final long HOLD_MILLIS = 1_000;
 
   private static final long LOOK_AGAIN_MILLIS = 5;
@@ -26,7 +26,7 @@ final class IdleSegmentWaiter {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-  /** Who asks is heard of again within that time as long as the move is wanted. */
+  /** The request is repeated within this time for as long as the move is wanted. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(30);
 
   private final Supplier<List<? extends Movable>> children;
@@ -43,11 +43,11 @@ final class IdleSegmentWaiter {
   private Duration pause = FIRST_PAUSE;
 
   /**
-   * Nobody has asked yet.
+   * Creates a waiter without a pending request.
    *
-   * @param children those that run
-   * @param keptAhead has them keep what they would leave at their end while they go on
-   * @param timer runs something after a number of milliseconds
+   * @param children supplies the running children
+   * @param keptAhead makes them replicate their states while they continue to run
+   * @param timer runs a task after a number of milliseconds
    * @param clock in nanoseconds
    */
   IdleSegmentWaiter(
@@ -66,10 +66,10 @@ final class IdleSegmentWaiter {
   }
 
   /**
-   * The segment is to move; to be called again as long as it is.
+   * Tries to make the segment idle; to be called repeatedly for as long as it is to move.
    *
-   * @param mayGo whether others leave it room to go now
-   * @param found told of the moment, if it comes soon
+   * @param mayGo whether the limit on concurrent moves allows this one
+   * @param found notified when the segment is idle, if that happens soon
    */
   void seek(Supplier<Boolean> mayGo, Runnable found) {
     long now = clock.getAsLong();
@@ -131,19 +131,19 @@ final class IdleSegmentWaiter {
     waiting.forEach(Movable::goOn);
   }
 
-  /** Whether it is being looked for, or was found and the segment is about to go. */
+  /** Whether an attempt is in progress, or has succeeded and the segment is about to move. */
   boolean isSought() {
     return sought;
   }
 
-  /** The segment is to be closed, for whatever reason; says whether its children keep still already. */
+  /** Called when the segment is to be closed, for any reason; returns whether its children are already on hold. */
   boolean closing() {
-    attempts++; // nobody goes on
+    attempts++; // no child resumes
     ahead.cutShort();
     return !held.isEmpty();
   }
 
-  /** Nothing of the segment runs any more. */
+  /** Called when nothing runs in the segment any more. */
   void closed() {
     held = List.of();
     sought = false;

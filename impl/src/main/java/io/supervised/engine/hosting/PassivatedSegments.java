@@ -24,10 +24,10 @@ public final class PassivatedSegments {
 
   private static final Reply UNSETTLED = new Reply(Registrar.Kind.UNSETTLED, "");
 
-  /** Decides when and how passivated children are activated. */
+  /** Determines when and how passivated children are activated. */
   public interface Schedule {
 
-    /** When a passivated child must be active. For any thread. */
+    /** The time at which a passivated child must be active. For any thread. */
     Optional<Instant> dueTime(String child, ChildEntry entry);
 
     /** Activates a due child, and completes with whether it has. Called on the thread of the segments. */

@@ -15,23 +15,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The states that the holder of a segment has written and that not all members may have yet, and who waits for that. Not thread-safe, but
- * for {@link #inFlight}.
+ * Tracks the state writes of a segment's holder that may not have reached all members yet, and the callers that wait
+ * for them. Not thread-safe, except for {@link #inFlight}.
  */
 public final class PendingStateWrites {
 
-  /** What it needs of the rest of the node. Nothing here waits. */
+  /** The services needed from the rest of the node. No method blocks. */
   public interface Desk {
 
     /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
     void put(String child, ChildEntry state);
 
-    /** Answered by {@link PendingStateWrites#writeAgain}, after a short while. */
+    /** Answered by {@link PendingStateWrites#writeAgain}, after a short delay. */
     void again(String child);
 
     boolean mayWrite();
 
-    /** Whether there is time to wait for others: not if all that runs here is to end with the lease. */
+    /** Whether there is time to wait for replication; false if all local children must stop with the lease. */
     boolean mayWait();
 
     boolean mayAcknowledge(GridView before, GridView after);
@@ -47,7 +47,7 @@ public final class PendingStateWrites {
     this.around = around;
   }
 
-  /** The state of a child that was begun to be written last, if it may not be in the grid yet. For any thread. */
+  /** The child's most recently written state, if it may not be in the data grid yet. For any thread. */
   public Optional<ChildEntry> inFlight(String child) {
     return writes.of(child);
   }
@@ -57,8 +57,8 @@ public final class PendingStateWrites {
   }
 
   /**
-   * Begins to write a state; answered with whether all members have it, or a newer one of the same holder, or at once if there is no time
-   * to wait for them.
+   * Starts to write a state. Completes with whether all members have it or a newer one of the same holder, or
+   * immediately if there is no time to wait for them.
    */
   public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
     writes.begun(child, state);
@@ -74,7 +74,7 @@ public final class PendingStateWrites {
     return outcome;
   }
 
-  /** A write has reached the members of the grid. */
+  /** Called when a write has reached the members of the data grid. */
   public void written(String child, Version version, GridView before, GridView after) {
     replicated(child, version, around.mayAcknowledge(before, after), WriteOutcome.REPLICATED);
   }
@@ -89,14 +89,14 @@ public final class PendingStateWrites {
       answer(child, version, outcome);
       writes.done(child, version);
     } else if (!around.mayWrite()) {
-      answer(child, version, WriteOutcome.LEASE_LOST); // whoever waits must not wait for a lease
+      answer(child, version, WriteOutcome.LEASE_LOST); // callers must not wait for a lease
       writes.done(child, version);
     } else if (writes.isSettledBy(child, version)) {
       around.again(child);
     }
   }
 
-  /** Some time has passed since a write that could not be acknowledged. */
+  /** Retries an unacknowledged write after a delay. */
   public void writeAgain(String child) {
     writes.of(child).ifPresent(last -> around.put(child, last));
   }
@@ -108,13 +108,13 @@ public final class PendingStateWrites {
     }
   }
 
-  /** Another holder has taken over: what was written then is refused. */
+  /** Refuses the writes up to this version, because another holder has taken over. */
   void superseded(String child, Version version) {
     answer(child, version, WriteOutcome.SUPERSEDED);
     writes.done(child, version);
   }
 
-  /** The lease is over, and with it the time to wait for others; what is under way is written nevertheless. */
+  /** Fails all waiting callers because the lease has expired; writes in flight still continue. */
   public void lapsed() {
     List<List<Waiting>> all = List.copyOf(waiting.values());
     waiting.clear();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PreReplication {
 
-  /** A child whose call takes longer keeps its state at its end alone. */
+  /** A child whose call takes longer than this replicates its state only when it stops. */
   static final long LIMIT_MILLIS = 300;
 
   private final Executor executor;
@@ -23,35 +23,36 @@ final class PreReplication {
   private @Nullable Runnable close;
 
   /**
-   * Nothing is due.
+   * Creates an instance without a pending close.
    *
-   * @param executor goes on where this may be used
-   * @param timer does so after a number of milliseconds
+   * @param executor runs a task on the thread that may use this object
+   * @param timer does the same after a number of milliseconds
    */
   PreReplication(Executor executor, BiConsumer<Long, Runnable> timer) {
     this.executor = executor;
     this.timer = timer;
   }
 
-  /** The segment is open again: there is time before its next close. */
+  /** Called when the segment reopens: its next close has time to replicate again. */
   void opened() {
     hurried = false;
   }
 
-  /** Whatever is ordered to close is closed at once. */
+  /** Makes a pending or later close take effect immediately. */
   void hurry() {
     hurried = true;
     cutShort();
   }
 
   /**
-   * Closes the segment once all that is to be kept is, at the latest after the limit; at once if nothing is.
+   * Closes the segment once all states are replicated, at the latest after the limit, and immediately if there are
+   * none.
    *
-   * @param children has them keep their states; each is completed when that is over, in whatever way
+   * @param children starts the replication; each future completes when its save ends, with any outcome
    */
   void begin(Supplier<List<CompletableFuture<Void>>> children, Runnable then) {
     if (close != null) {
-      return; // the order has come before
+      return; // a close is already pending
     }
     close = then;
     List<CompletableFuture<Void>> kept = hurried ? List.of() : asked(children);
@@ -69,7 +70,7 @@ final class PreReplication {
     timer.accept(LIMIT_MILLIS, end);
   }
 
-  /** The order to close comes once: it must not be lost with a child that can't be asked. */
+  /** The close command arrives only once, so it must not be lost because a child cannot be asked. */
   private static List<CompletableFuture<Void>> asked(
       Supplier<List<CompletableFuture<Void>>> children) {
     try {
@@ -80,7 +81,7 @@ final class PreReplication {
     }
   }
 
-  /** Closes the segment now, if that is due. */
+  /** Closes the segment immediately, if a close is pending. */
   void cutShort() {
     Runnable due = close;
     close = null;

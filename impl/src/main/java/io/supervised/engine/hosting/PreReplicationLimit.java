@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
  */
 final class PreReplicationLimit {
 
-  /** Each takes a thread that calls may need: what goes beyond that is kept at the end alone. */
+  /** Each save takes a thread that calls may need; further children replicate only when they stop. */
   private static final int MOST = 200;
 
   private final ChildHost children;
@@ -20,7 +20,7 @@ final class PreReplicationLimit {
     this.children = children;
   }
 
-  /** Completed when it is over, in whatever way; at once if there is no room. */
+  /** Completes when the save ends, with any outcome, or immediately at the limit. */
   CompletableFuture<Void> keep(ChildEvent child) {
     if (!room.tryAcquire()) {
       return CompletableFuture.completedFuture(null);

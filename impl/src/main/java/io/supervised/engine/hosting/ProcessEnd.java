@@ -1,6 +1,9 @@
 package io.supervised.engine.hosting;
 
-/** Whether this process is about to end, as after SIGTERM: a server may have taken away by then what children need. */
+/**
+ * Detects whether this process is shutting down, as after SIGTERM. By then, a server may have removed resources that
+ * children need.
+ */
 final class ProcessEnd {
 
   private ProcessEnd() {}

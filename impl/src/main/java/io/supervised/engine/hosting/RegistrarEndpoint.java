@@ -38,10 +38,10 @@ final class RegistrarEndpoint implements Callee {
   private final PendingOperations pending;
 
   /**
-   * A desk.
+   * Creates an endpoint.
    *
-   * @param limit how many orders may wait
-   * @param registrar gives null while the segment is not open here
+   * @param limit bounds the number of queued commands
+   * @param registrar supplies null while the segment is not open here
    */
   RegistrarEndpoint(
       SegmentThreads threads,
@@ -88,7 +88,10 @@ final class RegistrarEndpoint implements Callee {
     }
   }
 
-  /** Replies once the present order has been handed over: not before its giver has said what to do with the reply. */
+  /**
+   * Replies only after the current command has been dispatched, so that its sender has registered the handling of the
+   * reply.
+   */
   private void afterThis(Runnable reply) {
     Executor replying = threads.replying();
     if (!threads.execute(() -> replying.execute(reply))) {
@@ -98,7 +101,7 @@ final class RegistrarEndpoint implements Callee {
 
   @Override
   public boolean performNow(Delivery order) {
-    return false; // its thread is not the caller's
+    return false; // commands never run on the caller's thread
   }
 
   private record Present(Registrar registrar, PendingOperations pending, Executor replying)

@@ -21,7 +21,10 @@ final class ReplicatingStateWriter implements StateWriter {
   private final SegmentStates states;
   private final StartRequest activation;
 
-  /** When the restored state was last changed, for as long as a newer one from a store may replace it; otherwise null. */
+  /**
+   * The version of the last change to the restored state, for as long as a newer one from a store may replace it;
+   * otherwise null.
+   */
   private volatile @Nullable Version restoredVersion;
 
   ReplicatingStateWriter(

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * From the order to close a segment to the moment at which another node may have it: children keep their states while they go on, then
- * they stop, then the last writes reach the others. For the thread of the segments.
+ * Closes a segment, from the close command until another node may take it: the children replicate their states while
+ * they still run, then they stop, then the last writes reach the other members. For the thread of the segments.
  */
 final class SegmentClosing {
 
@@ -23,13 +23,13 @@ final class SegmentClosing {
   private final Runnable letGo;
   private final PreReplication ahead;
   private long closings;
-  private boolean leaving; // nothing runs any more, and the last writes are waited for
+  private boolean leaving; // all children have stopped; waiting for the last writes
 
   /**
-   * Nothing is to be closed yet.
+   * Creates an instance without a pending close.
    *
-   * @param staysHere whether this node opens the segment next, and may do so now
-   * @param letGo tells that another node may have the segment
+   * @param staysHere whether this node opens the segment next, and may do so already
+   * @param letGo reports that another node may take the segment
    */
   SegmentClosing(
       SegmentThreads threads,
@@ -47,30 +47,32 @@ final class SegmentClosing {
     this.ahead = new PreReplication(threads::execute, threads::after);
   }
 
-  /** The segment is about to be opened again: what was closed before is let go of. */
+  /** Finishes the previous close, because the segment is about to reopen. */
   void reopen() {
     letGo();
     ahead.opened();
-    closings++; // what was due after the last one is due no more
+    closings++; // cancels the timers of the previous close
   }
 
-  /** Has children keep their states, if there is time, and stops them after that. */
+  /** Makes the children replicate their states, if there is time, and then stops them. */
   void begin(Supplier<List<CompletableFuture<Void>>> keptAhead, Runnable stop) {
     ahead.begin(keptAhead, stop);
   }
 
-  /** Children of it run twice: when it is closed, there is no time. */
+  /** Called when children of the segment also run on another node, so that closing it must not wait. */
   void hurry() {
     ahead.hurry();
   }
 
-  /** The lease is about to be over: no call may hold its child up by waiting for others to have its state. */
+  /** Called when the lease is about to expire: no call may delay its child by waiting for replication. */
   void lapsed() {
     ahead.cutShort();
     states.lapsed();
   }
 
-  /** Nothing runs any more: lets go once the last writes have reached the others, or have taken too long. */
+  /**
+   * Called when all children have stopped. Releases the segment once the last writes are replicated or have timed out.
+   */
   void stopped(boolean mayWrite) {
     leaving = true;
     if (!mayWrite) {
@@ -84,7 +86,7 @@ final class SegmentClosing {
     }
   }
 
-  /** Unless the segment has been opened since. */
+  /** Runs a task after a delay, unless the segment has been reopened meanwhile. */
   private void inThisClosing(long millis, Runnable task) {
     long present = closings;
     threads.after(millis, () -> {
@@ -94,14 +96,19 @@ final class SegmentClosing {
     });
   }
 
-  /** To be called after each write, and when the node has the quorum again: it knows itself what is still on its way to the others. */
+  /**
+   * To be called after each write, and when the node regains quorum. A segment that stays here is released at once,
+   * because this node knows its own writes in flight.
+   */
   void letGoIfWritten() {
     if (staysHere.getAsBoolean() || (writes.areDone() && states.areDone())) {
       letGo();
     }
   }
 
-  /** A report that is not written in time costs less than a child that runs nowhere; a state costs more. */
+  /**
+   * Stops waiting for reports. A late report costs less than a child that runs nowhere, but a late state costs more.
+   */
   private void letGoOfReports() {
     if (states.areDone()) {
       letGo();

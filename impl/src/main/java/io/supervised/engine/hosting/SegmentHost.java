@@ -38,7 +38,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments that this node holds, each with its {@link SegmentSupervisor}, all of them on one thread that never waits. Thread-safe.
+ * Hosts the segments that this node holds, each with its {@link SegmentSupervisor}, all on one thread that never
+ * blocks. Thread-safe.
  */
 public final class SegmentHost implements AutoCloseable {
 
@@ -60,7 +61,7 @@ public final class SegmentHost implements AutoCloseable {
   private final SegmentMaintenance maintenance = new SegmentMaintenance(this);
   private volatile Optional<MemoryGuard> memory = Optional.empty();
 
-  /** A node that holds nothing; {@code state} is that of the protocol, as it would be at this moment. */
+  /** Creates a host without segments; {@code state} supplies the protocol state as of the time of the call. */
   public SegmentHost(
       SegmentPlan plan,
       Supplier<State> state,
@@ -163,7 +164,7 @@ public final class SegmentHost implements AutoCloseable {
 
   // ---- from the core
 
-  /** Runs what should run in a segment, in the present life of this node. */
+  /** Opens a segment and runs its children, in the current incarnation of this node. */
   public void open(int number, Token token) {
     restored.granted(token);
     threads.execute(() -> {
@@ -176,43 +177,48 @@ public final class SegmentHost implements AutoCloseable {
     });
   }
 
-  /** Tells of a moment at which a segment can move for the sake of balance, if that comes soon. */
+  /** Reports when a segment can move for rebalancing, if that happens soon. */
   public void awaitIdle(AwaitIdle order) {
     onHosted(order.segment(), segment -> segment.awaitIdle(order));
   }
 
-  /** Children that were at work may all be idle at once: no more of them are silent at a time than in any other move. */
+  /**
+   * Busy segments may all become idle at once, so the usual limit on concurrent moves also bounds how many are paused.
+   */
   boolean hasRoomForMove() {
     return segments.values().stream().filter(HostedSegment::isOnTheMove).count()
         < state().mostMoves();
   }
 
-  /** Stops all that runs in a segment. */
+  /** Stops all children of a segment. */
   public void close(int number) {
     onHosted(number, HostedSegment::close);
   }
 
-  /** Children of a segment run on another node, too: they are stopped as soon as that is asked for. */
+  /** Called when children of a segment also run on another node, so that a close stops them without delay. */
   public void runsElsewhere(int number) {
     onHosted(number, HostedSegment::runsElsewhere);
   }
 
-  /** The lease is about to be over; what runs is stopped after this. */
+  /** Called when the lease is about to expire, before the children are stopped. */
   public void lapsed() {
     threads.execute(() -> segments.values().forEach(HostedSegment::lapsed));
   }
 
-  /** The node is with the quorum again. */
+  /** Called when the node has quorum again. */
   public void regained() {
     threads.execute(() -> segments.values().forEach(HostedSegment::regained));
   }
 
-  /** Tells of the children that are active in a segment. */
+  /** Visits the active children of a segment. */
   public void active(int number, Consumer<ChildEvent> consumer) {
     on(number, segment -> segment.active(consumer));
   }
 
-  /** Tells, on the thread of the segments, of children that should run here, and can't, since this node lacks their bean. */
+  /**
+   * Visits, on the thread of the segments, the children that should run here but cannot, because this node lacks their
+   * bean.
+   */
   public void withoutBean(Consumer<WantedChild> consumer) {
     threads.execute(() -> segments
         .values()
@@ -265,13 +271,13 @@ public final class SegmentHost implements AutoCloseable {
     return guard.isLost(reader.key(reader.segmentOf(called), called));
   }
 
-  /** Whether there surely is no child of that name, since this node would know. */
+  /** Whether there is definitely no child of that name, which this node knows only for its own segments. */
   public boolean lacks(String child) {
     SegmentSupervisor present = find(reader.segmentOf(child));
     return present != null && present.lacks(child);
   }
 
-  /** Why a child of this node's segments was given up; empty if it was not, as far as is known. */
+  /** The reason why a child of this node's segments was given up; empty if it is not known to be. */
   public Optional<String> givenUp(String child) {
     SegmentSupervisor present = find(reader.segmentOf(child));
     return present == null ? Optional.empty() : present.givenUp(child);
@@ -300,14 +306,14 @@ public final class SegmentHost implements AutoCloseable {
     return WriteRule.mayWrite(state.get(), number);
   }
 
-  // ---- what becomes of children, of writes, and of the grid
+  // ---- events of children, writes and the data grid
 
-  /** Hears what becomes of the children of these segments. */
+  /** The listener for the lifecycle of these segments' children. */
   public ChildReports reports() {
     return new SegmentReports(this);
   }
 
-  /** Hears what becomes of what these segments write. */
+  /** The listener for the outcomes of these segments' writes. */
   public WriteListener writes() {
     return new SegmentWrites(this);
   }
@@ -333,7 +339,7 @@ public final class SegmentHost implements AutoCloseable {
     onHosted(number, segment -> change.accept(segment.supervisor()));
   }
 
-  /** Does something with a segment, if this node has it, on the thread of the segments. */
+  /** Runs an action on a segment, if this node has it, on the thread of the segments. */
   void onHosted(int number, Consumer<HostedSegment> change) {
     threads.execute(() -> ifHosted(number, change));
   }
@@ -387,7 +393,7 @@ public final class SegmentHost implements AutoCloseable {
     return answer;
   }
 
-  /** Nobody waits any longer for others to have a state, and nothing more begins. */
+  /** Fails the callers that wait for replication, and accepts no further tasks. */
   @Override
   public void close() {
     threads.execute(() -> segments.values().forEach(HostedSegment::lapsed));

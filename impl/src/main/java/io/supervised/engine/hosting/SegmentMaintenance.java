@@ -21,7 +21,7 @@ public final class SegmentMaintenance {
     this.host = host;
   }
 
-  /** The registry is open: from now on children hear of the others in their groups. */
+  /** Starts to notify children of changes in their groups; the registry must be open. */
   public void watchGroups() {
     host.groups().begin();
   }
@@ -32,7 +32,7 @@ public final class SegmentMaintenance {
   }
 
   /**
-   * Nodes have joined or left.
+   * Called when nodes have joined or left.
    *
    * @param brought whether a node may have brought entries that only its disk had
    */

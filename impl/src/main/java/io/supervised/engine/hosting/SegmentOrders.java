@@ -5,10 +5,10 @@ import io.supervised.engine.segment.Registrar.Reply;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** What the holder of a segment asks of those of others. Never waits, never throws. */
+/** Sends commands from the holder of one segment to the holders of others. Never blocks or throws. */
 @FunctionalInterface
 public interface SegmentOrders {
 
-  /** Gives an order to whoever holds a segment; fails if it is not known by the deadline of operations what became of it. */
+  /** Sends a command to the holder of a segment; fails if its outcome is unknown at the deadline for operations. */
   CompletionStage<Reply> give(int segment, Function<Registrar, CompletionStage<Reply>> order);
 }

@@ -23,22 +23,23 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * What a node knows of children before it starts.
+ * The configuration for hosting children, which a node has before it starts.
  *
  * @param beans by name
- * @param declared the children that start by themselves, by segment
- * @param hashed how many segments the registry has
- * @param homeOf the segment that a name belongs to unless it was placed elsewhere, {@link io.supervised.engine.core.Holdings#LOCAL} for one that each node has of its own
- * @param groups which children belong together
+ * @param declared the children that start automatically, by segment
+ * @param hashed the number of segments in the registry
+ * @param homeOf the segment that a name belongs to unless it was placed elsewhere,
+ *     {@link io.supervised.engine.core.Holdings#LOCAL} for a per-node child
+ * @param groups the groups of children
  * @param supervisorOf the name of the supervisor in a child's name; empty if there is none
  * @param suits whether a child may run on this node at all
- * @param arguments decodes what a child was started with
- * @param difference compares two specifications by value: what is there, as text, if something else is wanted; never throws, and may
- *     run code of users
- * @param backoff how long children wait for their restarts
- * @param rememberEnded how long a name that is over is remembered at least
- * @param stopTimeout how long a child may take to stop, unless its specification says otherwise
- * @param mostOrders how many operations of users may wait
+ * @param arguments decodes the start arguments of a child
+ * @param difference compares two specifications by value, and returns the existing one as text if they differ; never
+ *     throws, and may run application code
+ * @param backoff the backoff for restarts
+ * @param rememberEnded the minimum time for which a tombstone is retained
+ * @param stopTimeout how long a child may take to stop, unless its specification overrides it
+ * @param mostOrders the maximum number of queued user operations
  * @param hasLocalStore whether each node stores entries in a directory of its own
  * @param rows those of a database store
  * @param identify as {@link io.supervised.engine.segment.SegmentContext#identify}; may block
@@ -63,17 +64,20 @@ public record SegmentPlan(
 
   private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);
 
-  /** How long a segment that nothing runs in any more is kept until others have what its children left. */
+  /** The time for which a stopped segment is retained while its children's last states are replicated. */
   Duration patienceWithStates() {
     return patienceWithStates(stopTimeout);
   }
 
-  /** That of a node whose children may take so long to stop: a short time for them is none for the data grid. */
+  /**
+   * The same for a given stop timeout, with a lower bound: a timeout that suits the children may be too short for the
+   * data grid.
+   */
   public static Duration patienceWithStates(Duration stopTimeout) {
     return stopTimeout.compareTo(LEAST_PATIENCE) < 0 ? LEAST_PATIENCE : stopTimeout;
   }
 
-  /** What a child that is to start in a segment is to be; this node has its bean. */
+  /** The plan for a child that is to start in a segment; this node must have its bean. */
   ChildPlan childPlan(StartRequest beginning, int segment, StateWriter state) {
     StoredSpec spec = beginning.spec();
     Duration limit = spec.stopMillis() == StoredSpec.DEFAULT_STOP

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Knows to which segment a name belongs, and under which key; and reads what the registry has of a segment. Thread-safe. */
+/** Maps names to their segments and registry keys, and reads the registry entries of a segment. Thread-safe. */
 final class SegmentReader {
 
   private final SegmentPlan plan;
@@ -64,14 +64,14 @@ final class SegmentReader {
     return segment == homeOf(child) ? child : RegistryKey.placed(segment, child);
   }
 
-  /** What a bean says of a child that starts by itself; empty if none does. */
+  /** The declaration of a child that starts automatically; empty if no bean declares it. */
   Optional<DeclaredChild> declared(String child) {
     return plan.declaredIn(homeOf(child)).stream()
         .filter(declared -> declared.name().equals(child))
         .findFirst();
   }
 
-  /** Takes note of where a name was placed, by what a segment has of it. */
+  /** Records where a name was placed, from its entry in a segment. */
   void learn(int segment, String child, ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Placed placed) {
       names.learn(child, new SegmentHint(placed.segment(), entry.moves()));
@@ -110,7 +110,7 @@ final class SegmentReader {
 
   private Names entries(int segment, boolean withEvicted) {
     if (plan.declaredIn(segment).stream().anyMatch(child -> plan.groups().has(child.name()))) {
-      groups.read(); // what one of them may do depends on the others
+      groups.read(); // what a grouped child may do depends on the others
     }
     Map<String, ChildEntry> known = new LinkedHashMap<>();
     if (segment == Holdings.LOCAL) {
@@ -141,7 +141,7 @@ final class SegmentReader {
         known, segment == hashed ? listing.omitted() : 0); // placed children are always listed
   }
 
-  /** Removes names of a segment that were forgotten. */
+  /** Removes the entries of purged names of a segment. */
   void forget(int segment, List<String> children, TombstoneHorizon horizon) {
     List<String> keys = children.stream().map(child -> key(segment, child)).toList();
     if (!keys.isEmpty()) {

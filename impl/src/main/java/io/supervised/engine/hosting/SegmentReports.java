@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Tells each segment what becomes of its children, and brings them its answers. Thread-safe. */
+/** Forwards the lifecycle reports of children to their segments, and returns the segments' answers. Thread-safe. */
 record SegmentReports(SegmentHost host) implements ChildReports {
 
   @Override

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Where the children of a segment leave their states, and find them again. For the thread of the segments, except for reads. */
+/** Reads and writes the states of one segment's children. For the thread of the segments, except for reads. */
 final class SegmentStates implements PendingStateWrites.Desk {
 
   private static final long WRITE_AGAIN_MILLIS = 20;
@@ -96,7 +96,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
     running.put(child, record);
   }
 
-  /** The child has no activation here, for now. */
+  /** Records that the child currently has no activation here. */
   void rests(String child) {
     running.remove(child);
   }

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The one thread that decides about children, the one that reads for it and may have to wait, the one that polls, and those that reply for
- * it. The first three run from the beginning: what is decided must not fail for lack of a thread.
+ * The threads of the segments: one that makes decisions about children, one for its blocking reads, one for polls, and
+ * those that send replies. The first three are started in advance, so that no decision fails for lack of a thread.
  */
 public final class SegmentThreads implements AutoCloseable {
 
@@ -33,11 +33,11 @@ public final class SegmentThreads implements AutoCloseable {
   private final BiConsumer<Long, Runnable> timer;
 
   /**
-   * Threads that run until they are closed.
+   * Starts threads that run until they are closed.
    *
-   * @param replying tells the nodes that gave orders how they ended, which may wait for the network; never rejects
-   * @param comparing runs code of users, which may wait for anything; never rejects
-   * @param timer runs something after a number of milliseconds
+   * @param replying sends the replies to commands, which may block on the network; never rejects
+   * @param comparing runs application code, which may block on anything; never rejects
+   * @param timer runs a task after a number of milliseconds
    */
   public SegmentThreads(
       String prefix, Executor replying, Executor comparing, BiConsumer<Long, Runnable> timer) {
@@ -67,7 +67,7 @@ public final class SegmentThreads implements AutoCloseable {
         .thenApplyAsync(same -> same, this::execute);
   }
 
-  /** Runs a task after those before it; false if it never will, since the node has ended. */
+  /** Runs a task after those submitted before it; false if it will never run, because the node has stopped. */
   boolean execute(Runnable task) {
     return submit(decisions::execute, task);
   }
@@ -96,7 +96,7 @@ public final class SegmentThreads implements AutoCloseable {
     timer.accept(millis, () -> execute(task));
   }
 
-  /** Reads, and hands on what was read, or why it could not be: one of both, whatever happens. */
+  /** Runs a read and passes on either its result or its failure: always one of the two. */
   <T> void read(Callable<T> source, Consumer<T> result, Consumer<Throwable> failure) {
     try {
       reading.execute(() -> {
@@ -132,7 +132,7 @@ public final class SegmentThreads implements AutoCloseable {
     }
   }
 
-  /** What was to be decided before still is, since others may wait for that. */
+  /** Stops the threads. Queued decisions still run, because callers may be waiting for them. */
   @Override
   public void close() {
     reading.shutdownNow();

@@ -6,7 +6,7 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.WriteListener;
 
-/** Tells each segment what has become of its writes: those about its children, and those of their states. Thread-safe. */
+/** Notifies each segment of the outcomes of its writes, both of child entries and of states. Thread-safe. */
 record SegmentWrites(SegmentHost host) implements WriteListener {
 
   @Override

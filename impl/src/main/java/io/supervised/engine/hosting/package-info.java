@@ -1,7 +1,8 @@
 /**
- * The segments that this node holds: opens and closes them, gives them threads, and does what their supervisors decide.
+ * Hosts the segments that this node holds: opens and closes them, provides their threads, and carries out their
+ * supervisors' decisions.
  *
- * <p>{@link io.supervised.engine.hosting.SegmentHost} is the way in; the decisions are made in {@code segment}.
+ * <p>{@link io.supervised.engine.hosting.SegmentHost} is the entry point; the decisions are made in {@code segment}.
  */
 @NullMarked
 package io.supervised.engine.hosting;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Tells once of each member that has other beans than this node. Not thread-safe. */
+/** Logs once for each member whose beans differ from this node's. Not thread-safe. */
 public final class BeanComparison {
 
   private final String cluster;

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts many children: in batches for each segment, some batches at a time; those near to others after these. One result for each, in
- * their order.
+ * Starts many children in batches for each segment, with a limited number of batches in flight. Children that must be
+ * near others start last. Returns one result for each child, in the same order.
  */
 final class BulkStart {
 
@@ -62,7 +62,7 @@ final class BulkStart {
     return List.of(results);
   }
 
-  /** What can't be asked for at all is rejected here. */
+  /** Adds a child to its batch, or rejects it here if no command can be built for it. */
   private void addTo(StartBatches batches, int place) {
     ChildSpec<?> spec = specs.get(place);
     try {
@@ -74,7 +74,10 @@ final class BulkStart {
     }
   }
 
-  /** Each after the one that it is to be near to; those of a circle as they come, since none of them can be started. */
+  /**
+   * Starts each child after the one that it must be near. Those in a cycle are tried in the given order, since none of
+   * them can start.
+   */
   private void startNear(List<Integer> places) {
     List<Integer> left = places;
     while (!left.isEmpty()) {
@@ -136,7 +139,7 @@ final class BulkStart {
 
   private void awaitAll() {
     try {
-      // each of them ends by its deadline, and none fails
+      // each completes by its deadline, and none fails
       CompletableFuture.allOf(underWay.toArray(CompletableFuture[]::new)).get();
       underWay.clear();
     } catch (ExecutionException impossible) {

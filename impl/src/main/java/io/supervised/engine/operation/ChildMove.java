@@ -14,18 +14,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has a child run elsewhere: it finds the segment that stands for the constraint, sees that somebody holds it, has the holder of the child
- * hand it over, and waits until that is through. Whatever becomes of this node, those who hold the two segments go on.
+ * Moves a child: finds the segment for the constraint, checks that a node holds it, has the child's holder hand it off,
+ * and waits for the end of the move. The holders of the two segments complete the move even if this node fails.
  *
- * @param what it is about, for messages
+ * @param what describes the operation in messages
  */
 record ChildMove(
     ChildOperations operations, String what, String child, Constraint target, UUID operation) {
 
   /**
-   * Moves it.
+   * Moves the child.
    *
-   * @param awaited whether to wait until it has arrived, rather than until all know that it will
+   * @param awaited whether to wait until it has arrived, rather than until all members know of the move
    */
   void run(boolean awaited) {
     RegistrarClient patient = operations.patient(child);
@@ -37,7 +37,7 @@ record ChildMove(
         : ChildOperations.awaitInSpite(moved);
   }
 
-  /** Completed once all know that it will. */
+  /** Completes once all members know that the child will move. */
   CompletableFuture<Reply> decide(RegistrarClient patient) {
     return operations
         .placedStart()
@@ -51,7 +51,7 @@ record ChildMove(
         .thenApply(this::accepted);
   }
 
-  /** It is not to be stopped before somebody can take it. */
+  /** The child must not be stopped before the target segment can receive it. */
   private CompletableFuture<Reply> isReady(RegistrarClient patient, int segment) {
     return patient.give(
         new Order<>(what, RegistrarNames.of(segment), Registrar::ready, ChildOperations::isOpen));
@@ -79,8 +79,8 @@ record ChildMove(
   }
 
   /**
-   * Right after a join, the node may still wait for the segment, which another one holds. It will get it, so the move is no failure if that
-   * takes longer.
+   * Right after a join, the target node may still be waiting for the segment, which another node holds. It will get the
+   * segment, so a delay does not fail the move.
    */
   private CompletableFuture<Reply> start(Reply arrived) {
     return target instanceof OnNode there

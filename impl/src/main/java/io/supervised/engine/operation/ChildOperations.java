@@ -37,18 +37,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts, stops and restarts children anywhere in the cluster.
  *
- * @param registrars who are asked, and for how long
- * @param children gives a child by what it was specified to be
+ * @param registrars sends the commands, with a deadline
+ * @param children returns the child for a specification
  */
 public record ChildOperations(
     OperationContext context,
     RegistrarClient registrars,
     Function<ChildSpec<?>, Child<?>> children) {
 
-  /** An order that ends at its deadline says more of it than whoever waits could. */
+  /** The wait beyond the deadline: a command that expires reports more detail than the waiting caller could. */
   private static final Duration PATIENCE_WITH_ENDINGS = Duration.ofMillis(200);
 
-  /** Starts a child; fails if it was not started, or that is not known. */
+  /** Starts a child; fails if it was not started, or the outcome is unknown. */
   public CompletableFuture<StartResult> start(ChildSpec<?> spec) {
     return spec.constraint().isEmpty()
         ? startIn(
@@ -59,9 +59,9 @@ public record ChildOperations(
   }
 
   /**
-   * Starts a child of which nobody has said where it is to run, wherever its name belongs.
+   * Starts a child without a constraint in the segment that its name belongs to.
    *
-   * @param life under which it is to run: one that it had before finds the state that it left then
+   * @param life the start operation; with an earlier one, the child finds the state that it left under it
    */
   public CompletableFuture<StartResult> startWhereItBelongs(ChildSpec<?> spec, UUID life) {
     int segment = context.directory().segmentOf(spec.name());
@@ -88,7 +88,10 @@ public record ChildOperations(
         .thenCompose(replies -> conclude(spec, replies.get(0)));
   }
 
-  /** What has become of a start. One that says nothing of a place goes to where the name was moved, as if it had asked for that. */
+  /**
+   * Derives the result of a start. A start without a constraint follows the name to where it was moved, as if it had
+   * requested that place.
+   */
   CompletableFuture<StartResult> conclude(ChildSpec<?> spec, Reply reply) {
     if (reply.kind() != Kind.ELSEWHERE
         || spec.constraint().isPresent()
@@ -112,17 +115,17 @@ public record ChildOperations(
     return "The start of child '" + spec.name() + "'";
   }
 
-  /** Starts many, some at a time, and waits for all of them. */
+  /** Starts many children, a limited number at a time, and waits for all of them. */
   public List<StartResult> startAll(List<ChildSpec<?>> specs) {
     return new BulkStart(this, specs).run();
   }
 
   /**
-   * What is to be asked for a child.
+   * Builds the start command for a child.
    *
-   * @throws IllegalArgumentException if it can't be
-   * @throws io.supervised.NoSuchChildException if its name is that of a child of a node that there is not
-   * @throws io.supervised.SerializationException if an argument can't travel
+   * @throws IllegalArgumentException if the specification is invalid
+   * @throws io.supervised.NoSuchChildException if its name is that of a per-node child of an unknown node
+   * @throws io.supervised.SerializationException if an argument cannot be serialized
    */
   StartOrder order(ChildSpec<?> spec) {
     return order(spec, context.specifications().stored(spec));
@@ -132,8 +135,7 @@ public record ChildOperations(
     context.membership().check(spec.name());
     StartOrder order = new StartOrder(spec.name(), UUID.randomUUID(), stored.encoded());
     if (StartBatches.bytes(order) > context.maxBytes() / 2) {
-      // refuses what can't be sent, also where nothing is: it must not matter to which node a name
-      // belongs
+      // also checked for a local start: the result must not depend on which node holds the name
       context.specifications().checkSendable(List.of(order));
     }
     return order;
@@ -167,14 +169,14 @@ public record ChildOperations(
     };
   }
 
-  /** The name was placed otherwise before. */
+  /** Rejects the start of a name that already has a different placement. */
   StartResult keepsItsPlace(ChildSpec<?> spec, Reply reply) {
     String before = reply.kind() == Kind.ELSEWHERE ? placeOf(spec.name(), reply) : reply.detail();
     String wanted = spec.constraint().map(Object::toString).orElse("anywhere");
     return new Rejected(spec.name(), EngineLog.LOG.keepsItsPlace(spec.name(), wanted, before));
   }
 
-  /** Where the first start of a name has put it; if that one is over, only its segment tells. */
+  /** Describes where the first start placed a name; if that child was terminated, only its segment is known. */
   private String placeOf(String child, Reply reply) {
     return context
         .directory()
@@ -183,7 +185,7 @@ public record ChildOperations(
         .orElseGet(() -> "in the placement group that segment " + reply.detail() + " belongs to");
   }
 
-  /** Stops a child for good; false if there is none. */
+  /** Stops a child permanently; false if there is none. */
   public boolean terminate(String child) {
     if (context.terminatesItself().test(child)) {
       return true;
@@ -196,7 +198,10 @@ public record ChildOperations(
     return "The termination of child '" + child + "'";
   }
 
-  /** Stops a child and starts it again; one that was given up together with all others of its group. */
+  /**
+   * Stops a child and starts it again. A child that was given up is restarted together with the given-up children of
+   * its group.
+   */
   public void restart(String child) {
     List<String> together = context.directory().givenUpWith(child);
     (together.isEmpty() ? List.of(child) : together).forEach(this::restartAlone);
@@ -213,7 +218,7 @@ public record ChildOperations(
     }
   }
 
-  /** Has a child go on on a node, for good, and waits for that unless the child waits for this. */
+  /** Moves a child to a node permanently, and waits for the move unless the child is waiting for the caller. */
   public void move(String child, String node) {
     context.membership().check(child);
     context.moves().check(child, node);
@@ -222,12 +227,15 @@ public record ChildOperations(
         .run(!context.within().test(child));
   }
 
-  /** What is asked of a registrar; {@code stopped} says whether it replies only once the child has stopped. */
+  /** A command for a registrar; {@code stopped} says whether it replies only once the child has stopped. */
   private interface Ask {
     CompletionStage<Reply> of(Registrar registrar, UUID operation, boolean stopped);
   }
 
-  /** Code that the child waits for must not wait for the child; so it is told before, and its interruption by the stop is no answer. */
+  /**
+   * Code that the child waits for must not wait for the child. It therefore gets the reply before the stop, and an
+   * interrupt by the stop does not end its wait.
+   */
   private Reply ask(String what, String child, Ask order) {
     context.membership().check(child);
     UUID operation = UUID.randomUUID();
@@ -239,12 +247,12 @@ public record ChildOperations(
     return waitedFor ? awaitInSpite(reply) : await(what, reply, patient.deadline());
   }
 
-  /** For what waits until a child has stopped. */
+  /** A client whose deadline includes the time that the child may take to stop. */
   RegistrarClient patient(String child) {
     return registrars.waiting(timeToStop(child));
   }
 
-  /** Asks where the child is, wherever it has been. */
+  /** Sends a command to the child's current segment, following its moves. */
   CompletableFuture<Reply> follow(
       RegistrarClient patient,
       String what,
@@ -268,7 +276,7 @@ public record ChildOperations(
         new Order<>(what, context.names().registrarOf(child), question, ChildOperations::isOpen));
   }
 
-  /** Asks until a child that was moved runs on a node, or will not soon; for as long as a call may take. */
+  /** Polls until a moved child runs on a node or is not expected to soon, for at most the duration of a call. */
   CompletableFuture<Reply> arrival(
       String what,
       String child,
@@ -294,7 +302,7 @@ public record ChildOperations(
     return reply.kind() == Kind.UNSETTLED;
   }
 
-  /** Waits for the end of a start, but no longer than it may take. */
+  /** Waits for the end of a start, at most until its deadline. */
   public <R> R await(String what, CompletableFuture<R> operation) {
     return await(what, operation, registrars.deadline());
   }
@@ -313,7 +321,7 @@ public record ChildOperations(
     }
   }
 
-  /** Why an operation failed, from what a stage after it is told. */
+  /** Unwraps the cause of a failed operation from the exception that a dependent stage receives. */
   public static RuntimeException reason(@Nullable Throwable failure) {
     return asUnchecked(
         failure instanceof CompletionException && failure.getCause() != null
@@ -321,7 +329,7 @@ public record ChildOperations(
             : failure);
   }
 
-  /** Waits also when the thread is interrupted. */
+  /** Waits even if the thread is interrupted. */
   static <R> R awaitInSpite(CompletableFuture<R> operation) {
     try {
       return operation.join();

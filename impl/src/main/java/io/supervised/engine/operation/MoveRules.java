@@ -16,14 +16,14 @@ import io.supervised.engine.registry.StoredSpec;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Which children may be moved, and to which nodes. */
+/** Determines which children may be moved, and to which nodes. */
 public record MoveRules(
     Supplier<State> state, ChildNames names, Directory directory, PlacementOptions options) {
 
   /**
-   * Checks what a caller asks for, as far as this node knows; without a quorum it knows nothing for sure.
+   * Checks a requested move against this node's view, which is not reliable without quorum.
    *
-   * @throws IllegalArgumentException if it can't be
+   * @throws IllegalArgumentException if the move is impossible
    */
   void check(String child, String node) {
     if (names.nodeIn(child) != null) {
@@ -51,7 +51,7 @@ public record MoveRules(
     }
   }
 
-  /** Whether the constraint of a child leaves room for another one. */
+  /** Whether a move may replace the constraint of a child. */
   static boolean mayMove(String constraint) {
     return constraint.equals(StoredSpec.ANYWHERE)
         || ConstraintText.read(constraint)
@@ -94,7 +94,7 @@ public record MoveRules(
     }
   }
 
-  /** Whether a child is about to run on a node, as far as is known here. */
+  /** Whether a child is about to run on a node, as far as this node knows. */
   boolean isOnItsWay(String child, String node) {
     return state.get().memberNamed(node).filter(this::takes).isPresent()
         && !wasSentOn(child)

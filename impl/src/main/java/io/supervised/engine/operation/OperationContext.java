@@ -10,16 +10,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
- * What all operations of a node work with.
+ * The collaborators and settings that all operations of a node share.
  *
- * @param membership knows which nodes there are
+ * @param membership checks which nodes exist
  * @param moves which children may be moved where
- * @param within whether the code that runs on this thread is a child's, or one for which that child waits
- * @param terminatesItself enters the termination in the child's commit, if its own code runs on this thread; false otherwise
- * @param callbacks runs what users do at the ends of operations
- * @param hashed how many segments have their names by the hash
- * @param maxBytes how large one call may be
- * @param stopTimeout how long a child may take to stop, unless its specification says otherwise
+ * @param within whether this thread runs a child's code, or code for which that child waits
+ * @param terminatesItself enters the termination in the child's commit, if its own code runs on this thread; false
+ *     otherwise
+ * @param callbacks runs the application's callbacks when operations end
+ * @param hashed the number of segments that get their names by hash
+ * @param maxBytes the maximum size of one call
+ * @param stopTimeout how long a child may take to stop, unless its specification overrides it
  */
 public record OperationContext(
     ChildNames names,

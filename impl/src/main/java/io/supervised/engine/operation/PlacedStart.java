@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a child that may not run anywhere: it finds the segment that its constraint stands for, gives the name to that segment unless
- * it is its own, and starts the child there.
+ * Starts a child with a placement constraint: finds the segment for the constraint, assigns the name to that segment
+ * unless it is its home segment, and starts the child there.
  */
 record PlacedStart(ChildOperations operations, OperationContext context) {
 
@@ -40,14 +40,14 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
             : CompletableFuture.completedFuture(place.refusal()));
   }
 
-  /** A child near to another one has the constraint of that one too. */
+  /** A child near another one also inherits that one's constraint. */
   private StoredSpec stored(ChildSpec<?> spec, int segment) {
     return spec.constraint().orElseThrow() instanceof NearTo near
         ? context.specifications().stored(spec, ConstraintText.near(near, inherited(segment)))
         : context.specifications().stored(spec);
   }
 
-  /** The constraint of all that is in a segment, as text. */
+  /** The constraint of all children in a segment, as text. */
   String inherited(int segment) {
     return segment < context.hashed()
         ? StoredSpec.ANYWHERE
@@ -57,7 +57,7 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
             .orElseThrow(() -> new IllegalStateException("segment " + segment + " of no group"));
   }
 
-  /** Where a child is to be started, or why it is not. */
+  /** The segment in which a child is to start, or the reason why it does not. */
   private record Place(int segment, @Nullable StartResult refusal) {}
 
   /** The segment of a name for a constraint. */
@@ -109,7 +109,7 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
             : new Place(segment, operations.keepsItsPlace(spec, reply)));
   }
 
-  /** Gives a name to a segment, unless it belongs elsewhere. */
+  /** Assigns a name to a segment, unless it belongs elsewhere. */
   CompletableFuture<Reply> place(String what, String child, int segment) {
     ChildNames names = context.names();
     return ask(what, names.homeRegistrarOf(child), registrar -> registrar.place(child, segment))

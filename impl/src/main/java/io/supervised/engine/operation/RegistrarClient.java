@@ -23,8 +23,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Gives orders to registrars, wherever they are. An order whose end is not known is given again until its deadline, which does no
- * harm: it carries the id of its operation.
+ * Sends commands to registrars on any node. A command whose outcome is unknown is repeated until its deadline, which is
+ * safe because it carries the id of its operation.
  */
 public final class RegistrarClient {
 
@@ -37,9 +37,9 @@ public final class RegistrarClient {
   private final LongSupplier clock;
 
   /**
-   * The orders of a node.
+   * Creates the client of a node.
    *
-   * @param later runs something after a number of milliseconds
+   * @param later runs a task after a number of milliseconds
    * @param clock monotonic, in nanoseconds
    */
   public RegistrarClient(
@@ -68,17 +68,17 @@ public final class RegistrarClient {
     return new RegistrarClient(registrar, calls, other, later, clock);
   }
 
-  /** The same for what may take so much longer. */
+  /** The same with a deadline that is longer by the given time. */
   RegistrarClient waiting(Duration longer) {
     return within(deadline.plus(longer));
   }
 
   /**
-   * An order.
+   * A command for a registrar.
    *
-   * @param what it is about, for messages, for example {@code the start of child 'x'}
+   * @param what describes it in messages, for example {@code the start of child 'x'}
    * @param to the name of the registrar
-   * @param isOpen whether a reply says that the next registrar knows more
+   * @param isOpen whether a reply leaves the outcome open, so that the command must be repeated
    */
   public record Order<R>(
       String what,
@@ -86,12 +86,12 @@ public final class RegistrarClient {
       Function<Registrar, CompletionStage<R>> question,
       Predicate<R> isOpen) {}
 
-  /** How long an operation may take. */
+  /** The maximum duration of an operation. */
   Duration deadline() {
     return deadline;
   }
 
-  /** Gives an order; completed by its deadline, on a thread that must not wait, and is not for users. */
+  /** Sends a command. Completes by its deadline, on a thread that must not block or run application code. */
   public <R> CompletableFuture<R> give(Order<R> order) {
     CompletableFuture<R> result = new CompletableFuture<>();
     new Attempts<>(order, result, clock.getAsLong() + CallOptions.nanos(deadline)).next();

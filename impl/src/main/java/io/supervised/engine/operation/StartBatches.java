@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Starts that go to the same registrar, as batches that fit into one call each: of so many orders, and of so many bytes as their frame
- * may have. Not thread-safe.
+ * Groups the starts for each registrar into batches that fit into one call each, by number of commands and by frame
+ * size. Not thread-safe.
  */
 final class StartBatches {
 
@@ -17,10 +17,10 @@ final class StartBatches {
   private static final int BYTES_BESIDE = 300; // id, names of classes, lengths
   private static final int BYTES_OF_A_CHARACTER = 3;
 
-  /** A specification, by its place among all of them, and what is asked for it. */
+  /** The index of a specification among all of them, and its start command. */
   record Item(int place, StartOrder order) {}
 
-  /** What is collected for one registrar. */
+  /** The commands collected for one call to a registrar. */
   private static final class Batch {
     private final List<Item> items = new ArrayList<>();
     private long bytes;
@@ -30,12 +30,12 @@ final class StartBatches {
   private final Map<String, List<Batch>> batches = new LinkedHashMap<>();
 
   /**
-   * No batches yet.
+   * Creates an empty set of batches.
    *
-   * @param maxBytes how large a call may be
+   * @param maxBytes the maximum size of a call
    */
   StartBatches(int maxBytes) {
-    this.mostBytes = maxBytes / 2; // far enough from the limit for what is estimated
+    this.mostBytes = maxBytes / 2; // a safety margin, because sizes are estimated
   }
 
   void add(String registrar, Item item) {
@@ -50,7 +50,7 @@ final class StartBatches {
     last.bytes += bytes;
   }
 
-  /** About how many bytes of a call an order takes. */
+  /** Estimates the bytes that a command takes in a call. */
   static long bytes(StartOrder order) {
     return BYTES_BESIDE
         + (long) BYTES_OF_A_CHARACTER * order.child().length()

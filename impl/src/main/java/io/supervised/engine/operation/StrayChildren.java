@@ -23,17 +23,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Has children run where their beans are. While two releases of an application are in one cluster, a name may hash to a node that lacks its
- * bean: then the child goes on in a segment that only nodes with the bean hold.
+ * Runs children on nodes that have their beans. While two releases of an application are in one cluster, a name may
+ * hash to a node that lacks its bean; the child then moves to a segment that only nodes with the bean hold.
  *
- * <p>Whoever holds such a name moves it away. Of a child that was never started the holder knows nothing, so a node that has its bean starts
- * it there. {@link #look} is called by one thread.
+ * <p>The holder of such a name moves it away. The holder has no entry for a child that was never started, so a node
+ * with its bean starts it in that segment. {@link #look} is called by one thread.
  */
 public final class StrayChildren {
 
   private static final int MOST_AT_ONCE = 100;
 
-  /** Where all nodes have the same beans, what is left are children whose bean nobody has. */
+  /** If all nodes have the same beans, checks are rare: only children whose bean no node has remain. */
   private static final int LOOKS_AMONG_EQUALS = 50;
 
   private final ChildOperations operations;
@@ -41,14 +41,14 @@ public final class StrayChildren {
   private final List<DeclaredChild> declared;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
   private final Set<String> missed = ConcurrentHashMap.newKeySet();
-  private List<Member> members = List.of(); // at the last look
+  private List<Member> members = List.of(); // at the last check
   private boolean differ;
   private int looks;
 
   /**
-   * For the children of a node.
+   * Creates the instance for a node.
    *
-   * @param declared by its beans, but for those that each node has of its own
+   * @param declared the children that its beans declare, except for per-node children
    */
   public StrayChildren(
       ChildOperations operations, Supplier<State> state, List<DeclaredChild> declared) {
@@ -58,9 +58,10 @@ public final class StrayChildren {
   }
 
   /**
-   * To be called again and again.
+   * To be called periodically.
    *
-   * @param held tells of the children that should run on this node, and can't for want of their bean; not on a thread that carries out orders
+   * @param held visits the children that should run on this node but cannot, because it lacks their bean; not on a
+   *     thread that executes commands
    */
   public void look(Consumer<Consumer<WantedChild>> held) {
     State now = state.get();
@@ -80,7 +81,7 @@ public final class StrayChildren {
     looks++;
   }
 
-  /** Starts children of this node's beans that nobody knows, and whose segments are held by nodes without the bean. */
+  /** Starts the declared children that have no entry, and whose segments are held by nodes without the bean. */
   private void startUnknown(State now) {
     for (DeclaredChild child : declared) {
       if (isHeldWithoutBean(now, child)
@@ -120,11 +121,11 @@ public final class StrayChildren {
                 : CompletableFuture.completedFuture(List.<Reply>of())));
   }
 
-  /** A child should run here, and can't, since this node lacks its bean: it goes to where that is. */
+  /** Moves a child that should run here, but whose bean this node lacks, to a node with that bean. */
   private void move(WantedChild child) {
     String bean = child.spec().bean();
     if (!MoveRules.mayMove(child.spec().constraint())) {
-      return; // it waits for certain nodes
+      return; // it is bound to specific nodes
     } else if (has(bean)) {
       String what = "The move of child '" + child.name() + "' to a node with its bean";
       ChildMove move =
@@ -144,7 +145,7 @@ public final class StrayChildren {
     return present;
   }
 
-  /** One order for each child at a time; what fails is looked at again. */
+  /** Sends one command for each child at a time; a later check retries a failed one. */
   private void begin(String child, Supplier<CompletableFuture<?>> order) {
     if (underWay.size() < MOST_AT_ONCE && underWay.add(child)) {
       CompletableFuture<?> given;

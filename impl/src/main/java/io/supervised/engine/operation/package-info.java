@@ -1,8 +1,8 @@
 /**
- * What users do to children from any node: start, stop, restart, move.
+ * The operations that users perform on children from any node: start, stop, restart and move.
  *
- * <p>{@link io.supervised.engine.operation.ChildOperations} begins an operation; {@link io.supervised.engine.operation.RegistrarClient} gives
- * it to the holder of the name's segment.
+ * <p>{@link io.supervised.engine.operation.ChildOperations} begins an operation;
+ * {@link io.supervised.engine.operation.RegistrarClient} sends it to the holder of the name's segment.
  */
 @NullMarked
 package io.supervised.engine.operation;

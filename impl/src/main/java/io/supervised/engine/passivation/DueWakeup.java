@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Activates passivated children when a cron tick, a reminder or an outgoing message is due. Thread-safe. */
 public final class DueWakeup implements PassivatedSegments.Schedule {
 
-  /** How often {@link #check} is to be called. */
+  /** The interval at which {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofMillis(100);
 
   private static final int MAX_IN_FLIGHT = 256;

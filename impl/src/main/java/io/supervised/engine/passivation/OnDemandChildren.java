@@ -32,8 +32,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Starts children that are called and are not there, if their beans say so, and ends them when nobody has used them for long. The holder of
- * a name starts it, which is asked first in any case: so callers know nothing of it, and it happens once. Thread-safe.
+ * Starts an absent child when it is called, if its bean allows that, and ends children that have been idle for too
+ * long. The holder of the name starts it, because calls go there first anyway: so the start is transparent to callers
+ * and happens once. Thread-safe.
  */
 public final class OnDemandChildren {
 
@@ -48,10 +49,10 @@ public final class OnDemandChildren {
   private final Set<String> loading = ConcurrentHashMap.newKeySet();
 
   /**
-   * For the beans of a node.
+   * Creates the instance for the beans of a node.
    *
-   * @param shown what users of its supervisor call a child
-   * @param waiting runs what may wait
+   * @param shown maps a child's name to the one that users of its supervisor use
+   * @param waiting runs tasks that may block
    */
   public OnDemandChildren(
       List<SupervisedBean> beans,
@@ -72,9 +73,9 @@ public final class OnDemandChildren {
   }
 
   /**
-   * Whether the child begins to start, or does so already; returns at once.
+   * Starts a child on demand without blocking; returns whether it is starting or already was.
    *
-   * @param called whether a bean of that class has what is called
+   * @param called whether a bean of that class has the called method
    */
   public boolean begin(String child, Predicate<Class<?>> called) {
     if (segments.passivated().isUnresolved(child)) {
@@ -151,7 +152,7 @@ public final class OnDemandChildren {
 
   private void start(String child, SupervisedBean bean) {
     try {
-      // A holder of release d8b219a finds the state only if the request names its life.
+      // A holder of release d8b219a finds the state only if the request names its start operation.
       UUID life = legacy
           .state(child)
           .map(DesiredState.Kept::life)
@@ -192,7 +193,7 @@ public final class OnDemandChildren {
         .anyMatch(demand -> demand.unused().isPresent() || demand.isLimited());
   }
 
-  /** Ends children that nobody has used for too long, or that are too many; to be called now and then. */
+  /** Ends children that have been idle for too long or exceed their bean's limit; to be called periodically. */
   public void endUnused() {
     host.unused().forEach(child -> endIf(child, LiveChild::isUnused));
     for (SupervisedBean bean : beans) {
@@ -215,7 +216,7 @@ public final class OnDemandChildren {
         .forEach(unused -> endIf(unused.child(), unused::isStill));
   }
 
-  /** A child that was not used since then. */
+  /** A child that has been idle since the given time. */
   private record Unused(LiveChild child, long since) {
 
     static Stream<Unused> of(LiveChild child) {
@@ -227,11 +228,11 @@ public final class OnDemandChildren {
     }
   }
 
-  /** Many may end at once, so no thread waits for that. */
+  /** Asynchronous, because many children may end at once. */
   private void endIf(LiveChild child, Predicate<LiveChild> unused) {
     String name = child.plan().name();
     if (underWay.add(name)) {
-      // what comes from now on waits, and meets the next one
+      // later calls wait, and go to the next activation
       var unusedStage = child
           .holdForEnd()
           .thenComposeAsync(kept -> end(child, unused, kept), waiting)

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Labels by which a node says which beans it has. As labels they reach every member, and a child can be bound to the nodes with its bean.
+ * The labels by which a node announces its beans. As labels they reach every member, and a child can be bound to the
+ * nodes with its bean.
  */
 public final class BeanLabels {
 
@@ -27,12 +28,12 @@ public final class BeanLabels {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** A label has no comma, which separates them in the text of a constraint. */
+  /** Encodes the name, because a comma separates the labels in the text of a constraint. */
   private static String label(String bean) {
     return PREFIX + URLEncoder.encode(bean, StandardCharsets.UTF_8);
   }
 
-  /** Has a child run where its bean is. */
+  /** The constraint that runs a child on the nodes with its bean. */
   public static Constraint where(String bean) {
     return new WithLabels(Set.of(label(bean)));
   }
@@ -46,7 +47,7 @@ public final class BeanLabels {
         : Optional.empty();
   }
 
-  /** The constraint as somebody reads it. */
+  /** Formats a constraint for messages. */
   public static String text(Constraint constraint) {
     return beanIn(constraint)
         .map(bean -> "on a node with its bean '" + bean + "'")
@@ -70,7 +71,10 @@ public final class BeanLabels {
     return !member.labels().contains(label(bean));
   }
 
-  /** What a node must satisfy to run a child. A {@link StateLabel} is a preference, which requires only the bean. */
+  /**
+   * The constraint that a node must satisfy to run a child. A {@link StateLabel} is a preference, which requires only
+   * the bean.
+   */
   public static Constraint required(Constraint constraint) {
     return beanIn(constraint).map(BeanLabels::where).orElse(constraint);
   }

@@ -11,14 +11,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Constraints as they are stored: equal ones as equal texts. That of a child near to another is followed by the constraint of the other
- * one, which is its own too.
+ * The stored text form of constraints; equal constraints have equal texts. The constraint of a child near another one
+ * is followed by the other child's constraint, which it inherits.
  */
 public final class ConstraintText {
 
   private static final char IS = '=';
   private static final String COMMA = ",";
-  private static final char AND_SO = '\n'; // in no name
+  private static final char AND_SO = '\n'; // occurs in no name
 
   private ConstraintText() {}
 
@@ -34,7 +34,7 @@ public final class ConstraintText {
   }
 
   /**
-   * Of a child near to another one.
+   * The text for a child near another one.
    *
    * @param inherited the constraint of the other one, as text; empty if it has none
    */
@@ -42,13 +42,13 @@ public final class ConstraintText {
     return inherited.isEmpty() ? of(near) : of(near) + AND_SO + inherited;
   }
 
-  /** The constraint that says which nodes suit: that of the text, or the one that it has inherited. */
+  /** The constraint that selects the nodes: that of the text, or the one that it has inherited. */
   public static Optional<Constraint> ruling(String text) {
     int at = text.indexOf(AND_SO);
     return at < 0 ? read(text) : ruling(text.substring(at + 1));
   }
 
-  /** The constraint of a text; empty if a newer build has written it. */
+  /** Parses a constraint; empty if it is of a kind that only a newer version knows. */
   public static Optional<Constraint> read(String text) {
     int end = text.indexOf(AND_SO);
     String own = end < 0 ? text : text.substring(0, end);

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the core where segments should be, whenever the consistent hash or the placement groups have changed. Thread-safe; an older
- * state is never told after a newer one.
+ * Notifies the core of where segments should be, whenever the consistent hash or the placement groups change.
+ * Thread-safe; an older placement is never delivered after a newer one.
  */
 public final class PlacementFeed {
 
@@ -39,7 +39,7 @@ public final class PlacementFeed {
     tell();
   }
 
-  /** The groups as the registry has them. */
+  /** Sets the groups, as read from the registry. */
   public synchronized void groups(List<String> constraints) {
     if (!constraints.equals(groups)) {
       groups = constraints;
@@ -47,18 +47,18 @@ public final class PlacementFeed {
     }
   }
 
-  /** Whether the core has come to what it was told last. */
+  /** Whether the core has processed the latest placement. */
   public synchronized boolean isNewest(Placement known) {
     return known == told;
   }
 
-  /** The number of a constraint's group, if this node was told of it. */
+  /** The number of a constraint's group, if a registrar has reported it to this node. */
   public synchronized OptionalInt number(String constraint) {
     Integer number = settled.get(constraint);
     return number == null ? OptionalInt.empty() : OptionalInt.of(number);
   }
 
-  /** A registrar has told the number of a constraint's group, which all members know. */
+  /** Records the number of a constraint's group, which a registrar has reported and all members know. */
   public synchronized void settled(String constraint, int number) {
     settled.put(constraint, number);
   }

@@ -19,24 +19,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where segments should be: those of the hash where the consistent hash has them; and for each constraint that some child has, a few
- * segments of its own, where the constraint has them. All of them on eligible nodes only. A pure function of the members.
+ * Computes where segments should be. Hashed segments follow the consistent hash; each constraint that a child uses has
+ * a few segments of its own, which follow the constraint. All are placed on eligible nodes only. A pure function of the
+ * members.
  *
- * @param hash knows the segments of the hash
- * @param hashed how many these are; those of the groups are numbered from there
- * @param constraints of the groups, in the order of their segments; null for one that this build does not know
+ * @param hash places the hashed segments
+ * @param hashed the number of hashed segments; those of the groups are numbered from there
+ * @param constraints of the groups, in the order of their segments; null for one that this version does not know
  */
 public record PlacementGroups(
     Placement hash, int hashed, List<@Nullable Constraint> constraints, Predicate<Member> eligible)
     implements Placement {
 
-  /** How many segments a group has: over so many nodes it can be spread. */
+  /** The number of segments in a group, and so the number of nodes over which it can be spread. */
   static final int SEGMENTS_IN_GROUP = 8;
 
-  /** How many different constraints there can be. */
+  /** The maximum number of distinct constraints. */
   public static final int MOST = 128;
 
-  /** How many segments there are in all. */
+  /** The total number of segments. */
   public static int segments(int hashed) {
     return hashed + MOST * SEGMENTS_IN_GROUP;
   }
@@ -74,8 +75,8 @@ public record PlacementGroups(
   }
 
   /**
-   * What the hash gives to nodes that are not eligible goes to others, by segment and not by what the hash would be without them: that
-   * would be another one with each node that comes or goes.
+   * Reassigns the segments of ineligible nodes one by one. A hash computed without those nodes would be a different one
+   * each time that a node joins or leaves.
    */
   private static Map<Integer, NodeId> onAble(Map<Integer, NodeId> hashed, List<Member> able) {
     Set<NodeId> ids = able.stream().map(Member::id).collect(Collectors.toSet());
@@ -90,7 +91,10 @@ public record PlacementGroups(
     return owners;
   }
 
-  /** A node that suits the constraint; if there is none, one that keeps the segment until there is, and runs nothing of it. */
+  /**
+   * A node that satisfies the constraint. If there is none, another node holds the segment meanwhile and runs none of
+   * its children.
+   */
   private Optional<NodeId> owner(
       Constraint constraint, int segment, List<Member> able, Map<Integer, NodeId> owners) {
     return suiting(constraint, segment, able)
@@ -132,7 +136,9 @@ public record PlacementGroups(
         .map(Member::id);
   }
 
-  /** Each segment prefers the nodes in an order of its own, so that who joins or leaves moves no more than its share. */
+  /**
+   * Each segment ranks the nodes in its own order, so that a node that joins or leaves moves no more than its share.
+   */
   private static int weight(int segment, Member member) {
     int mixed = (segment * 0x9E3779B9) ^ member.name().hashCode();
     mixed = (mixed ^ (mixed >>> 16)) * 0x85EBCA6B;

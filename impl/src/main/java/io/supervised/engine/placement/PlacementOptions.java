@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which nodes may run which children.
+ * The settings that determine which nodes may run which children.
  *
  * @param labels of this node
- * @param eligible names or labels of the nodes that may run children, but for those that each node has of its own; all nodes if it is
+ * @param eligible names or labels of the nodes that may run children other than per-node children; all nodes if it is
  *     empty; the same on all nodes
  */
 public record PlacementOptions(Set<String> labels, Set<String> eligible) {
@@ -22,7 +22,7 @@ public record PlacementOptions(Set<String> labels, Set<String> eligible) {
     eligible = Set.copyOf(eligible);
   }
 
-  /** As a node with no configuration at all has it. */
+  /** The options of a node without any configuration. */
   public static PlacementOptions defaults() {
     return new PlacementOptions(Set.of(), Set.of());
   }
@@ -55,7 +55,7 @@ public record PlacementOptions(Set<String> labels, Set<String> eligible) {
         || member.labels().stream().anyMatch(eligible::contains);
   }
 
-  /** Which nodes are eligible, as text. */
+  /** The eligible nodes, as text. */
   public String describe() {
     List<String> sorted = List.copyOf(new TreeSet<>(eligible));
     return sorted.isEmpty() ? "all" : String.join(",", sorted);

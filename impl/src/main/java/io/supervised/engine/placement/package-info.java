@@ -1,7 +1,8 @@
 /**
- * On which nodes children may run, and where segments should be: the consistent hash, and a segment of its own for each constraint.
+ * Determines on which nodes children may run, and where segments should be: by the consistent hash, and with separate
+ * segments for each constraint.
  *
- * <p>{@link io.supervised.engine.placement.PlacementFeed} tells the core whenever that changes.
+ * <p>{@link io.supervised.engine.placement.PlacementFeed} notifies the core of each change.
  */
 @NullMarked
 package io.supervised.engine.placement;

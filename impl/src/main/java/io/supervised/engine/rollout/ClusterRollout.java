@@ -92,7 +92,7 @@ public final class ClusterRollout implements Rollout {
         || others.stream()
             .anyMatch(
                 release -> ConstraintText.of(release.constraint()).equals(constraint.get()))) {
-      return true; // the child or its segment is on its way
+      return true; // the child or its segment is already moving
     }
     // Only a child that another release has sent here can be going round in circles.
     boolean sentHere =

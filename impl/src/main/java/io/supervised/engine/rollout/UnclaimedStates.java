@@ -29,7 +29,7 @@ import java.util.function.ToIntFunction;
 
 /** Finds stored states whose bean no member has, or has without state. One member scans for the whole cluster. Thread-safe. */
 public final class UnclaimedStates {
-  /** How often {@link #check} is to be called. */
+  /** The interval at which {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private static final int CHECKS_WITH_FINDINGS = 15;

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What runs of a child on this node, or ran last. Not thread-safe.
+ * The current or most recent activation of a child on this node. Not thread-safe.
  *
  * <pre>{@code
  *         begin            started
@@ -45,7 +45,7 @@ final class Activation {
     STARTING,
     ACTIVE,
     STOPPING,
-    /** It has ended by itself, and waits for its restart. */
+    /** The child has ended by itself and waits for its restart. */
     PAUSED
   }
 
@@ -58,7 +58,7 @@ final class Activation {
   private Phase phase = Phase.IDLE;
   private @Nullable Token token;
 
-  /** Operation by which it was started; another one's state is not its own. */
+  /** The operation that started the child; a state of another start operation is not this child's. */
   private UUID life = DesiredState.NO_OPERATION;
 
   private Instant begun = Instant.EPOCH;
@@ -66,7 +66,7 @@ final class Activation {
   private StartCause cause = StartCause.OTHER;
   private long starts;
 
-  /** Of the last state that this activation has written; a child is saved before it is passivated. */
+  /** The pending work of the last state that this activation wrote; a child is saved before it is passivated. */
   private PendingWork work = PendingWork.NONE;
 
   Activation(
@@ -88,43 +88,43 @@ final class Activation {
     return phase == Phase.IDLE;
   }
 
-  /** Whether it runs, or is about to, and was not told to stop. */
+  /** Whether the child is starting or active, and has not been asked to stop. */
   boolean isRunning() {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
 
-  /** Whether what runs has to stop, or is stopping. */
+  /** Whether the instance has to stop, or is stopping. */
   boolean isEnding() {
     return !isIdle() && (outdated || phase == Phase.STOPPING);
   }
 
-  /** Whether something else was decided since it began. */
+  /** Whether a different decision was made after this activation began. */
   boolean isOutdated() {
     return outdated;
   }
 
-  /** What may run is not what was decided now: it has to stop first. */
+  /** Marks a running instance as not matching the current decision, so that it stops first. */
   void outdate() {
     outdated = true;
   }
 
-  /** A user wants it to begin anew: there is no pause, and what runs stops first. */
+  /** Handles a user's restart: skips the backoff, and has a running instance stop first. */
   void beginAnew() {
     endPause();
     outdated |= !isIdle();
   }
 
-  /** Whether the name was started anew since this began. */
+  /** Whether another start operation has replaced the one under which this activation began. */
   boolean isOfAnotherLife() {
     return !life.equals(decision.life());
   }
 
-  /** What events say of it; empty unless it is active. */
+  /** The event that describes this activation; empty unless it is active. */
   Optional<ChildEvent> active() {
     return phase == Phase.ACTIVE ? Optional.ofNullable(token).map(record::event) : Optional.empty();
   }
 
-  /** That of the last activation; of the next one if there was none. */
+  /** The token of the last activation, or of the next one if there was none. */
   Token lastToken() {
     ChildInfo report = decision.entry().report();
     Token told = report == null ? nextToken() : report.token();
@@ -142,7 +142,7 @@ final class Activation {
     return starts;
   }
 
-  /** Counts on from there, so that tokens grow. */
+  /** Continues counting from the given number, so that tokens increase. */
   void startAt(long number) {
     starts = Math.max(starts, number);
   }
@@ -175,7 +175,7 @@ final class Activation {
       ChildEntry before = decision.entry();
       report(ChildState.ACTIVE);
       record.events().started(which, begun, before);
-      begun = Instant.EPOCH; // nobody asks again
+      begun = Instant.EPOCH; // not read again
     }
   }
 
@@ -191,9 +191,9 @@ final class Activation {
   // ---- while it runs
 
   /**
-   * A method is about to run by its timetable.
+   * Records that a cron method is about to run.
    *
-   * @return whether it may, once all members know
+   * @return whether it may run, once all members know of the tick
    */
   CompletionStage<Boolean> tick(Token which, String method, Instant time) {
     if (phase != Phase.ACTIVE || !which.equals(token) || !record.addTick(method, time)) {
@@ -214,7 +214,7 @@ final class Activation {
     }
     boolean endedHere = grant.made(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
-      decision.forgetState(); // again, for the receipt of a message that was running
+      decision.forgetState(); // again, for the receipt of a message that was in progress
     }
     return endedHere
         ? decision
@@ -288,7 +288,10 @@ final class Activation {
     }
   }
 
-  /** Whether a failed start is repeated only for a caller. A restart limit, a group or work of its own asks for the usual restarts. */
+  /**
+   * Whether a failed start is repeated only for a caller. A child with a restart limit, a group or work of its own
+   * needs the usual restarts.
+   */
   private boolean waitsForNextCall() {
     return decision.entry().runs()
         && !isOfAnotherLife()
@@ -328,7 +331,7 @@ final class Activation {
     }
   }
 
-  /** Says after what time it is started again, if it is. */
+  /** Applies a restart decision, and returns the delay of the restart, if one is scheduled. */
   private Optional<Duration> follow(RestartDecision next) {
     switch (next) {
       case OVER -> {
@@ -352,7 +355,7 @@ final class Activation {
   private Optional<Duration> startLater() {
     if (phase == Phase.STOPPING) {
       report(ChildState.RESTARTING);
-      rest(); // it goes on where it is wanted, or begins anew here at once
+      rest(); // it continues at its destination, or restarts here at once
       return Optional.empty();
     }
     return Optional.of(pause());
@@ -364,7 +367,7 @@ final class Activation {
     decision.rests();
   }
 
-  // ---- the pause before a restart
+  // ---- the backoff before a restart
 
   private Duration pause() {
     Duration pause = record.restarts().pause(context.backoff(), context.chance());
@@ -387,7 +390,7 @@ final class Activation {
     }
   }
 
-  /** If it is paused, there is nothing to wait for any longer. */
+  /** Ends the backoff, if the child is waiting in one. */
   void endPause() {
     if (phase == Phase.PAUSED) {
       phase = Phase.IDLE;

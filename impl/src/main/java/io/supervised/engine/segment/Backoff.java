@@ -4,8 +4,9 @@ import io.supervised.engine.core.ExponentialDelay;
 import java.time.Duration;
 
 /**
- * How long a child that has ended by itself waits for its restart: the first pause, doubled with each further end in a row, up to the
- * longest. Half of it is left to chance, so that children which have crashed together do not start together.
+ * The delay before the restart of a child that has ended by itself: the first pause, doubled with each further
+ * consecutive end, up to the longest. Half of it is random (jitter), so that children that crashed together do not
+ * restart together.
  */
 public record Backoff(Duration first, Duration longest) {
 
@@ -14,22 +15,25 @@ public record Backoff(Duration first, Duration longest) {
   /** From 100 ms to 10 s. */
   public static final Backoff DEFAULT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
-  /** After crashes for which callers may be to blame: other calls wait, so the longest pause is a quarter of the first one of this. */
+  /**
+   * The backoff after crashes that callers may have caused. Other calls are waiting, so its longest pause is a quarter
+   * of this backoff's first one.
+   */
   Backoff afterCalls() {
     Duration most = first.dividedBy(4);
     return new Backoff(SHORTEST, most.compareTo(SHORTEST) > 0 ? most : SHORTEST);
   }
 
-  /** The number of ends in a row, which an activation longer than the longest pause begins anew. */
+  /** The number of consecutive ends; an activation that outlasts the longest pause resets it. */
   int endsInARow(int before, long activeMillis) {
     return delay().failuresAfter(before, activeMillis);
   }
 
   /**
-   * A pause.
+   * Computes a pause.
    *
-   * @param ends in a row, at least 1
-   * @param chance from 0 to 1
+   * @param ends the number of consecutive ends, at least 1
+   * @param chance a random number from 0 to 1
    */
   Duration pause(int ends, double chance) {
     return Duration.ofMillis(Math.round(delay().after(ends) * (1 + chance) / 2));

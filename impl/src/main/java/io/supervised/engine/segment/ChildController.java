@@ -17,8 +17,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One name of a segment that runs here, or should, or has not quite ended. It takes down what is decided about the child, and has its
- * {@link Activation} follow: see {@link #reconcile}. Not thread-safe, but for {@link #entry}.
+ * Controls one name of a segment whose child runs here, should run, or is still stopping. It records the decisions
+ * about the child and applies them to its {@link Activation}: see {@link #reconcile}. Not thread-safe, except for
+ * {@link #entry}.
  */
 final class ChildController {
 
@@ -29,18 +30,18 @@ final class ChildController {
   private final ReplicatedDecision decision;
   private final NameTransfer transfer;
   private final Activation activation;
-  private @Nullable RecentOperations restartedBy; // once there is one
+  private @Nullable RecentOperations restartedBy; // created by the first restart
 
-  /** Whether it was started by a user here, and may not be known to all yet; it does not run before. */
+  /** Whether a user started the child here and not all members may know yet; it does not run until they do. */
   private boolean fresh;
 
-  /** A child that its bean declares, of which nothing else is known. */
+  /** Creates the controller of a declared child that has no registry entry. */
   static ChildController declared(DeclaredChild child, Grant grant, SegmentContext context) {
     return new ChildController(
         child.name(), child.index(), ChildEntry.declared(), child.spec(), grant, context);
   }
 
-  /** A name as the registry knows it. */
+  /** Creates the controller of a name from its registry entry. */
   static ChildController of(
       String name,
       int index,
@@ -73,7 +74,7 @@ final class ChildController {
     return name;
   }
 
-  /** Whether it runs or should. */
+  /** Whether the child runs or should run. */
   boolean isWanted() {
     return entry().runs();
   }
@@ -82,7 +83,7 @@ final class ChildController {
     return record.spec();
   }
 
-  /** What is known of it; for any thread. */
+  /** The current entry; for any thread. */
   ChildEntry entry() {
     return decision.entry();
   }
@@ -91,19 +92,19 @@ final class ChildController {
     return activation;
   }
 
-  /** Whether nothing is left to do for it. */
+  /** Whether nothing is left to do for this child. */
   boolean isOver() {
     return !isWanted() && activation.isIdle() && !decision.isAwaited() && !transfer.isUnderWay();
   }
 
-  /** Whether it was given up, by itself or with its group. */
+  /** Whether the child was given up, alone or with its group. */
   boolean isGivenUp() {
     return record.isGivenUp() || group.isGivenUp();
   }
 
-  // ---- what others have decided
+  // ---- decisions of other holders
 
-  /** Another holder has decided, or written, later than what is known here. */
+  /** Adopts a newer decision or write of another holder. */
   void adopt(ChildEntry newer, StoredSpec spec) {
     boolean isOther = !newer.decided().equals(entry().decided()) && !spec.equals(record.spec());
     decision.adopt(newer);
@@ -127,7 +128,10 @@ final class ChildController {
     return report.node().equals(context.self());
   }
 
-  /** Who hands over a child for which that makes a difference says so; the membership may show later who has died. */
+  /**
+   * Handles a child that died with its node. Where the difference matters, a holder reports a handoff explicitly,
+   * because the membership may show a node failure only later.
+   */
   private void lostItsNode(ChildInfo report) {
     if (spec().restart() == Restart.TEMPORARY) {
       decision.end(DesiredState.NO_OPERATION);
@@ -137,9 +141,9 @@ final class ChildController {
     }
   }
 
-  // ---- what users decide
+  // ---- decisions of users
 
-  /** A user starts it. */
+  /** Starts the child for a user. */
   CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
     record.beginAnew(spec);
     activation.requested(StartCause.of(operation));
@@ -175,14 +179,14 @@ final class ChildController {
         && started.operation().equals(operation);
   }
 
-  /** A user ends it. */
+  /** Terminates the child for a user. */
   CompletionStage<Reply> terminate(UUID operation, boolean stopped) {
     fresh = false;
     decision.end(operation);
     return promise(Reply.of(Kind.DONE), stopped);
   }
 
-  /** A user wants it to begin anew; replies, if that is asked for, once what ran has stopped. */
+  /** Restarts the child for a user; if requested, replies only once the old instance has stopped. */
   CompletionStage<Reply> restart(UUID operation, boolean stopped) {
     RecentOperations known = restartedBy == null ? new RecentOperations() : restartedBy;
     restartedBy = known;
@@ -192,7 +196,7 @@ final class ChildController {
     return decision.promise(Reply.of(Kind.DONE), !stopped || !activation.isEnding());
   }
 
-  /** Gives it all its chances once more; answers whether it was given up. */
+  /** Resets the child's restart budget; returns whether it was given up. */
   boolean takeBack() {
     record.restarts().forgive();
     boolean was = record.isGivenUp();
@@ -204,76 +208,76 @@ final class ChildController {
     return was;
   }
 
-  /** Something is known of a name that does not run; replies once all members know, too. */
+  /** Records a decision about a name that does not run; replies once all members know. */
   CompletionStage<Reply> note(DesiredState desired, Reply reply) {
     decision.make(desired);
     return promise(reply, false);
   }
 
-  /** Replies once all members know of the present decision and, if that is asked for, it has stopped. */
+  /** Replies once all members know of the current decision and, if requested, the child has stopped. */
   CompletionStage<Reply> promise(Reply reply, boolean stopped) {
     return decision.promise(reply, !stopped || activation.isIdle());
   }
 
-  // ---- from segment to segment
+  // ---- moves between segments
 
-  /** A user has it go on in another segment, with another constraint; replies once all members know. */
+  /** Moves the child to another segment with another constraint, for a user; replies once all members know. */
   CompletionStage<Reply> move(UUID operation, int to, String constraint) {
     fresh = false;
     transfer.decide(operation, spec().constrained(constraint), to);
     return promise(Reply.of(Kind.DONE), false);
   }
 
-  /** Whether it has arrived there after so many moves is known, or not. */
+  /** Reports whether the handoff with this move count is known to have arrived. */
   void handedOver(long moves, boolean arrived) {
     transfer.ends(moves, arrived);
   }
 
-  /** It comes from another segment; replies once all members know. */
+  /** Receives the child from another segment; replies once all members know. */
   CompletionStage<Reply> receive(ChildEntry handed) {
     fresh = true;
     transfer.arrive(handed);
     return promise(Reply.of(Kind.DONE), false);
   }
 
-  /** After so many moves, it is in another segment; replies once all members know. */
+  /** Records the segment that has the child after this many moves; replies once all members know. */
   CompletionStage<Reply> refer(int segment, long moves) {
     transfer.refer(segment, moves);
     return promise(Reply.of(Kind.DONE), false);
   }
 
-  // ---- what becomes of writes
+  // ---- outcomes of writes
 
-  /** A write has reached the members of the grid. */
+  /** Called when a write has reached the members of the data grid. */
   void written(Version version, GridView before, GridView after) {
     if (decision.written(version, before, after, fresh || transfer.isUnderWay())) {
       fresh = false;
     }
   }
 
-  /** Some time has passed since a write that could not be acknowledged, or the segment is open again. */
+  /** Retries an unacknowledged write, after a delay or when the segment reopens. */
   void writeAgain() {
     decision.writeAgain(fresh || transfer.isUnderWay());
   }
 
-  /** Repeats its last write if that may have missed a member. */
+  /** Repeats the last write if it may have missed a member. */
   void completeWrite() {
     decision.completeWrite();
   }
 
-  /** Writes anew what is known of it. */
+  /** Rewrites the current entry. */
   void report() {
     decision.reportAgain();
   }
 
-  /** Whoever waits has to ask the next holder. */
+  /** Makes waiting callers ask the next holder. */
   void unsettle() {
     decision.unsettle();
   }
 
-  // ---- what it does
+  // ---- reconciliation
 
-  /** Closes the difference between what should be and what is. */
+  /** Starts, stops or moves the child so that its actual state matches the desired one. */
   void reconcile(boolean open) {
     boolean due = open && isWanted() && !fresh && !record.isGivenUp();
     boolean may = due && context.suits(spec());
@@ -294,7 +298,10 @@ final class ChildController {
     }
   }
 
-  /** The others of its group have to know that it does not run, whatever its last holder has told, or is about to. */
+  /**
+   * Reports to the rest of its group that the child is not running, regardless of what its previous holder has reported
+   * or is about to report.
+   */
   private void waitForOthers() {
     ChildInfo report = entry().report();
     ChildState told = report == null ? ChildState.RESTARTING : report.state();
@@ -310,7 +317,7 @@ final class ChildController {
     }
   }
 
-  /** For the next holder: this child has not died with its node. */
+  /** Reports the handoff, so that the next holder knows that this child did not die with its node. */
   private void tellOfHandOver() {
     ChildInfo report = entry().report();
     boolean matters = group.isTied() || spec().restart() == Restart.TEMPORARY;

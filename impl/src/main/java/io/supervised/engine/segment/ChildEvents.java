@@ -13,10 +13,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the application, and the log, what has become of a child. */
+/** Reports the lifecycle events of a child to the application and the log. */
 record ChildEvents(SegmentContext context, ChildRecord child) {
 
-  /** It runs; if it ran on another node before, it has moved. */
+  /** Handles a start; reports a move if the child ran on another node before. */
   void started(Token life, Instant begun, ChildEntry before) {
     ChildInfo report = before.report();
     if (report != null && hasRun(before, report) && !report.node().equals(context.self())) {
@@ -25,7 +25,10 @@ record ChildEvents(SegmentContext context, ChildRecord child) {
     }
   }
 
-  /** Whether it has come from another segment, as a user wanted, and not run since; which node had this one meanwhile does not matter. */
+  /**
+   * Whether a user has moved the child here from another segment and it has not run since. Which node held this segment
+   * meanwhile does not matter.
+   */
   private static boolean wasSent(ChildEntry entry, ChildInfo report) {
     return entry.moves() > 0 && report.state() == ChildState.MOVING;
   }
@@ -33,12 +36,12 @@ record ChildEvents(SegmentContext context, ChildRecord child) {
   private static boolean hasRun(ChildEntry entry, ChildInfo report) {
     return switch (report.state()) {
       case ACTIVE, RESTARTING -> true;
-      case MOVING -> !entry.written().equals(entry.decided()); // it was handed over
+      case MOVING -> !entry.written().equals(entry.decided()); // after a handoff
       case STARTING, GIVEN_UP -> false;
     };
   }
 
-  /** It has crashed, and is started again after that time, if at all. */
+  /** Reports a crash, with the delay of the restart if there is one. */
   void crashed(Token life, @Nullable Throwable cause, Optional<Duration> next) {
     ChildEvent event = child.event(life);
     context

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the holder of a child remembers of it, and tells the others. Not thread-safe. */
+/** The data that the holder of a child keeps about it and replicates to other nodes. Not thread-safe. */
 final class ChildRecord {
 
   private static final String RETURNED = "its work loop returned";
@@ -29,7 +29,7 @@ final class ChildRecord {
   private Map<String, Instant> ticks = Map.of();
   private MoveHistory course = MoveHistory.NONE;
 
-  /** Why it crashed the last time; empty if it did not. */
+  /** The reason for the last crash; empty if there was none. */
   private String reason = "";
 
   private boolean givenUp;
@@ -41,7 +41,7 @@ final class ChildRecord {
     this.group = GroupMembership.of(around.ties(name));
   }
 
-  /** Goes on from what another holder has told. */
+  /** Continues from an entry that another holder has written. */
   void adopt(ChildEntry told, StoredSpec what) {
     spec = what;
     restarts.adopt(told);
@@ -54,13 +54,13 @@ final class ChildRecord {
         && !spec.limit().isUnlimited(); // or the last holder had other limits
   }
 
-  /** A user starts it anew: what concerns others, or tokens, is all that stays. */
+  /** Resets the record for a user's new start; only what concerns other children or tokens is retained. */
   void beginAnew(StoredSpec what) {
     wake(what);
     ticks = Map.of();
   }
 
-  /** It was asleep: of what it has done, the ticks count still. */
+  /** Resets the record of a passivated child, but retains its cron ticks. */
   void wake(StoredSpec what) {
     spec = what;
     givenUp = false;
@@ -76,17 +76,17 @@ final class ChildRecord {
     return restarts;
   }
 
-  /** What binds it to its group. */
+  /** The child's membership in its group. */
   GroupMembership group() {
     return group;
   }
 
-  /** Up to when the ticks of its methods have run. */
+  /** The time of the last cron tick that has run, by method. */
   Map<String, Instant> ticks() {
     return ticks;
   }
 
-  /** False if that tick has run. */
+  /** Records a cron tick; false if it has already run. */
   boolean addTick(String key, Instant time) {
     String method = CronMethod.nameIn(key);
     Instant last = ticks.get(method);
@@ -101,7 +101,7 @@ final class ChildRecord {
     return true;
   }
 
-  /** How it was moved. */
+  /** The history of the child's moves. */
   MoveHistory course() {
     return course;
   }
@@ -118,7 +118,7 @@ final class ChildRecord {
     reason = cause == null ? "" : Thrown.text(cause);
   }
 
-  /** Whether it has ended by itself too often, and does not run until a user starts it again. */
+  /** Whether the child has ended by itself too often, and does not run until a user starts it again. */
   boolean isGivenUp() {
     return givenUp;
   }
@@ -130,28 +130,28 @@ final class ChildRecord {
     }
   }
 
-  /** A user starts it again after it was given up. */
+  /** Clears the given-up state, when a user starts the child again. */
   void takeBack() {
     givenUp = false;
     reason = "";
   }
 
-  /** For the next holder. */
+  /** The history that the next holder needs. */
   History history() {
     return new History(restarts.lately(), ticks, group.standing(), course);
   }
 
-  /** Tells of what becomes of it. */
+  /** The reporter of the child's lifecycle events. */
   ChildEvents events() {
     return new ChildEvents(around, this);
   }
 
-  /** What events say of it. */
+  /** The description of an activation in events. */
   ChildEvent event(Token life) {
     return new ChildEvent(name, spec.bean(), around.self(), life);
   }
 
-  /** For everybody. */
+  /** The status report for all members. */
   ChildInfo report(ChildState state, Token life) {
     return new ChildInfo(
             name, spec.bean(), state, around.self(), life, restarts.all(), around.now())

@@ -9,10 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forgets names that are over, or a segment in which children come and go would grow for ever.
+ * Purges the tombstones of terminated children; otherwise a segment with short-lived children would grow without bound.
  *
- * <p>Whoever was away may bring such a name back as it was when it ran. So the other names are written again first, and then a {@link TombstoneHorizon}
- * before which nothing counts. That takes a write for each of them: the more there are for each name that is over, the longer it waits. Not thread-safe.
+ * <p>A node that was disconnected may bring back the entry that such a name had while it ran. So the other names are
+ * rewritten first, followed by a {@link TombstoneHorizon} that invalidates all earlier entries. This costs one write
+ * for each of them, so the more there are for each tombstone, the longer compaction waits. Not thread-safe.
  */
 final class Compaction {
 
@@ -20,13 +21,13 @@ final class Compaction {
   private final Grant grant;
   private final SegmentContext context;
 
-  /** What was written before it is old enough once its time has come. */
+  /** Entries written before this version are old enough to purge once {@code due} has passed. */
   private @Nullable Version mark;
 
   private Instant due = Instant.MAX;
   private long looks = 1;
 
-  /** The next horizon, while names are written again; by name, what is awaited. */
+  /** The next horizon, while names are being rewritten; {@code awaited} tracks those writes by name. */
   private @Nullable TombstoneHorizon next;
 
   private final InFlightWrites awaited = new InFlightWrites();
@@ -37,7 +38,7 @@ final class Compaction {
     this.context = context;
   }
 
-  /** Whether it is worth it now; to be called now and then. */
+  /** Whether compaction is worthwhile; to be called periodically. */
   boolean isDue() {
     Version old = mark;
     if (old == null) {
@@ -58,14 +59,16 @@ final class Compaction {
     return false;
   }
 
-  /** All segments were opened together, but they need not write everything together. */
+  /**
+   * Sets the next mark, with jitter: segments that were opened together should not all rewrite their entries together.
+   */
   private void mark() {
     mark = grant.nextWrite();
     long millis = context.remembersEnded().toMillis();
     due = context.now().plusMillis(millis + (long) (millis * context.chance()));
   }
 
-  /** Begins, with a segment that knows all that the registry has of it; unless it has done so since it was due. */
+  /** Begins a compaction, unless one has begun since it became due. The segment must know all its registry entries. */
   void begin() {
     if (mark != null && next == null && !context.now().isBefore(due)) {
       TombstoneHorizon horizon = new TombstoneHorizon(mark);
@@ -77,7 +80,7 @@ final class Compaction {
     }
   }
 
-  /** A write has reached the members of the grid. */
+  /** Called when a write has reached the members of the data grid. */
   void written(String child, Version version, GridView before, GridView after) {
     if (!awaited.isSettledBy(child, version)) {
       return;
@@ -89,7 +92,7 @@ final class Compaction {
     }
   }
 
-  /** Somebody else has written, or the segment closes: it is tried again another time. */
+  /** Abandons this compaction, because another holder has written or the segment closes. It is retried later. */
   void giveUp() {
     next = null;
     awaited.clear();

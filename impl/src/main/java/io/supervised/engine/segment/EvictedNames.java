@@ -47,12 +47,12 @@ public final class EvictedNames {
     return any;
   }
 
-  /** Roughly how many children are evicted. */
+  /** The approximate number of evicted children. */
   public int estimate() {
     return Math.max(0, estimate);
   }
 
-  /** How many names wait for their eviction. */
+  /** The number of names that await eviction. */
   public int cached() {
     return cached.size();
   }

@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.Token;
 import io.supervised.engine.registry.Version;
 
-/** The grant under which a segment is held: what its holder writes and starts is numbered within it. Not thread-safe. */
+/** The grant under which a segment is held; it numbers the holder's writes and starts. Not thread-safe. */
 final class Grant {
 
   private final Token token;
@@ -13,7 +13,7 @@ final class Grant {
     this.token = new Token(token.round(), token.proposer(), token.grant(), 0);
   }
 
-  /** Whether the token is of this grant. */
+  /** Whether the token belongs to this grant. */
   boolean made(Token other) {
     return token.equals(new Grant(other).token);
   }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What binds a child to its group, if it has one. Not thread-safe. */
+/** The membership of a child in its group, if it has one. Not thread-safe. */
 final class GroupMembership {
 
-  /** Of children without a group. */
+  /** For children without a group. */
   static final GroupMembership NONE = new GroupMembership(null);
 
   private final @Nullable GroupTies ties;
@@ -33,28 +33,28 @@ final class GroupMembership {
     return standing;
   }
 
-  /** Goes on from what the last holder has told. */
+  /** Continues from the status that the previous holder has written. */
   void adopt(GroupStatus told) {
     if (ties != null) {
       standing = told;
     }
   }
 
-  /** The child has ended in a way that concerns the others. */
+  /** Records that an activation has ended in a way that affects the other children. */
   void ended(Token life) {
     if (ties != null) {
       standing = standing.ended(life);
     }
   }
 
-  /** A life of it begins. */
+  /** Records the beginning of an activation. */
   void begins() {
     if (ties != null) {
       standing = standing.following(ties.ends());
     }
   }
 
-  /** It does not run, and waits for the others. */
+  /** Records that the child is not running and waits for the other children. */
   void waits() {
     if (ties != null) {
       standing = standing.waiting(isGivenUp());
@@ -65,12 +65,12 @@ final class GroupMembership {
     return ties == null || (!isGivenUp() && ties.mayBegin());
   }
 
-  /** Whether others have ended since its life began. */
+  /** Whether other children have ended since this child's activation began. */
   boolean isOutdated() {
     return ties != null && standing.follows() != ties.ends();
   }
 
-  /** Whether it has to stop by now. */
+  /** Whether the child has to stop at this point. */
   boolean mustStop() {
     return ties != null && (isGivenUp() || (isOutdated() && ties.laterOnesHaveStopped()));
   }
@@ -79,7 +79,7 @@ final class GroupMembership {
     return givenUp().isPresent();
   }
 
-  /** Why it is given up with its group, if it is. */
+  /** The reason why the child is given up with its group, if it is. */
   Optional<String> givenUp() {
     return ties == null ? Optional.empty() : ties.givenUp();
   }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of a segment: those that run here, or should, each with its {@link ChildController}, and those of which something else is
- * known. Not thread-safe, but for {@link #controller} and {@link #entry}.
+ * The names of a segment: those that run here or should, each with its {@link ChildController}, and those that have
+ * only an entry. Not thread-safe, except for {@link #controller} and {@link #entry}.
  */
 final class KnownNames {
 
@@ -43,12 +43,15 @@ final class KnownNames {
   private final SegmentContext context;
   private final Map<String, ChildController> children = new ConcurrentHashMap<>();
 
-  /** What does not run. What is here of a name that has a controller is old; it stays, for a reader who missed that one. */
+  /**
+   * The entries of names that do not run. For a name with a controller the entry is stale, but it stays for a
+   * concurrent reader that missed the controller.
+   */
   private final Map<String, ChildEntry> resting = new ConcurrentHashMap<>();
 
   private final EvictedNames evicted;
 
-  private long starts; // of children that are over
+  private long starts; // of finished children
 
   KnownNames(List<DeclaredChild> declared, Grant grant, SegmentContext context) {
     this.declared = declared.stream()
@@ -68,21 +71,21 @@ final class KnownNames {
     return Stream.concat(children.keySet().stream(), resting.keySet().stream());
   }
 
-  /** Those that run or should, or have not quite ended: a copy. */
+  /** A copy of the controllers of children that run, should run, or are still stopping. */
   List<ChildController> children() {
     return List.copyOf(children.values());
   }
 
-  /** The name, if it runs or should, or has not quite ended. For any thread. */
+  /** The controller of a child that runs, should run, or is still stopping. For any thread. */
   @Nullable
   ChildController controller(String name) {
     return children.get(name);
   }
 
-  /** What is known of a name; null if nothing is. For any thread. */
+  /** The entry of a name; null if there is none. For any thread. */
   @Nullable
   ChildEntry entry(String name) {
-    ChildController child = children.get(name); // first, since children that are over come to rest
+    ChildController child = children.get(name); // first: a finished child moves to resting
     return child == null ? resting.get(name) : child.entry();
   }
 
@@ -94,7 +97,7 @@ final class KnownNames {
     });
   }
 
-  /** Names that are over and need not be known any more, of which nothing was written since. */
+  /** The names whose tombstones can be purged, because they were last written before the horizon. */
   List<String> over(TombstoneHorizon horizon) {
     return resting.entrySet().stream()
         .filter(known -> known.getValue().isForgettable() && horizon.hides(known.getValue()))
@@ -136,7 +139,7 @@ final class KnownNames {
     over.forEach(resting::remove);
   }
 
-  /** Has children run that their beans declare, unless something else is known of them. */
+  /** Adds the children that beans declare, unless their names already have an entry. */
   void addDeclared() {
     declared.forEach((name, child) -> {
       if (entry(name) == null) {
@@ -145,7 +148,7 @@ final class KnownNames {
     });
   }
 
-  /** Takes over what the registry knows, if it is newer; or has the registry know what is newer here. */
+  /** Adopts a registry entry if it is newer, or writes the local entry if that is newer. */
   void learn(String name, ChildEntry entry) {
     ChildEntry present = entry(name);
     boolean unread = present != null && present.isUnread();
@@ -162,7 +165,7 @@ final class KnownNames {
   private void adopt(String name, ChildEntry entry) {
     StoredSpec spec = specOf(name, entry);
     if (spec == null) {
-      return; // declared by nobody any more
+      return; // no bean declares it any more
     }
     ChildController child = children.get(name);
     if (child != null) {
@@ -189,8 +192,8 @@ final class KnownNames {
   }
 
   /**
-   * A child that another node declares, whose bean this one does not have: it can't run here, but go on to where its bean is. Null for one
-   * that each node has of its own.
+   * The specification of a child that another node declares and whose bean this node lacks. It cannot run here, but can
+   * move to a node with its bean. Null for a per-node child.
    */
   private static @Nullable StoredSpec asTold(ChildEntry entry) {
     ChildInfo report = entry.report();
@@ -215,7 +218,7 @@ final class KnownNames {
     return child;
   }
 
-  /** The name as something to decide about; {@link #restIfOver} is to be called afterwards. */
+  /** The controller for a decision about a name; {@link #restIfOver} must be called afterwards. */
   ChildController toDecide(String name) {
     ChildController present = children.get(name);
     if (present != null) {
@@ -228,11 +231,11 @@ final class KnownNames {
     return add(name, known, known.storedSpec().orElse(NO_SPEC));
   }
 
-  /** Keeps only what is known of a child for which nothing is left to do. */
+  /** Drops the controller of a child for which nothing is left to do, and retains only its entry. */
   void restIfOver(ChildController child) {
     if (child.isOver()) {
       starts = Math.max(starts, child.activation().starts());
-      resting.put(child.name(), child.entry()); // first, for who asks meanwhile whether it is there
+      resting.put(child.name(), child.entry()); // first, so that a concurrent reader finds it
       children.remove(child.name());
       evicted.rests(child.name(), child.entry());
     }

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Where a segment finds the passivated children that it does not hold in the heap. Called on the thread of the segments. */
+/**
+ * The source of the passivated children that a segment does not hold in the heap. Called on the thread of the segments.
+ */
 public interface NameSource {
 
   /** For a segment that holds all its names. */

@@ -10,7 +10,7 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import java.util.UUID;
 
-/** How a name goes from this segment to another one, and comes from one. Not thread-safe. */
+/** Transfers one name from this segment to another, or receives it from another. Not thread-safe. */
 final class NameTransfer {
 
   private final String name;
@@ -18,7 +18,7 @@ final class NameTransfer {
   private final ReplicatedDecision decision;
   private final ChildRecord memory;
 
-  /** After how many moves the other segment was ordered to take it over, and has not answered; 0 if it has. */
+  /** The move count of the handoff that the target segment has not answered yet; 0 if none is pending. */
   private long ordered;
 
   NameTransfer(
@@ -29,12 +29,12 @@ final class NameTransfer {
     this.memory = memory;
   }
 
-  /** Whether it is to go on in another segment, but has not arrived there. */
+  /** Whether the child is moving to another segment and has not arrived there. */
   boolean isUnderWay() {
     return decision.isMoving();
   }
 
-  /** A user has it go on in another segment. */
+  /** Records a user's decision to move the child to another segment. */
   void decide(UUID operation, StoredSpec there, int to) {
     memory.course(memory.course().moved(operation));
     ChildInfo last = decision.entry().report();
@@ -44,9 +44,10 @@ final class NameTransfer {
   }
 
   /**
-   * If it is under way, hands it over, once nobody can have it run here again. To be called when it runs nowhere.
+   * Hands off a moving child, once all members know of the move so that no holder can run it here again. To be called
+   * when it is not running.
    *
-   * @param least of the tokens that its next life may have
+   * @param least the lowest token that its next activation may have
    */
   void goOn(Token least) {
     if (!(decision.desired() instanceof DesiredState.Moved moved)) {
@@ -66,9 +67,9 @@ final class NameTransfer {
   }
 
   /**
-   * Whether it has arrived is known, or not. If it has, nothing of it is left here.
+   * Handles the outcome of a handoff. If the child is known to have arrived, nothing of it is left here.
    *
-   * @param moves after how many moves: it may have come back since, and be under way again
+   * @param moves the move count of that handoff: the child may have returned since, and be moving again
    */
   void ends(long moves, boolean arrived) {
     if (!(decision.desired() instanceof DesiredState.Moved moved)
@@ -84,16 +85,16 @@ final class NameTransfer {
     }
   }
 
-  /** It comes from another segment. */
+  /** Receives the child from another segment. */
   void arrive(ChildEntry handed) {
     DesiredState.Started started = (DesiredState.Started) handed.desired();
     StoredSpec spec = around.ruling(name, started);
     memory.adopt(handed, spec);
     decision.make(new DesiredState.Started(started.operation(), spec), handed.report());
-    decision.report(handed.report()); // it was not made here
+    decision.report(handed.report()); // the decision was not made here
   }
 
-  /** After so many moves, it is in another segment. */
+  /** Records the segment that has the child after this many moves. */
   void refer(int segment, long moves) {
     memory.course(
         new MoveHistory(moves, DesiredState.NO_OPERATION, memory.course().next()));

@@ -4,7 +4,10 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/** A reply that is owed to a user: it is given when all members know of the decision, and the child has stopped if it is to. */
+/**
+ * A reply that a user is waiting for. It is sent once all members know of the decision and, if required, the child has
+ * stopped.
+ */
 final class PendingReply {
 
   private final Reply reply;
@@ -12,7 +15,7 @@ final class PendingReply {
   private boolean atRest;
 
   /**
-   * A promise.
+   * Creates a pending reply.
    *
    * @param atRest whether there is nothing to stop first
    */
@@ -25,17 +28,17 @@ final class PendingReply {
     return future;
   }
 
-  /** The child has stopped, whether or not it starts again. */
+  /** Records that the child has stopped, whether or not it starts again. */
   void rests() {
     atRest = true;
   }
 
-  /** All members know; true if that was all. */
+  /** Called when all members know; true if that has completed the reply. */
   boolean keep() {
     return atRest && future.complete(reply);
   }
 
-  /** It can't be kept here. */
+  /** Replies that this holder cannot settle the operation. */
   void unsettled() {
     future.complete(Reply.of(Kind.UNSETTLED));
   }

@@ -6,25 +6,28 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The names that belong to other segments than they hash to, as far as this node has come across them. A name stays where it was
- * placed until it is moved, so what is known stays true, or the segment it names knows more; but in the rarest case, in which it is
- * forgotten again. Thread-safe.
+ * The names that belong to a segment other than that of their hash, as far as this node has encountered them. A name
+ * stays where it was placed until it is moved, so a hint either stays true or names a segment that has a newer one. In
+ * the rare exception, the hint is removed again. Thread-safe.
  */
 public final class PlacedNames {
 
   private final Map<String, SegmentHint> known = new ConcurrentHashMap<>();
 
-  /** A name was placed, and not known to be moved. */
+  /** Records the placement of a name that is not known to have moved. */
   public void learn(String child, int segment) {
     learn(child, new SegmentHint(segment));
   }
 
-  /** Takes note of what is not older than what is known. */
+  /** Records a hint, unless a newer one is known. */
   public void learn(String child, SegmentHint heard) {
     known.merge(child, heard, (there, next) -> next.moves() >= there.moves() ? next : there);
   }
 
-  /** It was a mistake: what was heard was never settled. A move is settled before anybody hears of it. */
+  /**
+   * Removes the hint of a placement that was never settled. The hint of a move stays, because a move is settled before
+   * it is announced.
+   */
   public void forget(String child) {
     known.computeIfPresent(child, (name, there) -> there.moves() == 0 ? null : there);
   }

@@ -4,14 +4,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
 
-/** The last operations of one kind on a child, so that one that is given again has no effect. Not thread-safe. */
+/** The most recent operations of one kind on a child, so that a repeated one has no effect. Not thread-safe. */
 final class RecentOperations {
 
   private static final int REMEMBERED = 16;
 
   private final Deque<UUID> operations = new ArrayDeque<>();
 
-  /** Whether it is news. */
+  /** Records an operation; false if it is a repetition. */
   boolean add(UUID operation) {
     if (operations.contains(operation)) {
       return false;

@@ -12,71 +12,73 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What the holder of a segment does for users with the names in it. It is called as children are, under a name of its own (see {@link
- * RegistrarNames}): so an order goes to whoever holds the segment, waits while it moves, and is carried out once.
+ * The operations that the holder of a segment performs on its names for users. It is called like a child, under a name
+ * of its own (see {@link RegistrarNames}), so a command goes to the current holder, waits while the segment moves, and
+ * runs once.
  *
- * <p>Each order carries the id of the operation that the user began. An order that is given again under the same id changes nothing
- * more, and has the same reply.
+ * <p>Each command carries the id of the user's operation. A command that is repeated with the same id has no further
+ * effect, and gets the same reply.
  */
-@ByReference // what it takes and returns is never changed
+@ByReference // arguments and results are never modified
 public interface Registrar {
 
-  /** Starts children; the replies are in the order of the orders. */
+  /** Starts children; the replies are in the same order as the commands. */
   CompletionStage<List<Reply>> start(List<StartOrder> orders);
 
   /**
-   * Stops a child for good.
+   * Stops a child permanently.
    *
-   * @param stopped whether the reply waits until the child has stopped; it must not if the child waits for the reply
+   * @param stopped whether the reply waits until the child has stopped; must be false if the child waits for the reply
    */
   CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped);
 
   /**
-   * Stops a child and starts it again. Only the holder remembers the operation: given again to the next one, where the child has begun
-   * anew, it may begin anew once more.
+   * Stops a child and starts it again. Only the current holder remembers the operation: if it is repeated at the next
+   * holder, where the child has already started again, the child may restart once more.
    *
-   * @param stopped whether the reply waits until the child has stopped; it must not if the child waits for the reply
+   * @param stopped whether the reply waits until the child has stopped; must be false if the child waits for the reply
    */
   CompletionStage<Reply> restart(String child, UUID operation, boolean stopped);
 
-  /** Gives a name that was never used to another segment, for good. */
+  /** Assigns a name that was never used to another segment, permanently. */
   CompletionStage<Reply> place(String child, int segment);
 
   /**
-   * Says which placement group is that of a constraint, and makes one if there is none.
+   * Looks up the placement group of a constraint, and creates one if there is none.
    *
-   * @param most how many groups there can be
+   * @param most the maximum number of groups
    * @return a reply with the number of the group
    */
   CompletionStage<Reply> group(String constraint, int most);
 
-  /** Says that the segment is open: whoever is to hand something over asks before it stops what it has. */
+  /** Confirms that the segment is open. A move asks this before the child is stopped. */
   CompletionStage<Reply> ready();
 
   /**
-   * Has a child go on in another segment, with that constraint. Replies once all members know that it will, or that it has that
-   * constraint already; a child that was given up is a conflict.
+   * Moves a child to another segment, with the given constraint. Replies once all members know that it will move, or
+   * that it already has that constraint; a child that was given up is a conflict.
    */
   CompletionStage<Reply> move(String child, UUID operation, int segment, String constraint);
 
-  /** Replies once the move by that operation is through; another one may have followed. */
+  /** Replies once the move of that operation has finished; another move may have followed. */
   CompletionStage<Reply> moved(String child, UUID operation);
 
-  /** Takes over a child from another segment; given again, or late, it changes nothing. */
+  /** Receives a child from another segment; a repeated or late command changes nothing. */
   CompletionStage<Reply> receive(Handover order);
 
   /**
-   * Takes note that a name that hashes to this segment goes on in another one.
+   * Records that a name that hashes to this segment has moved to another one.
    *
-   * @param moves after how many moves of the name; what is known after more of them stays
+   * @param moves the move count of the name; an entry with a higher count is retained
    */
   CompletionStage<Reply> refer(String child, int segment, long moves);
 
   /**
-   * Tells how children of the node that answers were called in the last minute. The first builds refuse that.
+   * Returns the last minute's call statistics for children of the answering node. Versions without this method refuse
+   * the call.
    *
-   * @param named children to be told of, whether or not they run there
-   * @param busiest how many others are to be told of
+   * @param named the children to include, whether or not they run there
+   * @param busiest the number of other children to include
    */
   CompletionStage<CallReport> calls(List<String> named, int busiest);
 
@@ -96,12 +98,12 @@ public interface Registrar {
   CompletionStage<List<Reply>> activateRestored(List<RestoreOrder> orders);
 
   /**
-   * A child to be started.
+   * A command to start a child.
    *
-   * @param operation of the user who wants it; none if its bean declares it, and then it starts only if nothing is known of it
-   * @param spec encoded
+   * @param operation the user's operation; none for a declared child, which starts only if its name has no entry
+   * @param spec the encoded specification
    */
-  @SuppressWarnings("ArrayRecordComponent") // it carries them, and is never compared
+  @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, never compared
   record StartOrder(String child, UUID operation, byte[] spec) {
 
     boolean isOfNoUser() {
@@ -110,9 +112,9 @@ public interface Registrar {
   }
 
   /**
-   * How an order ended.
+   * The outcome of a command.
    *
-   * @param detail what is there instead, if it is of interest
+   * @param detail describes what exists instead, if that is relevant
    */
   record Reply(Kind kind, String detail) {
 
@@ -120,12 +122,12 @@ public interface Registrar {
       return new Reply(kind, "");
     }
 
-    /** It is there already, on that node. */
+    /** The reply for a child that already exists on the given node. */
     static Reply present(ClusterNode node) {
       return new Reply(Kind.PRESENT, node.incarnation() + " " + node.name());
     }
 
-    /** The name belongs to another segment, after so many moves. */
+    /** The reply for a name that belongs to another segment after this many moves. */
     static Reply elsewhere(int segment, long moves) {
       return new Reply(Kind.ELSEWHERE, new SegmentHint(segment, moves).text());
     }
@@ -134,7 +136,7 @@ public interface Registrar {
       return new Reply(Kind.DONE, Integer.toString(number));
     }
 
-    /** This reply, without waiting for anything. */
+    /** Returns this reply as a completed stage. */
     CompletionStage<Reply> now() {
       return CompletableFuture.completedFuture(this);
     }
@@ -157,19 +159,19 @@ public interface Registrar {
     }
   }
 
-  /** How orders end. */
+  /** The possible outcomes of a command. */
   enum Kind {
     /** Done, and known to all members. */
     DONE,
-    /** Nothing was to be done: the child is there already, from an equal specification. */
+    /** Nothing to do: the child already exists with an equal specification. */
     PRESENT,
-    /** Nothing was to be done: there is no such child. */
+    /** Nothing to do: there is no such child. */
     ABSENT,
-    /** Nothing was done: something else is there. */
+    /** Nothing was done: the command conflicts with what exists. */
     CONFLICT,
     /** Nothing was done: the name belongs to another segment. */
     ELSEWHERE,
-    /** The holder has lost the segment before it was sure; the next one knows more. */
+    /** The holder lost the segment before the outcome was certain; the next holder must be asked. */
     UNSETTLED
   }
 }

@@ -15,7 +15,7 @@ public final class RegistrarNames {
     return "" + MARK + segment;
   }
 
-  /** The registrar of the children that a node has of its own. */
+  /** The registrar of a node's per-node children. */
   public static String at(String node) {
     return "" + MARK + AT + node;
   }

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present decision about a name: what it is, whether all members know of it, and who waits for that. Not thread-safe, but for {@link
- * #entry}.
+ * The current decision about a name, whether all members know of it, and the replies that wait for that. Not
+ * thread-safe, except for {@link #entry}.
  */
 final class ReplicatedDecision {
 
@@ -43,10 +43,10 @@ final class ReplicatedDecision {
     this.grant = grant;
     this.around = around;
     this.record = record;
-    this.known = entry.decided().equals(Version.NONE); // nobody has decided anything
+    this.known = entry.decided().equals(Version.NONE); // no decision has been made
   }
 
-  /** What is known of the name; for any thread. */
+  /** The current entry of the name; for any thread. */
   ChildEntry entry() {
     return entry;
   }
@@ -60,12 +60,12 @@ final class ReplicatedDecision {
     return entry.desired().life();
   }
 
-  /** Whether it is to go on in another segment, but is not known to have arrived there. */
+  /** Whether the child is moving to another segment and is not known to have arrived there. */
   boolean isMoving() {
     return entry.desired() instanceof DesiredState.Moved;
   }
 
-  /** Whether this holder has told anything of the child yet. */
+  /** Whether this holder has written the entry yet. */
   boolean isTold() {
     return grant.made(entry.written().grant());
   }
@@ -75,7 +75,7 @@ final class ReplicatedDecision {
     return known;
   }
 
-  /** Sees to it that all members will know. */
+  /** Makes sure that the decision is replicated to all members. */
   void announce() {
     if (!known && announced == null) {
       reportAgain();
@@ -86,7 +86,9 @@ final class ReplicatedDecision {
     return !promises.isEmpty();
   }
 
-  /** Another holder has decided, or written, later; whoever waits for something else has to ask again. */
+  /**
+   * Adopts a newer decision or write of another holder; callers that wait for the previous decision have to ask again.
+   */
   void adopt(ChildEntry newer) {
     entry = newer;
     known = newer.decided().equals(Version.NONE);
@@ -94,12 +96,12 @@ final class ReplicatedDecision {
     unsettle();
   }
 
-  /** Decides anew, of a name that runs nowhere or elsewhere. */
+  /** Makes a new decision about a name that runs nowhere or in another segment. */
   void make(DesiredState desired) {
     make(desired, null, entry.history().beyondTheEnd().on(record.course()));
   }
 
-  /** The child is over, and so is its state. */
+  /** Terminates the child and deletes its state. */
   void end(UUID operation) {
 
     boolean passing = entry.isPassing() && around.declared(name).isEmpty();
@@ -115,12 +117,12 @@ final class ReplicatedDecision {
         record.history().passivated());
   }
 
-  /** No life of the child here will need what it has left. */
+  /** Deletes the state, which no activation in this segment will need. */
   void forgetState() {
     around.forgetState(name, record.spec(), grant.nextWrite());
   }
 
-  /** Decides anew, and tells what is about to become of the child. */
+  /** Makes a new decision, together with a report of the child's upcoming status. */
   void make(DesiredState desired, @Nullable ChildInfo report) {
     make(desired, report, record.history());
   }
@@ -132,7 +134,7 @@ final class ReplicatedDecision {
     put(new ChildEntry(desired, now, now, report, history));
   }
 
-  /** Tells what has become of the child. */
+  /** Reports the child's status. */
   void report(@Nullable ChildInfo report) {
     report(report, record.history());
   }
@@ -143,7 +145,7 @@ final class ReplicatedDecision {
     put(new ChildEntry(entry.desired(), entry.decided(), now, report, history));
   }
 
-  /** Writes anew what is known. */
+  /** Rewrites the current entry. */
   void reportAgain() {
     report(entry.report(), entry.history());
   }
@@ -153,7 +155,7 @@ final class ReplicatedDecision {
     around.put(name, next);
   }
 
-  /** Replies once all members know of the decision, and the child is at rest if it is to be. */
+  /** Replies once all members know of the decision and, if required, the child has stopped. */
   CompletionStage<Reply> promise(Reply reply, boolean atRest) {
     if (known && atRest) {
       return reply.now();
@@ -165,16 +167,16 @@ final class ReplicatedDecision {
     return promise.future();
   }
 
-  /** Answers with whether all members know of the decision, once they do or can't be told from here. */
+  /** Completes with true once all members know of the decision, or with false if this holder cannot replicate it. */
   CompletionStage<Boolean> allKnow() {
     return promise(Reply.of(Kind.DONE), true).thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   /**
-   * A write has reached the members of the grid.
+   * Called when a write has reached the members of the data grid.
    *
-   * @param needed whether somebody waits for it who was promised nothing
-   * @return whether all members know of the decision now, and did not before
+   * @param needed whether the controller waits for the write even without a pending reply
+   * @return whether this write has made the decision known to all members
    */
   boolean written(Version version, GridView before, GridView after, boolean needed) {
     boolean reachedAll = around.mayAcknowledge(before, after);
@@ -188,7 +190,7 @@ final class ReplicatedDecision {
     if (known) {
       keepPromises();
     } else {
-      announced = null; // so that whoever asks later has it written again
+      announced = null; // so that a later request rewrites it
       if (needed || isAwaited()) {
         around.again(name);
       }
@@ -196,7 +198,7 @@ final class ReplicatedDecision {
     return known;
   }
 
-  /** Some time has passed since a write that could not be acknowledged, or the segment is open again. */
+  /** Retries an unacknowledged write, after a delay or when the segment reopens. */
   void writeAgain(boolean needed) {
     if (!known && (needed || isAwaited())) {
       reportAgain();
@@ -210,7 +212,7 @@ final class ReplicatedDecision {
     }
   }
 
-  /** The child has stopped, whether or not it starts again. */
+  /** Records that the child has stopped, whether or not it starts again. */
   void rests() {
     promises.forEach(PendingReply::rests);
     keepPromises();
@@ -223,7 +225,7 @@ final class ReplicatedDecision {
     }
   }
 
-  /** Whoever waits has to ask the next holder. */
+  /** Makes waiting callers ask the next holder. */
   void unsettle() {
     promises.forEach(PendingReply::unsettled);
     promises = List.of();

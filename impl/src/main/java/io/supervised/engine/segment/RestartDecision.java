@@ -5,16 +5,16 @@ import io.supervised.engine.child.Ending;
 import io.supervised.engine.child.Exit;
 import io.supervised.engine.registry.StoredSpec;
 
-/** What follows when a child has ended by itself. */
+/** The decision that follows when a child has ended by itself. */
 enum RestartDecision {
-  /** There is no such child any more. */
+  /** The child is terminated. */
   OVER,
-  /** It has ended too often, and does not run until a user starts it again. */
+  /** The child has ended too often, and does not run until a user starts it again. */
   GIVEN_UP,
-  /** It starts again, which is counted. */
+  /** The child is restarted, and the restart is counted. */
   AGAIN;
 
-  /** Counts the end of a life, and says what follows. */
+  /** Counts the end of an activation, and decides what follows. */
   static RestartDecision of(Ending ending, Token life, ChildRecord memory, SegmentContext around) {
     if (isFinal(ending.exit(), memory.spec())) {
       return OVER;

@@ -9,42 +9,42 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How often a child was started again: in all, lately, and in a row. Not thread-safe. */
+/** Counts the restarts of a child: total, recent and consecutive. Not thread-safe. */
 final class Restarts {
 
   private long all;
   private int inARow;
-  private boolean byCalls; // those in a row
+  private boolean byCalls; // whether calls caused the consecutive ones
   private List<Instant> lately = List.of();
 
-  /** In all, since a user last started the child. */
+  /** The total since a user last started the child. */
   long all() {
     return all;
   }
 
-  /** When, as far as it counts for the limit. */
+  /** The times of the restarts that count towards the limit. */
   List<Instant> lately() {
     return lately;
   }
 
-  /** How long the child has to wait for the next one. */
+  /** The delay before the next restart. */
   Duration pause(Backoff backoff, double chance) {
     return (byCalls ? backoff.afterCalls() : backoff).pause(inARow, chance);
   }
 
-  /** A user starts the child. */
+  /** Resets all counts when a user starts the child. */
   void begin() {
     all = 0;
     forgive();
   }
 
-  /** A user starts it again: it gets all its chances once more. */
+  /** Resets the restart budget and the backoff when a user restarts the child. */
   void forgive() {
     inARow = 0;
     lately = List.of();
   }
 
-  /** Counts on from what another holder has told. */
+  /** Continues counting from an entry that another holder has written. */
   void adopt(ChildEntry entry) {
     if (entry.report() != null) {
       all = Math.max(all, entry.report().restarts());
@@ -54,11 +54,11 @@ final class Restarts {
   }
 
   /**
-   * The child has ended by itself.
+   * Records that the child has ended by itself.
    *
-   * @param now by the wall clock, which may differ from that of other holders
-   * @param ofOthers when those were started again whose restarts count as well
-   * @return whether it may be started again, which then counts
+   * @param now the wall-clock time, which may differ from that of other holders
+   * @param ofOthers the restart times of other children that count towards the same limit
+   * @return whether the child may be restarted; if so, the restart is counted
    */
   boolean another(
       RestartLimit limit, Backoff backoff, Ending ending, Instant now, List<Instant> ofOthers) {
@@ -75,7 +75,10 @@ final class Restarts {
     return true;
   }
 
-  /** Crashes by calls make a row of their own: no caller can have the child wait as if it could not start. */
+  /**
+   * Crashes caused by calls form a series of their own, so that no caller can impose the backoff of a child that cannot
+   * start.
+   */
   private void count(Ending ending, Backoff backoff) {
     boolean byCall = ending.exit() == Exit.CRASHED_BY_CALL;
     Backoff kind = byCall ? backoff.afterCalls() : backoff;
@@ -83,7 +86,7 @@ final class Restarts {
     byCalls = byCall;
   }
 
-  /** It was not even tried: nothing counts, but the next pause is longer. */
+  /** Records a start that was not attempted: it does not count as a restart, but the next pause is longer. */
   void notTried() {
     inARow = byCalls ? 1 : inARow + 1;
     byCalls = false;
@@ -94,7 +97,7 @@ final class Restarts {
     List<Instant> counting = new ArrayList<>();
     for (Instant each : times) {
       if (each.isAfter(now)) {
-        counting.add(now); // by a clock that was ahead
+        counting.add(now); // recorded by a clock that was ahead
       } else if (each.isAfter(begin)) {
         counting.add(each);
       }

@@ -20,37 +20,40 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What a {@link SegmentSupervisor} needs of the rest of the node. Nothing here waits. */
+/** The services that a {@link SegmentSupervisor} needs from the rest of the node. No method blocks. */
 public interface SegmentContext {
 
   /** Answered by {@link SegmentSupervisor#loaded} or {@link SegmentSupervisor#notLoaded}. */
   void load();
 
-  /** The children run, as far as they should: the core may count the segment as running. */
+  /** Reports that the children run as far as they should, so the core may count the segment as running. */
   void opened();
 
-  /** Nothing of the segment runs any more. */
+  /** Reports that nothing runs in the segment any more. */
   void closed();
 
-  /** Answered by {@link SegmentSupervisor#started}, if all goes well, and in the end by {@link SegmentSupervisor#ended}. */
+  /**
+   * Answered by {@link SegmentSupervisor#started} if the start succeeds, and finally by
+   * {@link SegmentSupervisor#ended}.
+   */
   void start(StartRequest beginning);
 
   /** Answered by {@link SegmentSupervisor#ended}. */
   void stop(String child, Token token);
 
-  /** The child has ended, and nobody need wait here for its next start. */
+  /** Reports that the child has ended, and no call needs to wait here for its next start. */
   void rests(String child);
 
   /** Answered by {@link SegmentSupervisor#restartDue}. */
   void restartAfter(String child, Token token, Duration pause);
 
-  /** How long children wait for their restarts. */
+  /** The backoff for restarts. */
   Backoff backoff();
 
-  /** A number from 0 to 1. */
+  /** A random number from 0 to 1. */
   double chance();
 
-  /** Hears of what becomes of children. */
+  /** The listener for the lifecycle events of children. */
   SegmentEvents events();
 
   /** Answered by {@link SegmentSupervisor#written} or {@link SegmentSupervisor#superseded}. */
@@ -59,30 +62,35 @@ public interface SegmentContext {
   /** Replicates a state for the child's next activation. */
   CompletionStage<WriteOutcome> writeState(String child, ChildEntry state);
 
-  /** Why stopping a running child would lose its state, if it would. Completed on the thread of the segments. */
+  /**
+   * The reason why stopping a running child would lose its state, if it would. Completed on the thread of the segments.
+   */
   default CompletionStage<Optional<String>> whyUnsaved(String child) {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
-  /** The child is over, and so is its state. */
+  /** Deletes the state of a child that has been terminated or has left the segment. */
   void forgetState(String child, StoredSpec spec, Version version);
 
-  /** How long a name that is over is remembered at least. */
+  /** The minimum time for which a tombstone is retained. */
   Duration remembersEnded();
 
-  /** Removes names that are over from the registry. */
+  /** Removes tombstones from the registry. */
   void forget(List<String> children, TombstoneHorizon horizon);
 
-  /** What a child has left in another segment, as all members have it; completed on the thread of the segments. */
+  /** Reads the replicated state that a child has left in another segment; completed on the thread of the segments. */
   CompletionStage<Optional<DesiredState.Kept>> stateIn(int segment, String child);
 
-  /** Has a child go on in another segment. Answered by {@link SegmentSupervisor#handedOver}. */
+  /** Hands off a child to another segment. Answered by {@link SegmentSupervisor#handedOver}. */
   void handOver(String child, ChildEntry next, SegmentHint to);
 
-  /** What a bean of this node says of a child that starts by itself; empty if none does. */
+  /** The declaration of a child by a bean of this node; empty if no bean declares it. */
   Optional<DeclaredChild> declared(String child);
 
-  /** What a child is to be: if its bean has declared it, what that says now, at the place that the child was given since. */
+  /**
+   * The effective specification of a child. For a declared child, this is its bean's current declaration with the
+   * constraint that the child has been given since.
+   */
   default StoredSpec ruling(String child, DesiredState.Started started) {
     StoredSpec stored = started.spec();
     return started.operation().equals(DesiredState.NO_OPERATION)
@@ -92,12 +100,12 @@ public interface SegmentContext {
         : stored;
   }
 
-  /** Answered by {@link SegmentSupervisor#unsettled}, after a short while. */
+  /** Answered by {@link SegmentSupervisor#unsettled}, after a short delay. */
   void again(String child);
 
   /**
-   * Compares by value, which may take a while: what is there, as text, if something else is wanted; empty if both are equal. Completed on
-   * the thread of the segments.
+   * Compares two specifications by value, which may be slow. Yields the existing one as text if they differ, and empty
+   * if they are equal. Completed on the thread of the segments.
    */
   CompletionStage<Optional<String>> difference(StoredSpec there, StoredSpec wanted);
 
@@ -110,25 +118,28 @@ public interface SegmentContext {
   default void expireLater(String child, ChildEntry passivated) {}
 
   /**
-   * Reconstructs the identity of a {@link ChildEntry#isLegacyPassivation legacy passivation}; empty if that is impossible. Completed on the thread
-   * of the segments.
+   * Reconstructs the identity of a {@link ChildEntry#isLegacyPassivation legacy passivation}; empty if that is
+   * impossible. Completed on the thread of the segments.
    *
-   * @param wanted what a caller takes the child for, if anything
+   * @param wanted the specification that a caller expects, if any
    */
   default CompletionStage<Optional<DesiredState.Passivated>> identify(
       String child, Optional<StoredSpec> wanted) {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
-  /** Whether a child like that may run on this node at all. */
+  /** Whether a child with this specification may run on this node at all. */
   boolean suits(StoredSpec spec);
 
-  /** An equal specification, if this node has it at hand: most children of a bean say the same, and there may be many. */
+  /**
+   * Returns an equal specification that this node already has, if any: a bean may have many children, most with the
+   * same one.
+   */
   default StoredSpec shared(StoredSpec spec) {
     return spec;
   }
 
-  /** What a child has to do with others, if it belongs to a group. */
+  /** The child's ties to the rest of its group, if it belongs to one. */
   Optional<GroupTies> ties(String child);
 
   /** As {@link Registrar#calls}. */
@@ -139,7 +150,7 @@ public interface SegmentContext {
     return CompletableFuture.completedFuture(List.of());
   }
 
-  /** Whether this node is about to end, so that what children need may be gone. */
+  /** Whether this node is shutting down, so that resources that children need may be gone. */
   boolean isEnding();
 
   boolean mayWrite();
@@ -159,7 +170,7 @@ public interface SegmentContext {
     return NameSource.NONE;
   }
 
-  /** Why new children are refused, if a node is near its heap limit. */
+  /** The reason for refusing new children, if a node is near its heap limit. */
   default Optional<String> memoryShortage() {
     return Optional.empty();
   }

@@ -8,37 +8,46 @@ import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
 import java.time.Instant;
 
-/** What becomes of segments, for the core, and of the children in them. Called on the thread of the segments, so it only hands over. */
+/**
+ * Receives the events of segments, for the core, and of their children. Called on the thread of the segments, so an
+ * implementation only passes them on.
+ */
 public interface SegmentEvents {
 
-  /** What should run in the segment is being run. */
+  /** The segment is open, and runs the children that should run. */
   void opened(int segment, Token token);
 
-  /** Nothing of the segment runs, or will: it was closed as asked, or what is known of it could not be read. */
+  /** Nothing runs or will run in the segment: it was closed on request, or its entries could not be read. */
   void closed(int segment, Token token);
 
-  /** So many children begin with a segment; {@code again} if they did before, and this node has held it since. */
+  /**
+   * This many children start with a segment; {@code again} if they have started before and this node has held the
+   * segment since.
+   */
   void come(int segment, int children, boolean again);
 
-  /** So many children are about to stop with a segment. */
+  /** This many children are about to stop with a segment. */
   void go(int segment, int children);
 
-  /** Nothing is at work in the segment, as was asked for, and nothing begins for a moment. */
+  /** The segment is idle, as requested, and accepts no new work for a short time. */
   void idle(AwaitIdle asked);
 
-  /** A child has crashed, and it is settled what becomes of it. */
+  /** A child has crashed, and the consequence has been decided. */
   void crashed(CrashEvent event);
 
   void givenUp(GivenUpEvent event);
 
   /**
-   * A child has become active that ran on another node before.
+   * A child that ran on another node before has become active.
    *
-   * @param begun when it began to start here
+   * @param begun the time when its start began here
    * @param requested whether a user has moved it
    */
   void moved(MoveEvent event, Instant begun, boolean requested);
 
-  /** A child has changed its state without knowing this one, which a late host has brought. Called on any thread. */
+  /**
+   * A child has changed its state without having seen this one, which a host that started late has supplied. Called on
+   * any thread.
+   */
   default void stateDiscarded(String key, ChildEntry state) {}
 }

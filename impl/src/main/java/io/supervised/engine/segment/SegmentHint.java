@@ -1,26 +1,26 @@
 package io.supervised.engine.segment;
 
 /**
- * Where a name belongs, as far as somebody knows.
+ * The segment that a name belongs to, as far as a node knows.
  *
- * @param segment that other than the one of its hash
- * @param moves after how many moves of the name that was so: what is known after more of them is newer
+ * @param segment a segment other than that of the name's hash
+ * @param moves the move count of the name at that time; a hint with a higher count is newer
  */
 public record SegmentHint(int segment, long moves) {
 
   private static final char AFTER = ' ';
 
-  /** Of a name that was never moved. */
+  /** Creates the hint for a name that was never moved. */
   public SegmentHint(int segment) {
     this(segment, 0);
   }
 
-  /** As text: of a name that was never moved, the number of the segment alone. */
+  /** The text form, which is the segment number alone for a name that was never moved. */
   public String text() {
     return moves == 0 ? Integer.toString(segment) : segment + "" + AFTER + moves;
   }
 
-  /** The hint of a text. */
+  /** Parses the text form. */
   public static SegmentHint read(String text) {
     int at = text.indexOf(AFTER);
     return at < 0

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-/** How names go from this segment to another one, and come from one. Not thread-safe. */
+/** Handles the commands that move names from this segment to another, or from another to this one. Not thread-safe. */
 record SegmentMoves(SegmentSupervisor segment) {
 
-  /** A user wants a child to go on in another segment, with that constraint. */
+  /** Moves a child to another segment with the given constraint, for a user. */
   CompletionStage<Reply> move(String child, UUID operation, int to, String constraint) {
     ChildController present = segment.controller(child);
     if (present == null || !present.isWanted()) {
@@ -36,7 +36,7 @@ record SegmentMoves(SegmentSupervisor segment) {
     return Reply.of(Kind.ABSENT).now();
   }
 
-  /** Whether a move is through, in whatever way it ended. */
+  /** Replies whether a move has finished, with any outcome. */
   CompletionStage<Reply> moved(String child, UUID operation) {
     ChildEntry known = segment.known(child);
     if (known == null) {
@@ -53,7 +53,7 @@ record SegmentMoves(SegmentSupervisor segment) {
     return known.history().course().by().equals(operation);
   }
 
-  /** A child comes from another segment; what it has left there comes first. */
+  /** Receives a child from another segment, after importing the state that it has left there. */
   CompletionStage<Reply> receive(Handover order) {
     Optional<ChildEntry> handed = order.read();
     if (handed.isEmpty()) {
@@ -71,7 +71,10 @@ record SegmentMoves(SegmentSupervisor segment) {
             .orElseGet(() -> take(order.child(), handed.get())));
   }
 
-  /** It comes back before it was known to have left: what it has left here is forgotten before it brings something newer. */
+  /**
+   * Completes the departure of a child that returns before it was confirmed, so that its old state is deleted before
+   * the newer one is imported.
+   */
   private void confirmDeparture(String child) {
     ChildEntry known = segment.known(child);
     if (known != null) {
@@ -83,7 +86,7 @@ record SegmentMoves(SegmentSupervisor segment) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     } else if (knows(child, handed.moves())) {
-      return segment.settled(child, Reply.of(Kind.DONE)); // what it has left here by now is newer
+      return segment.settled(child, Reply.of(Kind.DONE)); // the state in this segment is newer
     }
     return segment
         .importState(child, state)
@@ -100,7 +103,7 @@ record SegmentMoves(SegmentSupervisor segment) {
     return segment.decide(child, name -> name.receive(handed));
   }
 
-  /** A name of this segment goes on elsewhere after so many moves. */
+  /** Records the segment that has a name of this segment after this many moves. */
   CompletionStage<Reply> refer(String child, int where, long moves) {
     return knows(child, moves)
         ? segment.settled(child, Reply.of(Kind.DONE))

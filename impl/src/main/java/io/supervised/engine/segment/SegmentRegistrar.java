@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What users ask of a segment, decided with its {@link SegmentSupervisor}. Not thread-safe. */
+/** Executes users' commands for a segment through its {@link SegmentSupervisor}. Not thread-safe. */
 public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
@@ -55,7 +55,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     if (isElsewhere(order.child())) {
       return elsewhere(order.child());
     } else if (order.isOfNoUser() && known(order.child()) != null) {
-      return Reply.of(Kind.ABSENT).now(); // a user has ended it
+      return Reply.of(Kind.ABSENT).now(); // a user has terminated it
     } else if (isPassivated(order.child())) {
       return passivation().start(order.child(), order.operation(), spec);
     }
@@ -281,13 +281,13 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
         || known instanceof DesiredState.Unread;
   }
 
-  /** Whether something can be decided about a name, as far as this build knows. */
+  /** Whether a decision about a name is possible, which requires that this version can read its entry. */
   private boolean mayDecide(String child) {
     ChildEntry entry = segment.known(child);
     return segment.mayDecide() && (entry == null || !entry.isUnread());
   }
 
-  /** Nobody is told of a place before the child has come there. */
+  /** Refers the caller to another segment, but only once the child has arrived there. */
   private CompletionStage<Reply> elsewhere(String child) {
     ChildEntry entry = segment.known(child);
     return entry != null && entry.desired() instanceof DesiredState.Placed placed

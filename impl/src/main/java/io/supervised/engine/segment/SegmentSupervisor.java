@@ -28,11 +28,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supervises the children of one segment, for as long as this node holds it under one grant. It may be opened and closed several
- * times, with the node's lease, and keeps counting.
+ * Supervises the children of one segment for as long as this node holds it under one grant. It may be opened and closed
+ * several times, following the node's lease, and retains its counters.
  *
- * <p>What it does is a function of what it is told: it has no clock, thread or I/O. Not thread-safe, but for {@link #lacks} and {@link
- * #isOpen}.
+ * <p>Its behaviour is a function of its inputs: it has no clock, thread or I/O. Not thread-safe, except for
+ * {@link #lacks} and {@link #isOpen}.
  */
 public final class SegmentSupervisor {
 
@@ -70,12 +70,12 @@ public final class SegmentSupervisor {
     return phase == Phase.OPEN;
   }
 
-  /** Whether there surely is no child of that name, or only a passivated one; for any thread. */
+  /** Whether there is definitely no child of that name, or only a passivated one; for any thread. */
   public boolean lacks(String child) {
     if (phase != Phase.OPEN) {
       return false;
     }
-    ChildEntry known = known(child); // read once: what is wanted may change meanwhile
+    ChildEntry known = known(child); // read once: the desired state may change
     return known == null || known.isPassivated() || known.desired() instanceof DesiredState.Ended;
   }
 
@@ -101,7 +101,7 @@ public final class SegmentSupervisor {
     return evicted().resolving(name, adopt, unavailable, operation);
   }
 
-  /** Why a child was given up; empty if it was not. For any thread. */
+  /** The reason why a child was given up; empty if it was not. For any thread. */
   public Optional<String> givenUp(String child) {
     ChildController controller = phase == Phase.OPEN ? names.controller(child) : null;
     return controller == null || !controller.entry().isGivenUp()
@@ -124,12 +124,14 @@ public final class SegmentSupervisor {
     }
   }
 
-  /** Tells of the children that are active. */
+  /** Visits the active children. */
   public void active(Consumer<ChildEvent> consumer) {
     names.children().forEach(child -> child.activation().active().ifPresent(consumer));
   }
 
-  /** Tells of the children that should run in an open segment, whether or not they can, and are specified in such a way. */
+  /**
+   * Visits the children of an open segment that should run, whether or not they can, and whose specification matches.
+   */
   public void wanted(Predicate<StoredSpec> specified, Consumer<WantedChild> consumer) {
     if (phase == Phase.OPEN) {
       names.children().stream()
@@ -139,7 +141,7 @@ public final class SegmentSupervisor {
     }
   }
 
-  /** Tells of the children that run or are about to, and were not told to stop. */
+  /** Visits the children that are starting or active, and have not been asked to stop. */
   public void running(BiConsumer<String, Token> consumer) {
     names.children().forEach(child -> {
       if (child.activation().isRunning()) {
@@ -185,14 +187,14 @@ public final class SegmentSupervisor {
 
   // ---- from the registry
 
-  /** What the registry knows of this segment, as this node has it. */
+  /** Opens the segment with its registry entries, as this node has read them. */
   public void loaded(Map<String, ChildEntry> entries) {
     if (phase != Phase.LOADING) {
       return;
     }
     entries.forEach(names::learn);
     names.addDeclared();
-    phase = Phase.OPEN; // from here on who is not known is said not to be
+    phase = Phase.OPEN; // from here on, an unknown name is reported as absent
     names.children().forEach(controller -> {
       controller.writeAgain();
       look(controller);
@@ -200,7 +202,7 @@ public final class SegmentSupervisor {
     context.opened();
   }
 
-  /** Nothing can run without knowing what was decided. */
+  /** Closes the segment, because nothing can run without its entries. */
   public void notLoaded() {
     if (phase == Phase.LOADING) {
       phase = Phase.CLOSED;
@@ -209,8 +211,8 @@ public final class SegmentSupervisor {
   }
 
   /**
-   * The grid has new members. Two parts of it may have met, so this is what the registry knows now; or a node has come, perhaps with what
-   * children lacked that were given up.
+   * Applies the current registry entries after the data grid has gained members. Two partitions may have merged, or a
+   * new node may provide what given-up children lacked.
    */
   public void refreshed(Map<String, ChildEntry> entries) {
     if (phase == Phase.OPEN) {
@@ -223,12 +225,15 @@ public final class SegmentSupervisor {
     }
   }
 
-  /** Whether names that are over should be forgotten now; to be called now and then. */
+  /** Whether tombstones should be purged; to be called periodically. */
   public boolean isCompactionDue() {
     return mayDecide() && compaction.isDue();
   }
 
-  /** Forgets them, with what the registry knows now: nothing that this holder has missed must go with them. */
+  /**
+   * Purges tombstones. Adopts the current registry entries first, so that none that this holder has missed is purged
+   * with them.
+   */
   public void compact(Map<String, ChildEntry> entries) {
     if (mayDecide()) {
       entries.forEach(names::learn);
@@ -279,7 +284,7 @@ public final class SegmentSupervisor {
     closeIfAtRest();
   }
 
-  /** Answers whether the tick may run, once all members know. */
+  /** Completes with whether the cron tick may run, once all members know of it. */
   public CompletionStage<Boolean> tick(String child, Token token, String method, Instant time) {
     ChildController controller = phase == Phase.OPEN ? names.controller(child) : null;
     return controller == null
@@ -322,12 +327,12 @@ public final class SegmentSupervisor {
     }
   }
 
-  /** Does what is to be done for a name, after something about others has changed. */
+  /** Reconciles a child after a change to other children. */
   public void look(String child) {
     withController(child, controller -> {});
   }
 
-  /** Does what is to be done for a name, after something about it has changed. */
+  /** Reconciles a child after a change to it. */
   private void look(ChildController controller) {
     boolean waits =
         isOpen() && controller.activation().isIdle() && suspended.contains(controller.name());
@@ -337,14 +342,14 @@ public final class SegmentSupervisor {
     names.restIfOver(controller);
   }
 
-  /** A child of this segment has arrived in another one after so many moves, or that is not known. */
+  /** Reports whether the handoff of a child with this move count is known to have arrived in the other segment. */
   public void handedOver(String child, long moves, boolean arrived) {
     withController(child, controller -> controller.handedOver(moves, arrived && mayDecide()));
   }
 
   // ---- for the registrar
 
-  /** Whether something may be decided about names here and now. */
+  /** Whether this node may currently make decisions about the segment's names. */
   boolean mayDecide() {
     return phase == Phase.OPEN && context.mayWrite();
   }
@@ -369,18 +374,18 @@ public final class SegmentSupervisor {
     return context.writeState(child, new ChildEntry(state, now, now, null));
   }
 
-  /** The name, if it runs or should, or has not quite ended. */
+  /** The controller of a child that runs, should run, or is still stopping. */
   @Nullable
   ChildController controller(String name) {
     return names.controller(name);
   }
 
-  /** What is known of a name; null if nothing is, or it is {@linkplain #resolving not loaded}. For any thread. */
+  /** The entry of a name; null if there is none, or it is {@linkplain #resolving not loaded}. For any thread. */
   public @Nullable ChildEntry known(String name) {
     return names.entry(name);
   }
 
-  /** Decides about a name, and does what follows from that. */
+  /** Makes a decision about a name, then reconciles its child. */
   CompletionStage<Reply> decide(
       String name, Function<ChildController, CompletionStage<Reply>> decision) {
     ChildController controller = names.toDecide(name);
@@ -389,7 +394,7 @@ public final class SegmentSupervisor {
     return reply;
   }
 
-  /** Replies once all members know of what was decided about a name before. */
+  /** Replies once all members know of the existing decision about a name. */
   CompletionStage<Reply> settled(String name, Reply reply) {
     return decide(name, controller -> controller.promise(reply, false));
   }

@@ -2,7 +2,7 @@ package io.supervised.engine.segment;
 
 import java.util.UUID;
 
-/** Why a child is starting, which decides what follows if the start fails. */
+/** The reason why a child is starting, which determines what follows if the start fails. */
 public enum StartCause {
   /** A call has created it. */
   FIRST_CALL,

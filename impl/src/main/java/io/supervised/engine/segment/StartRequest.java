@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A child that is to begin.
+ * A request to start a child.
  *
  * @param index number among its bean's instances, from 0
  * @param life operation by which it was started, zero if its bean declares it
- * @param ticks up to when the ticks of its methods have run, by method
+ * @param ticks the time of the last cron tick that has run, by method
  */
 public record StartRequest(
     String child, int index, StoredSpec spec, Token token, UUID life, Map<String, Instant> ticks) {}

@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 public record WantedChild(String name, StoredSpec spec, UUID life) {
 
-  /** Whether it exists only because a bean says so. */
+  /** Whether the child exists only because a bean declares it. */
   public boolean isDeclared() {
     return life.equals(DesiredState.NO_OPERATION);
   }

@@ -1,8 +1,9 @@
 /**
- * The children of the segments that this node holds: which of them should run, which do, and what users ask of them.
+ * Supervises the children of the segments that this node holds: tracks which should run and which do, and executes
+ * users' commands.
  *
- * <p>The core says when a segment may run here, and when it must not any more; what happens inside is decided by one {@link
- * io.supervised.engine.segment.SegmentSupervisor} for each segment, from the entries of the registry.
+ * <p>The core decides when a segment may run here and when it must stop. Within a segment, one
+ * {@link io.supervised.engine.segment.SegmentSupervisor} makes the decisions, based on the registry entries.
  */
 @NullMarked
 package io.supervised.engine.segment;
