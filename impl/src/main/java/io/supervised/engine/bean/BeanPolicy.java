@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How the children of a bean are supervised, unless their specification says otherwise.
+ * The supervision policy for the children of a bean, unless their specification overrides it.
  *
- * @param shutdownTimeout how long they may take to stop; empty for what the node is configured with
- * @param keepOn what called methods may throw without being a crash
- * @param place where they belong among other children, if they do
- * @param rebalance whether they may be moved for the sake of balance
- * @param onDemand how children start that are called and are not there; empty if none does
+ * @param shutdownTimeout how long they may take to stop; empty for the node's setting
+ * @param keepOn the exceptions that called methods may throw without crashing the child
+ * @param place their position in a group, if any
+ * @param rebalance whether they may be moved for rebalancing
+ * @param onDemand the settings for starting an absent child when it is called; empty if that is disabled
  */
 public record BeanPolicy(
     Restart restart,
@@ -26,7 +26,7 @@ public record BeanPolicy(
     RebalanceRule rebalance,
     Optional<OnDemand> onDemand) {
 
-  /** Of a bean that says nothing. */
+  /** The policy of a bean that declares no settings. */
   public static final BeanPolicy DEFAULT = new BeanPolicy(
       Restart.PERMANENT,
       new RestartLimit(Supervised.UNLIMITED, Duration.ofSeconds(5)),
@@ -40,7 +40,7 @@ public record BeanPolicy(
       "jakarta.validation.ConstraintViolationException",
       "org.eclipse.microprofile.faulttolerance.exceptions.FaultToleranceException");
 
-  /** Of a bean whose children belong to no group. */
+  /** Creates the policy of a bean whose children belong to no group. */
   public BeanPolicy(
       Restart restart,
       RestartLimit limit,
@@ -60,24 +60,24 @@ public record BeanPolicy(
     keepOn = Set.copyOf(keepOn);
   }
 
-  /** The same in a group. */
+  /** Returns a copy with a position in a group. */
   public BeanPolicy in(GroupPlace other) {
     return new BeanPolicy(
         restart, limit, shutdownTimeout, keepOn, Optional.of(other), rebalance, onDemand);
   }
 
-  /** The same with another rule for moves. */
+  /** Returns a copy with another rebalancing rule. */
   public BeanPolicy moving(RebalanceRule other) {
     return new BeanPolicy(restart, limit, shutdownTimeout, keepOn, place, other, onDemand);
   }
 
-  /** The same for children that start when they are called. */
+  /** Returns a copy for children that start on demand. */
   public BeanPolicy starting(OnDemand called) {
     return new BeanPolicy(
         restart, limit, shutdownTimeout, keepOn, place, rebalance, Optional.of(called));
   }
 
-  /** Whether a called method that throws this ends its child; the end of a call to another child is no crash. */
+  /** Whether this exception from a called method crashes the child. A failed call to another child is not a crash. */
   public boolean isCrash(Throwable thrown) {
     boolean unchecked = thrown instanceof RuntimeException || thrown instanceof Error;
     boolean ours = thrown instanceof SupervisedException;

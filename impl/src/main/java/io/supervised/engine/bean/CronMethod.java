@@ -28,7 +28,9 @@ public record CronMethod(Method method, Timetable times, Cron.Missed missed, Str
         : Optional.empty();
   }
 
-  /** Up to when ticks have run. A changed expression has missed none before it was deployed. */
+  /**
+   * The time up to which ticks have run. For a changed expression, ticks before its deployment do not count as missed.
+   */
   public Optional<Instant> lastTick(Map<String, Instant> ticks, Instant deployed) {
     boolean changed = ticks.keySet().stream()
         .anyMatch(key -> key.startsWith(name() + SEPARATOR) && !key.equals(tickKey()));

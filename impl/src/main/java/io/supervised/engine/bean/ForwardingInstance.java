@@ -5,10 +5,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** An instance around another one, to add something to what that does. */
+/** A decorator that forwards to another instance. */
 public interface ForwardingInstance extends Instance {
 
-  /** The one that it is around. */
+  /** The wrapped instance. */
   Instance instance();
 
   @Override

@@ -3,9 +3,9 @@ package io.supervised.engine.bean;
 import io.supervised.Strategy;
 
 /**
- * The place of a bean's children in a group.
+ * The position of a bean's children in a group.
  *
- * @param strategy what the end of one means for the others; the same for all beans of the group
- * @param order children of a lower one start first; where it is the same, the name of the bean decides
+ * @param strategy how the end of one child affects the others; the same for all beans of the group
+ * @param order children with a lower value start first; the bean name breaks ties
  */
 public record GroupPlace(String group, Strategy strategy, int order) {}

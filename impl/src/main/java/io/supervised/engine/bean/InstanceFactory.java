@@ -14,7 +14,7 @@ public interface InstanceFactory {
   /** Creates an instance, ready to be called; whatever it throws counts as a failed start. */
   Instance create(ChildContext context) throws Exception;
 
-  /** One instance of the bean, in the hands of the supervisor. */
+  /** One instance of the bean, managed by the supervisor. */
   interface Instance extends Subject {
 
     /** Runs a task that belongs to the instance, in the same contexts. */
@@ -27,16 +27,16 @@ public interface InstanceFactory {
       return true;
     }
 
-    /** Whether the object is this instance; an instance that can't tell says no. */
+    /** Whether the object is this instance; false if that cannot be determined. */
     default boolean is(Object candidate) {
       return false;
     }
 
-    /** Ends the instance and whatever was created for it; called once. */
+    /** Destroys the instance and the objects that were created for it; called once. */
     void destroy();
   }
 
-  /** Instances that need no more than to be made. */
+  /** Returns a factory for instances that need only to be constructed. */
   static InstanceFactory of(Supplier<?> constructor) {
     return context -> {
       Object made = constructor.get();
@@ -59,7 +59,7 @@ public interface InstanceFactory {
 
         @Override
         public void destroy() {
-          // nothing was created besides
+          // no dependent objects to destroy
         }
       };
     };

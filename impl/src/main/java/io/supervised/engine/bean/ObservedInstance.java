@@ -8,25 +8,25 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** An instance whose methods are watched, from when they begin until their result is there. */
+/** An instance whose method calls are observed, from their invocation until their result is available. */
 public record ObservedInstance(Instance instance, Observer observer) implements ForwardingInstance {
 
-  /** Is told of each method that begins. Called by any thread, and throws nothing. */
+  /** Is notified of each method invocation. Called by any thread; must not throw. */
   @FunctionalInterface
   public interface Observer {
 
-    /** It begins, on this thread. */
+    /** Called on the invoking thread before the method runs. */
     Run begins(Method method);
   }
 
-  /** One run of a method. */
+  /** One invocation of a method. */
   @FunctionalInterface
   public interface Run {
 
-    /** The thread leaves the method; a result that is promised may not be there yet. */
+    /** Called when the thread leaves the method; an asynchronous result may still be pending. */
     default void left() {}
 
-    /** The result is there, or the failure; on any thread. */
+    /** Called on any thread when the result or failure is available. */
     void ended(@Nullable Throwable failure);
   }
 
@@ -34,7 +34,7 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
       throws IllegalAccessException, InvocationTargetException {
     if (method.getDeclaringClass() == Stateful.class) {
-      return instance.invoke(method, arguments); // a checkpoint is no call
+      return instance.invoke(method, arguments); // a checkpoint is not a call
     }
     Run run = observer.begins(method);
     Object result;

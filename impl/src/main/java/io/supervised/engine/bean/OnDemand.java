@@ -5,21 +5,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Children that start when they are called.
+ * Settings for children that start when they are called.
  *
- * @param names which names they may have, as a whole, and as users of their supervisor call them
- * @param unused how long one may be unused before it ends; empty if it stays
- * @param sleeps whether the next call finds the state that it had then
- * @param mostAwake how many there may be on a node before those that were used least recently sleep
+ * @param names must match the whole name of a child, as it is known within its supervisor
+ * @param unused how long a child may be idle before it stops; empty for no limit
+ * @param sleeps whether it is then passivated, so that the next call finds its state
+ * @param mostAwake the maximum number of active children per node, above which the least recently used are passivated
  */
 public record OnDemand(Pattern names, Optional<Duration> unused, boolean sleeps, int mostAwake) {
 
-  /** As many as are called. */
+  /** Creates settings without a limit on active children. */
   public OnDemand(Pattern names, Optional<Duration> unused, boolean sleeps) {
     this(names, unused, sleeps, Integer.MAX_VALUE);
   }
 
-  /** Whether there may be too many. */
+  /** Whether the number of active children is limited. */
   public boolean isLimited() {
     return mostAwake < Integer.MAX_VALUE;
   }

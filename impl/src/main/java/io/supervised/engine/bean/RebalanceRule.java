@@ -6,30 +6,30 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * Whether the children of a bean may be moved for the sake of balance.
+ * Decides whether the children of a bean may be moved for rebalancing.
  *
- * @param allowed false if they never are
- * @param patience how long a move waits for their work at most; empty for as long as that takes
+ * @param allowed false if they are never moved for that purpose
+ * @param patience the maximum time that a move waits for their work to finish; empty for no limit
  */
 public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
 
-  /** What can be said, for messages. */
+  /** The valid values, for messages. */
   public static final String FORMS =
       "'when-idle', 'never', or a duration from 0s to 365d, such as 10m or PT10M";
 
-  /** They are moved once no work is interrupted by it. */
+  /** Moves children once that interrupts no work. */
   public static final RebalanceRule WHEN_IDLE = new RebalanceRule(true, Optional.empty());
 
   public static final RebalanceRule NEVER = new RebalanceRule(false, Optional.empty());
 
   private static final Duration YEAR = Duration.ofDays(365);
 
-  /** They are moved when they are idle, or have been waited for so long. */
+  /** Returns a rule that moves children when they are idle, or after the given wait. */
   public static RebalanceRule within(Duration patience) {
     return new RebalanceRule(true, Optional.of(patience));
   }
 
-  /** The rule that is written so; empty if none is. */
+  /** Parses a rule; empty if the text is invalid. */
   public static Optional<RebalanceRule> parse(String text) {
     return switch (text) {
       case "when-idle" -> Optional.of(WHEN_IDLE);
@@ -47,7 +47,7 @@ public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
     }
   }
 
-  /** Whether a child that is at work stays, after it has been asked for so long. */
+  /** Whether a busy child stays on its node when its move has been pending for the given time. */
   public boolean spares(Duration asked) {
     return patience.isEmpty() || asked.compareTo(patience.get()) < 0;
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param policy how they are supervised
  * @param timers their methods with a fixed delay
  * @param crons their methods with a cron schedule
- * @param state what of them outlives their instances, if anything does
+ * @param state the rules for the state that outlives their instances, if they have any
  */
 public record SupervisedBean(
     String name,
@@ -39,7 +39,7 @@ public record SupervisedBean(
     crons = List.copyOf(crons);
   }
 
-  /** A bean whose children are supervised as usual. */
+  /** Creates a bean with the default policy. */
   public SupervisedBean(
       String name,
       Class<?> type,
@@ -76,7 +76,7 @@ public record SupervisedBean(
         name, type, instances, everyNode, autoStart, factory, other, timers, crons, state);
   }
 
-  /** The same bean with methods that run by timetables. */
+  /** The same bean with other cron methods. */
   public SupervisedBean running(List<CronMethod> other) {
     return scheduled(timers, other);
   }
@@ -117,13 +117,16 @@ public record SupervisedBean(
         Optional.of(other));
   }
 
-  /** The same bean with other instances. */
+  /** The same bean with another instance factory. */
   public SupervisedBean made(InstanceFactory other) {
     return new SupervisedBean(
         name, type, instances, everyNode, autoStart, other, policy, timers, crons, state);
   }
 
-  /** The names of its children, by index: the bean's own, or {@code name-0 … name-(n-1)}; not for one on every node. */
+  /**
+   * The names of its children, by index: the bean name, or {@code name-0 … name-(n-1)}. Does not apply to an
+   * {@code everyNode} bean.
+   */
   public List<String> childNames() {
     return instances == 1
         ? List.of(name)

@@ -24,7 +24,10 @@ public final class TimerRules {
 
   private TimerRules() {}
 
-  /** The reasons why the {@link Every} and {@link Cron} of a bean's methods can't hold, each as a sentence; empty if there is none. */
+  /**
+   * Returns the definition errors in the {@link Every} and {@link Cron} methods of a bean, one sentence each; empty if
+   * there are none.
+   */
   public static List<String> objections(Class<?> bean) {
     List<String> objections = new ArrayList<>();
     AnnotatedMethods.of(bean, Cron.class)

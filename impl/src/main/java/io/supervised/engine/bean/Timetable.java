@@ -3,10 +3,10 @@ package io.supervised.engine.bean;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The times at which something is due. */
+/** The due times of a schedule. */
 @FunctionalInterface
 public interface Timetable {
 
-  /** The first of them that is later; empty if there is none. */
+  /** Returns the first due time after the given one; empty if there is none. */
   Optional<Instant> next(Instant after);
 }

@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.engine.codec.Codec;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of one call, copied when it was made: as values, or as bytes, whichever is needed where it goes. */
+/** The arguments of one call, copied when it is made and provided as values or bytes, as its destination requires. */
 final class Arguments {
 
   private static final String WHAT = "argument";
@@ -18,12 +18,12 @@ final class Arguments {
     this.bytes = bytes;
   }
 
-  /** For a call that will probably leave the node. */
+  /** Encodes the arguments of a call that is probably remote. */
   static Arguments encoded(Codec codec, @Nullable Object[] values) {
     return new Arguments(codec, null, codec.encode(values, WHAT));
   }
 
-  /** For a call that will probably stay on the node: copies, unless the method takes the values themselves. */
+  /** Copies the arguments of a call that is probably local, unless the method takes them by reference. */
   static Arguments of(Codec codec, CallPlan plan, @Nullable Object[] values) {
     return new Arguments(
         codec, plan.byReference() ? values.clone() : codec.isolatedAll(values, WHAT), null);

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The methods and types of this node's beans, each bean looked through once. Thread-safe. */
+/** Caches the methods and types of this node's beans. Thread-safe. */
 final class BeanMethods {
 
   /** The method key of a reliable message. The key of its handler would change with the name of the message class. */
@@ -24,7 +24,7 @@ final class BeanMethods {
   /**
    * A method of a bean.
    *
-   * @param concurrent whether it may run beside others
+   * @param concurrent whether it may run concurrently with other calls
    */
   record Target(Method method, boolean concurrent) {}
 
@@ -49,7 +49,7 @@ final class BeanMethods {
   }
 
   /**
-   * The method of a bean; null if the bean has none, or is not of the type by which it is called.
+   * Finds a method of a bean; null if the bean lacks it or is not of the type through which it is called.
    *
    * @param type by {@link MethodTable#key(Class)}
    * @param method by {@link MethodTable#key(Method)}
@@ -68,7 +68,7 @@ final class BeanMethods {
   }
 
   private Bean of(Class<?> bean) {
-    Bean known = beans.get(bean); // which takes no lock
+    Bean known = beans.get(bean); // takes no lock
     if (known == null) {
       known = beans.computeIfAbsent(bean, Bean::of);
     }

@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The streams of calls of which this node has refused one: it refuses the rest of them too, for the one that was refused will
- * come again, here or elsewhere, and must not be overtaken. Who calls says when the stream has ended. Thread-safe.
+ * Tracks the streams in which this node has refused a call. The node also refuses the rest of such a stream, because
+ * the refused call is resent, here or elsewhere, and must not be overtaken. The caller reports the end of the stream.
+ * Thread-safe.
  */
 final class BrokenStreams {
 
@@ -30,7 +31,7 @@ final class BrokenStreams {
     }
   }
 
-  /** Forgets callers whose lives are over. */
+  /** Removes the streams of callers whose incarnations have ended. */
   void forget(Collection<NodeId> gone) {
     gone.forEach(broken::remove);
   }

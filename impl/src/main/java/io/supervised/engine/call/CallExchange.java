@@ -29,9 +29,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * This node's part in the calls of the cluster: those it makes, and those that come to it. Thread-safe.
+ * Handles the outgoing and incoming calls of this node. Thread-safe.
  *
- * <p>Life: made, then frames are received and calls made until {@link #close}.
+ * <p>Lifecycle: receives frames and makes calls from its creation until {@link #close}.
  */
 public final class CallExchange implements FrameChannel.Receiver, AutoCloseable {
 
@@ -49,13 +49,13 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private volatile PastReceiver pasts = (from, whole, asking, events) -> {};
 
   /**
-   * The calls of a node.
+   * Creates the exchange of a node.
    *
-   * @param beans the classes of all beans there are
-   * @param chains in which code of children runs
-   * @param later runs something after a number of milliseconds
-   * @param waiting runs what may wait for other processes, each with a thread for itself
-   * @param callbacks runs what waits for the ends of calls; never rejects, never waits
+   * @param beans the classes of all beans
+   * @param chains the call chains in which the code of children runs
+   * @param later runs a task after a delay in milliseconds
+   * @param waiting runs tasks that may block on other processes, each on its own thread
+   * @param callbacks runs the completion callbacks of calls; never rejects a task and never blocks
    * @param clock monotonic, in nanoseconds
    */
   public CallExchange(
@@ -105,35 +105,35 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         callbacks);
   }
 
-  /** Runs something after a number of milliseconds. */
+  /** Runs a task after a delay in milliseconds. */
   @FunctionalInterface
   public interface Later {
     void run(int millis, Runnable what);
   }
 
-  /** Takes what other nodes remember; must not wait. */
+  /** Receives the event histories of other nodes; must not block. */
   @FunctionalInterface
   public interface PastReceiver {
 
     /**
-     * Another node tells what it remembers.
+     * Receives events from the history of another node.
      *
-     * @param whole whether that is all
-     * @param asking whether it wants to be told all as well
+     * @param whole whether the events are the complete history
+     * @param asking whether the sender requests the complete history in return
      */
     void receive(NodeId from, boolean whole, boolean asking, List<String> events);
   }
 
-  /** Has somebody take what other nodes remember. */
+  /** Sets the receiver for the event histories of other nodes. */
   public void receivePast(PastReceiver receiver) {
     pasts = receiver;
   }
 
   /**
-   * Tells a member what this node remembers; what can't be sent is lost.
+   * Sends events from this node's history to a member; they are dropped if they cannot be sent.
    *
-   * @param whole whether that is all
-   * @param asking whether all that the other one remembers is wanted in return
+   * @param whole whether the events are the complete history
+   * @param asking whether to request the member's complete history in return
    */
   public void tellPast(NodeId to, boolean whole, boolean asking, List<String> events) {
     PeerSession session = sessions.to(to);
@@ -146,7 +146,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return router;
   }
 
-  /** Ends calls whose time is over, or that wait for themselves; says whether others are under way. */
+  /** Ends expired and deadlocked calls, and returns whether others are in flight. */
   boolean sweep() {
     outgoing.sweep();
     deadlocks.sweep();
@@ -163,12 +163,12 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     return outgoing.oneWayReceivers();
   }
 
-  /** A child runs on this node now. */
+  /** Retries the waiting calls to a child that has started on this node. */
   public void started(String child) {
     outgoing.poke(child);
   }
 
-  /** Lives of nodes are over: their calls are of no interest, and calls to them may have run or not. */
+  /** Handles ended incarnations: their calls are disregarded, and calls sent to them may or may not have run. */
   public void gone(Collection<NodeId> nodes) {
     outgoing.lost(nodes);
     departure.gone(nodes);
@@ -177,10 +177,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   }
 
   /**
-   * Begins no more calls, and tells the others, so that theirs go elsewhere and none of them has to be called unknown. To be
-   * called when the children of this node have stopped, before it leaves.
+   * Stops running incoming calls and notifies the other members, so that they reroute their calls and none ends with an
+   * unknown outcome. To be called after the children of this node have stopped, before it leaves.
    *
-   * @return completed when all others know
+   * @return a future that completes when all other members have acknowledged the notice or are gone
    */
   public CompletableFuture<Void> leave() {
     incoming.close();
@@ -247,7 +247,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private void take(PeerSession session, Request request) {
     RemoteReply reply = new RemoteReply(sessions, session, codec, request.id());
     if (!session.here().equals(cluster.self())) {
-      reply.refused(RefusalReason.NOT_HERE, ""); // meant for an earlier life of this node
+      reply.refused(RefusalReason.NOT_HERE, ""); // addressed to an earlier incarnation
       return;
     }
     CallFrame.Bytes bytes = request.arguments();
@@ -282,7 +282,9 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     }
   }
 
-  /** Whether the child begins to start now: whoever is responsible for its name may lack the bean that this node has. */
+  /**
+   * Whether this node starts the child on demand. The node responsible for the name may lack a bean that this node has.
+   */
   private boolean startsOnDemand(CallId id) {
     PendingCall call = outgoing.find(id);
     return call != null
@@ -295,7 +297,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     if (beacon.asking()) {
       sessions.send(session, new Beacon(false));
     } else {
-      outgoing.poke(); // calls may have waited for the other one's time
+      outgoing.poke(); // calls may be waiting for the peer's clock reading
     }
   }
 

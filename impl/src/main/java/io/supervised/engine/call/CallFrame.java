@@ -3,16 +3,16 @@ package io.supervised.engine.call;
 import io.supervised.engine.core.NodeId;
 import java.util.List;
 
-/** What nodes say to each other about calls. */
+/** A message of the call protocol between nodes. */
 sealed interface CallFrame {
 
   /**
-   * Asks for a call.
+   * Requests a call.
    *
-   * @param type by which the child is called, as a {@link io.supervised.engine.stub.MethodTable#key}
+   * @param type the type through which the child is called, as a {@link io.supervised.engine.stub.MethodTable#key}
    * @param method by {@link io.supervised.engine.stub.MethodTable#key}
    * @param deadline by the monotonic clock of the host, in nanoseconds; never later than the caller's
-   * @param chain the children that wait for this call, the first one first
+   * @param chain the children that wait for this call, outermost first
    * @param context as in {@link ContextPropagation}
    */
   record Request(
@@ -26,68 +26,69 @@ sealed interface CallFrame {
       List<String> context)
       implements CallFrame {}
 
-  /** Asks for something that this build does not know. */
+  /** A request of a kind that this version does not know. */
   record UnknownRequest(CallId id, int kind) implements CallFrame {}
 
-  /** The method has returned this. */
+  /** The result of the method. */
   record Returned(CallId id, Bytes result) implements CallFrame {}
 
-  /** The method has thrown this. */
+  /** The exception that the method threw. */
   record Threw(CallId id, Bytes thrown) implements CallFrame {}
 
-  /** The method has run, but what came of it can't be sent. */
+  /** The method ran, but its result cannot be serialized. */
   record Unsendable(CallId id, String message, String type, String path) implements CallFrame {}
 
   /** The call did not run. */
   record Refused(CallId id, RefusalReason reason, String detail) implements CallFrame {}
 
-  /** The method was called, and what came of it will not be known. */
+  /** The method was invoked, but its outcome will not be reported. */
   record Abandoned(CallId id) implements CallFrame {}
 
-  /** All calls of a stream that broke are accounted for: no more of it will come. */
+  /** Ends a broken stream: all its calls are accounted for, and no more follow. */
   record Settled(long stream) implements CallFrame {}
 
   /**
-   * Tells the time, which every frame does.
+   * Carries only the sender's timestamp, which every frame has.
    *
-   * @param asking whether the other's time is wanted in return
+   * @param asking whether the sender requests the receiver's timestamp in return
    */
   record Beacon(boolean asking) implements CallFrame {}
 
   /**
-   * The node runs no more calls: what it has not answered before this one has not run there, and will not.
+   * Announces that the node runs no more calls. A call that it has not answered before this frame has not run there,
+   * and will not.
    */
   record Leaving() implements CallFrame {}
 
-  /** The answer to that. */
+  /** Acknowledges {@code Leaving}. */
   record LeavingNoted() implements CallFrame {}
 
   /**
-   * Follows children that wait for each other, to find whether the first one waits for itself.
+   * Follows a chain of waiting children to detect whether the first one waits for itself.
    *
-   * @param origin the node on which that one waits
-   * @param number of its wait there
-   * @param path the children that were called, from the one that the first one waits for
-   * @param call to the last of them, made by the node that sends this; none if it waits there to be sent
+   * @param origin the node on which the first child waits
+   * @param number identifies its wait on that node
+   * @param path the called children, starting with the one that the first child waits for
+   * @param call the sender's call to the last child of the path; {@code CallId.NONE} if it is still waiting to be sent
    */
   record Probe(NodeId origin, long number, List<String> path, CallId call) implements CallFrame {}
 
-  /** A call waits for itself, and must not begin any more. */
+  /** Reports that a call is deadlocked and must not start. */
   record Deadlocked(CallId call, String cycle) implements CallFrame {}
 
   /** Sent once per session and ignored on receipt. A node of format level 1 omits the context of its requests until it gets this. */
   record TakesContext() implements CallFrame {}
 
   /**
-   * What the node remembers of the past.
+   * Events from the sender's event history.
    *
-   * @param whole whether it is all that it remembers, and not only how it was itself
-   * @param asking whether all that the other one remembers is wanted in return
+   * @param whole whether they are its complete history, and not only its own events
+   * @param asking whether the sender requests the receiver's complete history in return
    */
   record Past(boolean whole, boolean asking, List<String> events) implements CallFrame {}
 
-  /** Part of a frame, not to be changed. */
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares frames
+  /** A slice of a frame; must not be modified. */
+  @SuppressWarnings("ArrayRecordComponent") // frames are never compared
   record Bytes(byte[] array, int offset, int length) {
 
     static Bytes of(byte[] whole) {

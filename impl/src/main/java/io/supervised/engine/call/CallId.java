@@ -1,18 +1,18 @@
 package io.supervised.engine.call;
 
 /**
- * Which call of a node is meant.
+ * Identifies a call of a node.
  *
- * @param stream the calls of the node to one child between two refusals: when the host has refused one of them it refuses the
- *     rest, so that none overtakes it
- * @param number unique for the process that makes the call, and growing for each child
+ * @param stream identifies the node's calls to one child between two refusals. After the host refuses one of them, it
+ *     refuses the rest, so that none overtakes it
+ * @param number unique in the calling process, and increasing for each child
  */
 record CallId(long stream, long number) {
 
   /** No call. */
   static final CallId NONE = new CallId(0, 0);
 
-  /** Without the stream: it often is the number before, and a hash of both would be much the same for all. */
+  /** Omits the stream, which is often the preceding number, so that a hash of both would be poorly distributed. */
   @Override
   public int hashCode() {
     return Long.hashCode(number);

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How calls are made.
+ * Settings for calls.
  *
- * @param deadline of a call that has none of its own
- * @param outstanding how many calls of this node to one child may be under way
- * @param maxBytes how large the arguments or the result of a call may be
- * @param allowed patterns of classes that may be read from other nodes, beside those in the signatures of beans
- * @param propagation what goes along with them
+ * @param deadline the default deadline
+ * @param outstanding the maximum number of calls in flight from this node to one child
+ * @param maxBytes the maximum size of the arguments or the result of a call
+ * @param allowed patterns of classes that may be deserialized from other nodes, in addition to those in bean signatures
+ * @param propagation carries the caller's context with each call
  */
 public record CallOptions(
     Duration deadline,
@@ -19,19 +19,19 @@ public record CallOptions(
     List<String> allowed,
     ContextPropagation propagation) {
 
-  /** A longer time means the same: nobody lives to see its end, and it still fits into the nanoseconds of a clock. */
+  /** The cap on durations: effectively unlimited, but small enough for a nanosecond clock. */
   static final Duration LONGEST = Duration.ofDays(36_500);
 
   public CallOptions {
     allowed = List.copyOf(allowed);
   }
 
-  /** Nothing goes along with the calls. */
+  /** Creates options without context propagation. */
   public CallOptions(Duration deadline, int outstanding, int maxBytes, List<String> allowed) {
     this(deadline, outstanding, maxBytes, allowed, ContextPropagation.NONE);
   }
 
-  /** The same, with something that goes along. */
+  /** Returns a copy with another context propagation. */
   public CallOptions with(ContextPropagation other) {
     return new CallOptions(deadline, outstanding, maxBytes, allowed, other);
   }
@@ -40,7 +40,7 @@ public record CallOptions(
     return new CallOptions(Duration.ofSeconds(5), 10_000, 4 << 20, List.of());
   }
 
-  /** A time as nanoseconds that can be added to a clock's. */
+  /** Converts a duration to nanoseconds, capped so that it can be added to a clock reading. */
   public static long nanos(Duration time) {
     return time.compareTo(LONGEST) < 0 ? time.toNanos() : LONGEST.toNanos();
   }

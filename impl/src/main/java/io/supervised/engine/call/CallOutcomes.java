@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** How calls end, as what their callers get to see. */
+/** Creates the outcomes of calls: the results and exceptions that callers receive. */
 final class CallOutcomes {
 
   private static final String RESULT = "result";
@@ -111,7 +111,10 @@ final class CallOutcomes {
     };
   }
 
-  /** The deadline has come or the child cannot start, while {@code host} had the call, if anybody had. */
+  /**
+   * The outcome after the deadline has expired or the child has failed to start; {@code host} is null if no node had
+   * the call.
+   */
   Outcome late(PendingCall call, @Nullable NodeId host) {
     Optional<StartFailure> failure = call.startFailure();
     if (host == null && failure.isPresent()) {

@@ -13,15 +13,15 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a method is called, by its annotations.
+ * The call settings of a method, derived from its annotations.
  *
- * @param type by which the child is called, as the host knows it
- * @param key by which the host finds it
- * @param deadline its own, or null
+ * @param type the key of the type through which the child is called
+ * @param key the key by which the host finds the method
+ * @param deadline the declared deadline, or null
  * @param oneWay whether a proxy does not wait for it
- * @param later whether it returns a stage, so that nobody waits for it
+ * @param later whether it returns a stage, so that the caller does not block
  * @param receives whether it takes messages
- * @param byReference whether values are passed as they are within the node
+ * @param byReference whether local calls pass values without copying them
  * @param keyParameter the index of its idempotency key, or {@link KeyParameters#NONE}
  */
 record CallPlan(
@@ -43,9 +43,9 @@ record CallPlan(
   /**
    * The plan of a method.
    *
-   * @param type by which the child is called
+   * @param type the type through which the child is called
    * @param bean the class of the child, or the type if that is all that is known
-   * @throws IllegalArgumentException if its deadline is none
+   * @throws IllegalArgumentException if the declared deadline is not a positive duration
    */
   static CallPlan of(Class<?> type, Class<?> bean, Method method) {
     Declarations declared = Declarations.of(bean, method);

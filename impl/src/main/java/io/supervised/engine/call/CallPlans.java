@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How the methods of children are called, each looked into once. Thread-safe. */
+/** Caches the call plan of each method. Thread-safe. */
 final class CallPlans {
 
   private final List<Class<?>> beans;
@@ -20,13 +20,16 @@ final class CallPlans {
     this.beans = List.copyOf(beans);
   }
 
-  /** The plan of a method of a child that is called by the type. */
+  /** Returns the plan of a method that is called through the given type. */
   CallPlan of(Class<?> type, Method method) {
     return plans.computeIfAbsent(
         new Asked(type, method), asked -> CallPlan.of(type, beanOf(type), method));
   }
 
-  /** The bean that a type stands for; of several none, since a caller does not know which of them its child is of. */
+  /**
+   * Returns the only bean of a type, or else the type itself: a caller does not know which of several beans its child
+   * has.
+   */
   private Class<?> beanOf(Class<?> type) {
     List<Class<?>> fitting = beans.contains(type)
         ? List.of(type)

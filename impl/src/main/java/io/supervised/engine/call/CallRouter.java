@@ -72,7 +72,7 @@ public final class CallRouter {
     this.key = key;
   }
 
-  /** The same calls with an idempotency key. */
+  /** Returns a router whose calls have an idempotency key. */
   CallRouter withKey(CallIdentity identity) {
     return new CallRouter(this, identity);
   }
@@ -89,16 +89,16 @@ public final class CallRouter {
     return Route.ToChild.of(child, type, local.propagation().capture(child, false));
   }
 
-  /** The same calls, with another executor for whatever waits for their ends. */
+  /** Returns a router that runs completion callbacks on another executor. */
   public CallRouter completingOn(Executor executor) {
     return new CallRouter(cluster, local, plans, deadline, endings, outgoing, deadlocks, executor);
   }
 
   /**
-   * Makes a call as the method is declared: it waits for the result, or returns a stage, or waits for nothing.
+   * Makes a call as the method is declared: blocking, asynchronous with a stage, or one-way.
    *
-   * @param type by which the child is called
-   * @param within how long the call may take; null for what the method or the configuration says
+   * @param type the type through which the child is called
+   * @param within the deadline; null for that of the method or the configuration
    * @throws Throwable whatever the method throws, or one of the exceptions of {@link io.supervised.Child#call}
    */
   public @Nullable Object invoke(
@@ -118,12 +118,12 @@ public final class CallRouter {
         : call(child, type, method, arguments, within);
   }
 
-  /** Whether a child waits for the code that runs on this thread, so that it must not wait for the child. */
+  /** Whether a child is waiting for the code on this thread, which therefore must not wait for that child. */
   public boolean isAwaitedBy(String child) {
     return local.chains().current().contains(child);
   }
 
-  /** Whether the method returns a stage, for which nobody waits. */
+  /** Whether the method returns a stage, so that the caller does not block. */
   boolean returnsStage(Class<?> type, Method method) {
     return plans.of(type, method).later();
   }
@@ -143,7 +143,7 @@ public final class CallRouter {
       throws Throwable {
     BlockingGuard.check(method.getName());
     if (Thread.currentThread()
-        .isInterrupted()) { // it could not wait, so the end would depend on where the child is
+        .isInterrupted()) { // it cannot wait, so the outcome would depend on the child's location
       throw CallLog.LOG.interrupted(child);
     }
     CallTimer timer = CallTimer.begin();
@@ -254,7 +254,9 @@ public final class CallRouter {
         endings);
   }
 
-  /** Makes a call that nobody waits for; completed by the executor for that, never by the thread that brings the answer. */
+  /**
+   * Makes an asynchronous call. The callback executor completes the future, never the thread that delivers the reply.
+   */
   public CompletableFuture<@Nullable Object> callAsync(
       String child,
       Class<?> type,
@@ -302,7 +304,7 @@ public final class CallRouter {
     }
   }
 
-  /** Makes a call whose end is of no interest; a failure is logged. */
+  /** Makes a one-way call; a failure is logged. */
   public void cast(
       String child,
       Class<?> type,
@@ -373,7 +375,7 @@ public final class CallRouter {
       return call.outcome().get(left, TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
       outgoing.expire(call.child());
-      call.ended(endings.late(call, cluster.self())); // has no effect, since it has ended
+      call.ended(endings.late(call, cluster.self())); // no effect: the call has already ended
       return call.outcome().join();
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);

@@ -18,15 +18,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the annotations of calls and timers must keep to, on a bean and on whatever it extends and implements. */
+/** Validates the call and timer annotations of a bean and its supertypes. */
 public final class CallRules {
 
   private CallRules() {}
 
   /**
-   * Refuses beans to which there are {@link #objections}.
+   * Rejects beans that have {@link #objections}.
    *
-   * @throws io.supervised.StartupException for the first of them
+   * @throws io.supervised.StartupException for the first invalid bean
    */
   public static void check(List<Class<?>> beans) {
     for (Class<?> bean : beans) {
@@ -37,7 +37,7 @@ public final class CallRules {
     }
   }
 
-  /** The reasons why the annotations of a bean can't hold, each as a sentence; empty if there is none. */
+  /** Returns the definition errors in the annotations of a bean, one sentence each; empty if there are none. */
   public static List<String> objections(Class<?> bean) {
     List<String> objections = new ArrayList<>();
     for (Class<?> type : Declarations.typesOf(bean)) {
@@ -97,7 +97,7 @@ public final class CallRules {
     }
   }
 
-  /** What a deadline says; empty if it says nothing. */
+  /** Parses a deadline; empty unless it is a positive duration. */
   static Optional<Duration> duration(Deadline deadline) {
     try {
       return Optional.of(Durations.parse(deadline.value()))

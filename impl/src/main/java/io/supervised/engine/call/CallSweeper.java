@@ -14,23 +14,23 @@ final class CallSweeper {
   private final AtomicBoolean due = new AtomicBoolean();
 
   /**
-   * Rests until {@link #begin}.
+   * Creates a sweeper that is idle until {@link #begin}.
    *
-   * @param work says whether something is left to look after
+   * @param work the task; returns whether work remains
    */
   CallSweeper(Later later, BooleanSupplier work) {
     this.later = later;
     this.work = work;
   }
 
-  /** There is something to look after. */
+  /** Schedules a run, unless one is already scheduled. */
   void begin() {
     if (!due.get() && due.compareAndSet(false, true)) {
       later.run(MILLIS, this::run);
     }
   }
 
-  /** Whatever comes from now on begins it again, so nothing is missed. */
+  /** Clears the flag first, so that work added during the run schedules another one. */
   private void run() {
     due.set(false);
     boolean left = true; // if the work fails

@@ -3,32 +3,32 @@ package io.supervised.engine.call;
 import io.supervised.engine.core.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** The ways of calls to their hosts and back. */
+/** Carries the calls of an outbox to their hosts, and the replies back. */
 interface CallTransport {
 
   @Nullable
   NodeId hostOf(String child);
 
   /**
-   * Sends; whatever becomes of the call is told to the outbox, maybe before this returns.
+   * Sends a call. The outbox is notified of the outcome, possibly before this method returns.
    *
-   * @return false if it surely was not sent; then nothing is told
+   * @return false if the call was definitely not sent; the outbox is then not notified
    */
   boolean send(NodeId host, CallId id, PendingCall call);
 
-  /** A stream begins; what comes back of it is for this outbox. */
+  /** Registers the outbox that receives the replies of a new stream. */
   void began(long stream, Outbox outbox);
 
-  /** Nothing that comes back of it is of interest any more. */
+  /** Unregisters a stream; later replies are ignored. */
   void ended(long stream);
 
-  /** All calls of a stream that broke have come back. */
+  /** Notifies the host that all calls of a broken stream are accounted for. */
   void settled(NodeId host, long stream);
 
-  /** Runs something after a while. */
+  /** Runs a task after a delay. */
   void later(int millis, Runnable what);
 
-  /** Nothing is left in it; it is not used again. */
+  /** Removes an empty outbox, which is not used again. */
   void done(Outbox outbox);
 
   Outcome lost(PendingCall call, NodeId host);

@@ -19,7 +19,7 @@ public final class CallerCounts {
   private final Deque<Sample> samples = new ArrayDeque<>();
   private Totals aMinuteAgo = new Totals(0, 0);
 
-  /** Some calls, and how many of them have ended with an exception. */
+  /** A number of calls, and how many of them ended with an exception. */
   public record Totals(long calls, long failed) {}
 
   private record Sample(long time, Totals totals) {}

@@ -10,26 +10,27 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What calls need to know of the cluster; answered from memory, by any thread. */
+/** The view of the cluster that calls use. Methods answer from memory and may be called by any thread. */
 public interface ChildLocations {
 
-  /** The present life of this node. */
+  /** The current incarnation of this node. */
   NodeId self();
 
-  /** All members, this node among them. */
+  /** All members, including this node. */
   Collection<NodeId> members();
 
-  /** The node that should run the child at the moment, as far as is known here; null if none is. */
+  /** The node that should currently run the child, according to this node; null if none is known. */
   @Nullable
   NodeId hostOf(String child);
 
-  /** Whether there surely is no such child, since this node is responsible for the name and would know. */
+  /** Whether the child definitely does not exist, which this node knows only if it is responsible for the name. */
   boolean lacks(String child);
 
   /**
-   * Whether a child that there is not begins to start now, since its bean says so; the call waits for it then.
+   * Starts an absent child if its bean is started on demand. Returns whether it is starting; the call then waits for
+   * it.
    *
-   * @param called whether a bean of that class has what is called
+   * @param called tests whether a bean class has the called type and method
    */
   default boolean startsOnDemand(String child, Predicate<Class<?>> called) {
     return false;
@@ -48,26 +49,26 @@ public interface ChildLocations {
   /** Why the child was given up; empty if it was not, or this node is not responsible for it. */
   Optional<String> givenUp(String child);
 
-  /** Where the child belongs, for {@link #learn}, if that is not in the segment of its name, nor in the hands of this node. */
+  /** The child's location, for {@link #learn}, if it is neither in the segment of its name nor held by this node. */
   Optional<String> elsewhere(String child);
 
-  /** Another node has told where the child belongs. */
+  /** Records the location of a child that another node has reported. */
   void learn(String child, String where);
 
-  /** There is no such child where it was said to belong. */
+  /** Discards the recorded location of a child that was not found there. */
   void forget(String child);
 
-  /** Whether this node has lost the quorum, so that it knows nothing for sure. */
+  /** Whether this node has lost quorum, so that its view is unreliable. */
   boolean hasLostQuorum();
 
-  /** The address of a member in the data grid; null if it is no member. */
+  /** The address of a member in the data grid; null if the node is not a member. */
   @Nullable
   UUID addressOf(NodeId node);
 
-  /** The name of a member, or something to call a life that is none. */
+  /** The name of a member, or a fallback label for an incarnation that is not a member. */
   String nameOf(NodeId node);
 
-  /** That node, and how it has proved itself, as children see it. */
+  /** The identity of a node and its authentication, as presented to children. */
   default Caller callerOf(NodeId node) {
     return new Caller(new ClusterNode(nameOf(node), node.incarnation()), Optional.empty());
   }

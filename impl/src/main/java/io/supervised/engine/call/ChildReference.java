@@ -21,8 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A child by name and type; it asks for the way to it at each call, so it may be older than the node. */
-@SuppressWarnings("serial") // something else is written in its place
+/**
+ * A reference to a child by name and type. It looks up the router for each call, so it can be created before the node
+ * starts.
+ */
+@SuppressWarnings("serial") // writeReplace substitutes a serial form
 public final class ChildReference<T> implements Child<T>, Route.Receiver, Serializable {
 
   private final StubClass<T> type;
@@ -33,11 +36,11 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   private final @Nullable CallIdentity key;
   private volatile @Nullable Receivers receivers;
 
-  /** Where calls begin. */
+  /** Supplies the router for calls. */
   @FunctionalInterface
   public interface Calls {
 
-    /** The way to the children; throws a {@link io.supervised.NotExecutedException} if the node does not run. */
+    /** Returns the router; throws a {@link io.supervised.NotExecutedException} if the node is not running. */
     CallRouter to(String child);
   }
 
@@ -46,10 +49,10 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   /**
-   * A child whose supervisor has names of its own.
+   * Creates a reference to a child whose supervisor has its own namespace.
    *
-   * @param name what the cluster calls it
-   * @param shown what users of that supervisor call it
+   * @param name the cluster-wide name
+   * @param shown the name within that supervisor
    */
   public ChildReference(StubClass<T> type, String name, String shown, Calls calls) {
     this(type, name, shown, calls, null, null);
@@ -75,12 +78,12 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return shown;
   }
 
-  /** What the cluster calls the child. */
+  /** The cluster-wide name of the child. */
   public String fullName() {
     return name;
   }
 
-  /** Whether it calls by that way, so belongs to the supervisor that has it. */
+  /** Whether this reference uses the given {@code Calls}, and so belongs to the supervisor that owns them. */
   public boolean isFrom(Calls way) {
     return calls == way;
   }
@@ -90,7 +93,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return type.type();
   }
 
-  /** The deadline for a serialized form; null for the usual one. Throws if that form would lose a key. */
+  /** The deadline for a serialized form; null for the default. Throws if that form would lose a key. */
   @Nullable
   Duration deadline() {
     if (key != null) {
@@ -100,13 +103,13 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return within;
   }
 
-  /** The deadline of the calls of a proxy; null for the usual one. */
+  /** The deadline of the calls of a proxy; null for the default. */
   static @Nullable Duration deadlineOf(StubHandler handler) {
     return handler instanceof ChildReference<?>.Proxied proxied ? proxied.deadline() : null;
   }
 
   @Override
-  @SuppressWarnings({"unchecked", "NullAway"}) // the method of the lambda returns it, also null
+  @SuppressWarnings({"unchecked", "NullAway"}) // R is the called method's result, which may be null
   public <R extends @Nullable Object, X extends Exception> R call(Call<? super T, R, X> call)
       throws X {
     RecordedQuery query = Recorder.recordQuery(type, call);
@@ -133,7 +136,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   @Override
-  @SuppressWarnings("unchecked") // the method of the lambda returns it
+  @SuppressWarnings("unchecked") // R is the called method's result
   public <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call) {
     RecordedQuery query = unchecked(() -> Recorder.recordQuery(type, call));
     RecordedCall recorded = query.call();
@@ -146,7 +149,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
         within,
         value -> query.ignoresResult() ? query.ownValue() : value);
     if (!query.ignoresResult() && router.returnsStage(type(), recorded.method())) {
-      return CompletableFuture.completedStage((R) result); // the stage itself is what it returns
+      return CompletableFuture.completedStage((R) result); // the result is the stage itself
     }
     return (CompletionStage<R>) result;
   }
@@ -171,12 +174,12 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     Receivers known = receivers;
     if (known == null) {
       known = Receivers.of(type(), type.methods(), method -> router.receives(type(), method));
-      receivers = known; // whoever else does so finds the same
+      receivers = known; // a concurrent thread computes the same value
     }
     return known;
   }
 
-  /** Whatever the lambda throws before its call reaches whoever wrote it. */
+  /** Propagates anything that the lambda throws before its call to the caller, unwrapped. */
   private static <V> V unchecked(Callable<V> recording) {
     try {
       return recording.call();
@@ -185,7 +188,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     }
   }
 
-  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // thrown as what it is
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // rethrown unchanged
   private static <X extends Throwable> X asDeclared(Throwable thrown) throws X {
     throw (X) thrown;
   }
@@ -223,7 +226,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return router.routeTo(name, type());
   }
 
-  /** What is written in the place of a stub by which a child is called. */
+  /** Returns the serial form of a child's stub. */
   public static Object serialForm(String child, Class<?> stubbed) {
     return new SerializedChild(child, stubbed, null, Form.PROXY);
   }
@@ -252,8 +255,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return "child '" + name + "'";
   }
 
-  /** What a call on the proxy does. */
-  @SuppressWarnings("serial") // something else is written in its place
+  /** Routes the calls on the proxy to the child. */
+  @SuppressWarnings("serial") // writeReplace substitutes a serial form
   private final class Proxied implements StubHandler, Serializable {
 
     private @Nullable Duration deadline() {

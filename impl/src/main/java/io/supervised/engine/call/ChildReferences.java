@@ -15,15 +15,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets stubs and {@link Child}s be arguments and results. They keep a deadline of their own, and arrive only by types that beans of
- * this node have.
+ * Allows stubs and {@link Child} references as arguments and results. They keep their own deadline, and are resolved
+ * only for the types of this node's beans.
  */
 public final class ChildReferences implements References {
 
   private final Map<String, Class<?>> types = new HashMap<>();
   private final Finder children;
 
-  /** Makes the {@link Child} of a type and a name. */
+  /** Creates the {@link Child} for a type and a name. */
   @FunctionalInterface
   public interface Finder {
     Child<?> child(Class<?> type, String name);

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Finds children that wait for each other because they have called each other in the same moment, by edge chasing: a call of a child that
- * waits for long sends a probe after it, which each node sends on to what the called child itself waits for. If it comes back, all of them
- * wait for themselves, and the call is refused. Thread-safe.
+ * Detects children that wait for each other after simultaneous calls, by edge chasing. When a child has waited long for
+ * a call, a probe follows that call, and each node forwards it along the call that the callee is waiting for. If the
+ * probe returns to its origin, the children are deadlocked, and the call is refused. Thread-safe.
  */
 final class DeadlockDetector {
 
@@ -50,7 +50,7 @@ final class DeadlockDetector {
     this.clock = clock;
   }
 
-  /** Code of a child that waits for a call. */
+  /** A wait of a child's code for a call. */
   final class Wait {
 
     private final long number = numbers.incrementAndGet();
@@ -64,7 +64,7 @@ final class DeadlockDetector {
       this.runs = runs;
     }
 
-    /** Again and again, for a probe may be lost or come too early; but ever more rarely. */
+    /** Probes repeat with exponential backoff, because one may be lost or arrive too early. */
     private synchronized boolean isDue(long now) {
       boolean due = now - since >= nextProbe;
       if (due) {
@@ -78,14 +78,14 @@ final class DeadlockDetector {
     }
   }
 
-  /** The code on this thread waits for a call until what this returns is ended. */
+  /** Registers that the code on this thread waits for a call, until the returned wait is ended. */
   Wait begin(PendingCall call) {
     Wait wait = new Wait(call, chains.runs());
     wait.runs.forEach(run -> waits.put(run, wait));
     return wait;
   }
 
-  /** To be called some fifty times a second while code waits. */
+  /** Sends the probes that are due; to be called about 50 times per second while code waits. */
   void sweep() {
     long now = clock.getAsLong();
     for (Wait wait : waits.values()) {
@@ -118,7 +118,7 @@ final class DeadlockDetector {
     }
   }
 
-  /** A probe has come after a call to a child on this node. */
+  /** Handles a probe that follows a call to a child on this node. */
   void take(NodeId caller, Probe probe) {
     List<String> path = probe.path();
     String child = path.get(path.size() - 1);
@@ -135,7 +135,7 @@ final class DeadlockDetector {
     }
   }
 
-  /** Of the calls of a cycle that have not begun one is refused: that to the child whose name is the first one. */
+  /** Only one of the unstarted calls in a cycle is refused: the call to the child whose name sorts first. */
   private static boolean isLeftToOthers(Hindrance hindrance, List<String> path) {
     String child = path.get(path.size() - 1);
     return hindrance.begun() ? path.size() == 1 : child.compareTo(path.get(0)) < 0;

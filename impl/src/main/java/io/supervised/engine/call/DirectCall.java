@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A call to a child on this node in the caller's own thread. Not thread-safe: all of it happens in that thread. */
+/** A call to a local child that runs on the caller's thread. Not thread-safe: it is confined to that thread. */
 final class DirectCall implements Delivery {
 
   private final String child;
@@ -93,10 +93,10 @@ final class DirectCall implements Delivery {
 
   @Override
   public void refuse(Refusal reason) {
-    // it has not run, which whoever made it sees
+    // the caller sees from the missing outcome that the call did not run
   }
 
-  /** How it ended; null if it has not run. */
+  /** The outcome; null if the call has not run. */
   @Nullable
   Outcome outcome() {
     return outcome;

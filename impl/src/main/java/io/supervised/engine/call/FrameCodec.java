@@ -29,11 +29,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Envelopes as bytes: version, envelope, kind, fields. The content of arguments and results is opaque here.
+ * Encodes envelopes as version, envelope, kind and fields. Arguments and results are opaque here.
  *
- * <p>Builds that differ understand each other: a frame gets no further fields, but a kind of its own. The kinds from 64 on ask for
- * something that may be refused, and begin with the id of the call, so that a build that does not know one can refuse it; others that it
- * does not know are dropped. What needs no answer has {@link CallId#NONE} there, whose refusal nobody misses.
+ * <p>Versions stay compatible because a new kind of frame is added instead of a new field. Kinds from 64 upward are
+ * requests that may be refused. They begin with the call id, so that a version that does not know the kind can refuse
+ * it; other unknown kinds are dropped. A frame that needs no reply has {@link CallId#NONE} as its id, so its refusal is
+ * ignored.
  */
 final class FrameCodec {
 
@@ -59,7 +60,7 @@ final class FrameCodec {
 
   private FrameCodec() {}
 
-  /** Bytes that are no envelope of this version. */
+  /** Thrown for bytes that are not an envelope of this version. */
   static final class MalformedFrameException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -189,9 +190,9 @@ final class FrameCodec {
   }
 
   /**
-   * Reads an envelope; the bytes are kept and must not be changed.
+   * Reads an envelope. It refers to the bytes, which must not be modified.
    *
-   * @throws MalformedFrameException if it is none, or one of another version
+   * @throws MalformedFrameException if the bytes are not an envelope, or have another version
    */
   static Envelope decode(byte[] bytes, int offset, int length) throws MalformedFrameException {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
@@ -306,7 +307,7 @@ final class FrameCodec {
     return bytes;
   }
 
-  /** A length that what is left of the frame can have. */
+  /** Reads a length, and checks it against the rest of the frame. */
   private static int length(ByteBuffer in) throws MalformedFrameException {
     int length = in.getInt();
     if (length < 0 || length > in.remaining()) {

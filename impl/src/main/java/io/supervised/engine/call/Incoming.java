@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the calls that come to this node, from itself too, to its children, or refuses them. Thread-safe. */
+/** Dispatches remote and local calls to the children of this node, or refuses them. Thread-safe. */
 final class Incoming {
 
   private final ChildLocations cluster;
@@ -34,12 +34,12 @@ final class Incoming {
   }
 
   /**
-   * A call as it comes in.
+   * An incoming call.
    *
-   * @param caller the life of the node that makes it
+   * @param caller the incarnation of the calling node
    * @param arguments may throw {@link io.supervised.SerializationException}
    * @param deadline by the clock of this node
-   * @param context what goes along with it
+   * @param context the propagated context
    * @param callerThread null unless a local caller wants to run it
    */
   record Arrival(
@@ -54,18 +54,18 @@ final class Incoming {
       List<String> context,
       @Nullable CallerThread callerThread) {}
 
-  /** Which call it is, of all that come here. */
+  /** Identifies a call among all incoming calls. */
   private record Caller(NodeId node, CallId call) {}
 
   /**
-   * What a call waits for.
+   * The execution that a call waits for.
    *
-   * @param run of a child's code, as in {@link io.supervised.engine.child.CallChains#enter}
-   * @param begun whether that is its own run
+   * @param run an execution of a child's code, as in {@link io.supervised.engine.child.CallChains#enter}
+   * @param begun whether it is the execution of the call itself
    */
   record Hindrance(Object run, boolean begun) {}
 
-  /** Whether the child runs here, whatever is known of it elsewhere. */
+  /** Whether the child runs on this node, regardless of the routing information. */
   boolean runs(String child) {
     return local.children().find(child) != null;
   }
@@ -142,9 +142,10 @@ final class Incoming {
   }
 
   /**
-   * What a call to a child waits for; null if nothing is known that would keep it.
+   * Returns the execution that a call to a child waits for; null if nothing is known to block it.
    *
-   * @param id none if it has not been sent, because the child is starting, stopping or refusing
+   * @param id {@code CallId.NONE} if the call has not been sent, because the child is starting, stopping or refusing
+   *     calls
    */
   @Nullable
   Hindrance hindrance(NodeId caller, CallId id, String child) {
@@ -161,7 +162,7 @@ final class Incoming {
     return reply.concurrent ? null : new Hindrance(child, false);
   }
 
-  /** A call waits for itself: it is refused, unless it has begun. */
+  /** Refuses a deadlocked call, unless it has started. */
   void deadlocked(NodeId caller, CallId id, String cycle) {
     Answer reply = unanswered.get(new Caller(caller, id));
     if (reply != null) {
@@ -169,30 +170,30 @@ final class Incoming {
     }
   }
 
-  /** No more calls of a stream will come. */
+  /** Forgets a broken stream, of which no more calls will arrive. */
   void settled(NodeId caller, long stream) {
     broken.settled(caller, stream);
   }
 
-  /** Lives of nodes are over, and what they have called. */
+  /** Forgets the broken streams of ended incarnations. */
   void gone(Collection<NodeId> callers) {
     broken.forget(callers);
   }
 
   /**
-   * Begins no more calls; those that have begun and not ended by now, whose children have been given up or answer later, count as
-   * abandoned. To be called when the children of this node have stopped.
+   * Stops starting calls. Calls that have started but not ended, because their children were given up or reply
+   * asynchronously, are reported as abandoned. To be called after the children of this node have stopped.
    */
   void close() {
     closed = true;
     unanswered.values().stream().filter(Answer::hasBegun).forEach(Answer::abandoned);
   }
 
-  /** Whether a call may begin; from then on its end is awaited, or it counts as abandoned. */
+  /** Whether a call may start. A started call either completes or is reported as abandoned. */
   private boolean begins(Arrival call, Answer reply) {
     return reply.begin()
         && !closed
-        && !isBroken(call); // in this order: who closes looks at those that have begun
+        && !isBroken(call); // in this order, because close() checks for started calls
   }
 
   private boolean isBroken(Arrival call) {
@@ -205,7 +206,7 @@ final class Incoming {
     ANSWERED
   }
 
-  /** Answers once; and remembers that the stream is broken before the caller hears of it. */
+  /** Replies at most once, and marks the stream as broken before the caller receives the refusal. */
   private final class Answer implements ReplyTo {
 
     private final Arrival call;

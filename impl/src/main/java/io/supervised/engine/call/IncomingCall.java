@@ -21,22 +21,23 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A call that has come to the node of its child, from another node or from this one. */
+/** A remote or local call that has arrived at the node of its child. */
 final class IncomingCall implements Delivery {
 
   /** The detail of a refusal by a child that had accepted the call. Release 95a146de neither sends nor reads it. */
   static final String FROM_MAILBOX = "mailbox";
 
   /**
-   * What is asked.
+   * The request to execute.
    *
    * @param method null for a reliable message, whose content selects the method
    * @param invocation decodes the arguments
    * @param deadline by the clock of this node
-   * @param context puts the thread that runs it into what goes along with it
-   * @param run what stands for this run in a {@link CallChains}
-   * @param caller the same for who has made it
-   * @param begins asked right before it runs; false if it must not, since it would overtake one that was refused
+   * @param context applies the propagated context to the executing thread
+   * @param run identifies this execution in a {@link CallChains}
+   * @param caller identifies the caller in the call chain
+   * @param begins checked immediately before the call runs; false if it must not run, because it would overtake a
+   *     refused call
    */
   record Order(
       String child,

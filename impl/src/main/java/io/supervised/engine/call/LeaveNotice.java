@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tells the others that this node makes no more calls, and waits until all of them know. Thread-safe. */
+/** Notifies the other members that this node runs no more calls, and waits for their acknowledgments. Thread-safe. */
 final class LeaveNotice {
 
   private final ChildLocations cluster;
@@ -22,7 +22,7 @@ final class LeaveNotice {
     this.sessions = sessions;
   }
 
-  /** Completed when every other member has noted it, or is gone. */
+  /** Sends the notice. The future completes when every other member has acknowledged it or is gone. */
   CompletableFuture<Void> begin() {
     List<PeerSession> others = cluster.members().stream()
         .filter(member -> !member.equals(cluster.self()))

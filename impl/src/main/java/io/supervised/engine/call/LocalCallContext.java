@@ -8,14 +8,14 @@ import io.supervised.engine.ledger.LedgerLog;
 import java.util.function.LongSupplier;
 
 /**
- * What calls are made with on this node.
+ * The components that execute calls on this node.
  *
- * @param children those that run here
- * @param methods of their beans
- * @param chains which child waits for which
- * @param codec of arguments and results
+ * @param children the local children
+ * @param methods the methods of their beans
+ * @param chains tracks which child waits for which
+ * @param codec encodes arguments and results
  * @param clock monotonic, in nanoseconds
- * @param propagation what goes along with them
+ * @param propagation carries the caller's context with each call
  */
 record LocalCallContext(
     Callees children,

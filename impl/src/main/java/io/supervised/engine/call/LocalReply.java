@@ -4,7 +4,7 @@ import io.supervised.engine.core.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way back on the same node.
+ * Delivers a reply to a caller on the same node.
  *
  * @param host this node
  * @param byReference whether the caller gets what the child has returned, rather than a copy

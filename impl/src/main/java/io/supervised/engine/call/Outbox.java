@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of this node to one child, in the order in which they were made, wherever the child is.
+ * Queues the calls of this node to one child in call order, wherever the child runs.
  *
- * <p>They are sent without waiting for each other, all to one host, as a stream. When the host refuses one because the child is
- * not there, it refuses the rest of the stream as well; once all of it is accounted for, what was refused is sent again as
- * another stream, to whoever is the host by then. So no call overtakes another, and none is sent again that may have run, unless the child can recognize the duplicate.
+ * <p>Calls are pipelined to one host as a stream. When the host refuses a call because the child is not there, it also
+ * refuses the rest of the stream. Once all calls of the stream are accounted for, the refused ones are resent to the
+ * current host as a new stream. Therefore no call overtakes another, and a call that may have run is resent only if the
+ * child can recognize the duplicate.
  *
  * <p>Thread-safe, and reentrant: a host on this node may answer while a call is being sent to it.
  */
@@ -40,7 +41,7 @@ final class Outbox {
   private @Nullable NodeId host; // of the stream, if there is one
   private long stream;
   private boolean broken;
-  private boolean probing; // one at a time, until the host has made a call or keeps it
+  private boolean probing; // one call at a time, until the host runs or keeps one
   private boolean paused;
   private int pause = 1;
   private boolean retired;
@@ -49,7 +50,7 @@ final class Outbox {
   /**
    * An outbox for the calls to one child.
    *
-   * @param numbers each greater than the one before, for calls and streams
+   * @param numbers supplies increasing numbers for calls and streams
    */
   Outbox(String child, int capacity, CallTransport transport, LongSupplier numbers) {
     this.child = child;
@@ -62,11 +63,11 @@ final class Outbox {
     return child;
   }
 
-  /** What came of it when a call was added. */
+  /** The result of adding a call. */
   enum Added {
     TAKEN,
     FULL,
-    /** The outbox is not used any more; another one is to be made. */
+    /** The outbox is retired; the caller must create a new one. */
     RETIRED
   }
 
@@ -82,7 +83,7 @@ final class Outbox {
     return Added.TAKEN;
   }
 
-  /** Something has changed, so that what could not be sent perhaps can. */
+  /** Retries the waiting calls after a change that may allow them to be sent. */
   synchronized void poke() {
     paused = false;
     flush();
@@ -110,7 +111,9 @@ final class Outbox {
     }
   }
 
-  /** A call that has not been refused by now may take long, and others may be what it waits for. */
+  /**
+   * Ends probing if the call has not been refused yet: it may run for a long time, and may be waiting for later calls.
+   */
   private synchronized void kept(CallId id) {
     if (id.stream() == stream && sent.containsKey(id.number())) {
       probing = false;
@@ -157,7 +160,7 @@ final class Outbox {
     return id.stream() == stream ? sent.get(id.number()) : null;
   }
 
-  /** The host has made a call, or will never make it. */
+  /** Ends a call that the host has run or has refused permanently. */
   void answered(CallId id, Function<PendingCall, Outcome> outcome) {
     PendingCall call;
     synchronized (this) {
@@ -173,7 +176,7 @@ final class Outbox {
     }
   }
 
-  /** The host has reported, with a refusal, whether the last start of the child has failed. */
+  /** Records the start failure that the host has reported with a refusal, if any. */
   synchronized void noteStart(CallId id, Optional<StartFailure> failure) {
     if (id.stream() == stream && failure.isPresent()) {
       startFailure = failure;
@@ -192,9 +195,9 @@ final class Outbox {
   }
 
   /**
-   * The host has not made a call, and the child may be elsewhere, or there soon.
+   * Requeues a call that the host has refused temporarily: the child may be elsewhere, or about to start there.
    *
-   * @return false if the stream is one of before
+   * @return false if the call belongs to an earlier stream
    */
   synchronized boolean refused(CallId id) {
     if (id.stream() != stream || host == null) {
@@ -215,7 +218,7 @@ final class Outbox {
     return call != null && call.prepareRepeat() && refused(id);
   }
 
-  /** A node makes no more calls: what it has not answered is sent to the next host. */
+  /** Handles a node that runs no more calls: its unanswered calls are sent to the next host. */
   synchronized void left(NodeId node) {
     if (node.equals(host)) {
       sent.forEach(this::waitAgain);
@@ -227,7 +230,7 @@ final class Outbox {
     }
   }
 
-  /** A life of a node is over: what was sent there may have run. */
+  /** Handles the end of an incarnation: the calls sent to it may have run. */
   void lost(NodeId node) {
     List<PendingCall> calls;
     synchronized (this) {
@@ -251,7 +254,7 @@ final class Outbox {
     calls.forEach(call -> call.ended(transport.lost(call, node)));
   }
 
-  /** Ends the calls whose deadline has come. */
+  /** Ends the calls whose deadline has expired. */
   void expire(long now) {
     List<Runnable> ends = new ArrayList<>();
     synchronized (this) {
@@ -305,7 +308,7 @@ final class Outbox {
     calls.forEach(call -> call.ended(how.apply(call)));
   }
 
-  /** Ends the calls that were sent, whatever becomes of them. */
+  /** Ends the calls that were sent, regardless of their outcome on the host. */
   void giveUpSent(Function<PendingCall, Outcome> how) {
     List<PendingCall> calls;
     synchronized (this) {
@@ -316,14 +319,14 @@ final class Outbox {
     calls.forEach(call -> call.ended(how.apply(call)));
   }
 
-  /** Takes a call back, if it was not sent. */
+  /** Withdraws a call, unless it has been sent. */
   synchronized boolean takeBack(PendingCall call) {
     boolean found = waiting.values().remove(call);
     retireIfEmpty();
     return found;
   }
 
-  /** After a call has come back: a stream that broke ends with its last one. */
+  /** Updates the stream after a call is answered, refused or expired. A broken stream ends with its last call. */
   private void accountFor() {
     if (sent.isEmpty() && broken) {
       NodeId refusing = requireNonNull(host);

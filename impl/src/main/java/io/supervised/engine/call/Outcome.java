@@ -2,11 +2,14 @@ package io.supervised.engine.call;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a call has ended; taken by the thread that wants to know, so that what is thrown shows where the call was made. */
+/**
+ * The outcome of a call. The consuming thread evaluates it, so that the stack trace of an exception shows the call
+ * site.
+ */
 @FunctionalInterface
 interface Outcome {
 
-  /** The result. */
+  /** Returns the result, or throws the failure of the call. */
   @Nullable
   Object get() throws Throwable;
 }

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that this node has under way, in an {@link Outbox} for each child. Thread-safe. */
+/** Holds this node's calls in flight, in one {@link Outbox} per child. Thread-safe. */
 final class Outgoing implements CallTransport {
 
   private final ChildLocations cluster;
@@ -55,12 +55,12 @@ final class Outgoing implements CallTransport {
     this.clock = clock;
   }
 
-  /** Whether calls of this node to the child are under way. */
+  /** Whether calls from this node to the child are in flight. */
   boolean has(String child) {
     return outboxes.containsKey(child);
   }
 
-  /** Whether any calls of this node are under way. */
+  /** Whether any calls from this node are in flight. */
   boolean hasAny() {
     return !outboxes.isEmpty();
   }
@@ -73,7 +73,7 @@ final class Outgoing implements CallTransport {
     return outboxes.values().stream().anyMatch(Outbox::hasUndelivered);
   }
 
-  /** Takes a call over; its outcome will be known by its deadline. */
+  /** Accepts a call; its outcome is known by its deadline. */
   void add(PendingCall call) {
     while (true) {
       if (closed) {
@@ -84,7 +84,7 @@ final class Outgoing implements CallTransport {
       switch (outbox.add(call)) {
         case TAKEN -> {
           if (closed) {
-            giveUp(outbox); // it may have come in between
+            giveUp(outbox); // close() may have run concurrently
           }
           sweep.begin();
           return;
@@ -95,13 +95,13 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** Takes a call back; false if it has been sent or has ended. */
+  /** Withdraws a call; false if it has been sent or has ended. */
   boolean takeBack(PendingCall call) {
     Outbox outbox = outboxes.get(call.child());
     return outbox != null && outbox.takeBack(call);
   }
 
-  /** Ends what is late, and what can't be sent for want of a quorum. */
+  /** Ends expired calls, and calls that cannot be sent because the node has lost quorum. */
   void sweep() {
     boolean lost = cluster.hasLostQuorum();
     for (Outbox outbox : outboxes.values()) {
@@ -119,7 +119,7 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** Something has changed for a child. */
+  /** Retries the waiting calls to one child. */
   void poke(String child) {
     Outbox outbox = outboxes.get(child);
     if (outbox != null) {
@@ -127,12 +127,12 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** Something has changed that may concern any child. */
+  /** Retries the waiting calls to all children. */
   void poke() {
     outboxes.values().forEach(Outbox::poke);
   }
 
-  /** A node makes no more calls; what it has not answered it has not made. */
+  /** Handles a node that runs no more calls; those that it has not answered did not run. */
   void left(NodeId node) {
     leaving.add(node);
     outboxes.values().forEach(outbox -> outbox.left(node));
@@ -167,7 +167,7 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** The host has begun a call, and cannot report its outcome. */
+  /** Handles a call that the host has started but whose outcome it cannot report. */
   void abandoned(CallId id) {
     Outbox outbox = streams.get(id.stream());
     if (outbox != null && !outbox.repeat(id)) {
@@ -175,7 +175,7 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** The child of a call belongs there. */
+  /** Records the reported location of a call's child. */
   void learn(CallId id, String where) {
     Outbox outbox = streams.get(id.stream());
     if (outbox != null) {
@@ -183,7 +183,7 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** The child of a call is not where it was said to belong. */
+  /** Discards the recorded location of a call's child, which was not found there. */
   void forget(CallId id) {
     Outbox outbox = streams.get(id.stream());
     if (outbox != null) {
@@ -191,7 +191,7 @@ final class Outgoing implements CallTransport {
     }
   }
 
-  /** A call was refused for a reason that passes. */
+  /** Handles a temporary refusal. */
   void refused(NodeId by, CallId id, String detail) {
     Outbox outbox = streams.get(id.stream());
     if (outbox != null) {
@@ -202,7 +202,7 @@ final class Outgoing implements CallTransport {
       }
     }
     if (outbox == null || !outbox.refused(id)) {
-      settled(by, id.stream()); // it came late, and nobody waits for the stream any more
+      settled(by, id.stream()); // a late refusal: no outbox waits for the stream
     }
   }
 
@@ -234,7 +234,7 @@ final class Outgoing implements CallTransport {
     Bytes arguments;
     try {
       arguments = Bytes.of(call.arguments().bytes());
-    } catch (SerializationException bound) { // it was made to stay on the node, and has moved
+    } catch (SerializationException bound) { // prepared as a local call, but the child has moved
       answered(id, same -> CallOutcomes.thrown(bound));
       return true;
     }

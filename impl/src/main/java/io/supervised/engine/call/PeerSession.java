@@ -6,13 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
- * What one life of this node has to do with one life of another: it numbers what it sends there, drops what arrives twice, and
- * knows how late it is there at least. Thread-safe.
+ * A session between an incarnation of this node and one of a peer. It numbers outgoing frames, drops duplicate incoming
+ * frames, and tracks a lower bound of the peer's clock. Thread-safe.
  */
 final class PeerSession {
-  /* When a frame arrives it is later there than its stamp says, by the time that the frame travelled. So stamp + (deadline - arrival)
-   * is a moment that comes there before the deadline comes here, whatever the clocks show, as long as they run at nearly the
-   * same rate: one part in a hundred is left for that, which is why the stamp must not be old. */
+  /* When a frame arrives, the peer's clock is ahead of its stamp by the transit time. So the peer reaches stamp +
+   * (deadline - arrival) before this node reaches the deadline, whatever the offset between the clocks, provided
+   * that they run at nearly the same rate. A margin of 1% allows for drift, which is why the stamp must be recent. */
 
   private static final long FRESH = TimeUnit.SECONDS.toNanos(5);
   private static final int RATE_MARGIN = 100;
@@ -51,12 +51,12 @@ final class PeerSession {
     introduced = true;
   }
 
-  /** Whether so much waits for the other one that no more calls should be sent there. */
+  /** Whether the send queue is so full that no more calls should be sent to the peer. */
   boolean isFull() {
     return queue.isFull();
   }
 
-  /** Sends a frame with the next number; numbers leave in order. */
+  /** Sends a frame with the next sequence number; frames are sent in that order. */
   boolean send(LongFunction<byte[]> numbered) {
     synchronized (sending) {
       sent++;
@@ -64,7 +64,7 @@ final class PeerSession {
     }
   }
 
-  /** Takes note of a frame; false if it came before. */
+  /** Records a received frame; false if it is a duplicate. */
   synchronized boolean hear(long number, long itsStamp, long now) {
     if (number <= received) {
       return false;
@@ -76,7 +76,7 @@ final class PeerSession {
     return true;
   }
 
-  /** A moment by the clock there that is not later than {@code deadline} by the clock here; empty if too little is known. */
+  /** Converts {@code deadline} to a time on the peer's clock that is not later; empty without a recent stamp. */
   synchronized OptionalLong deadlineThere(long deadline, long now) {
     if (!heard || now - heardAt > FRESH) {
       return OptionalLong.empty();

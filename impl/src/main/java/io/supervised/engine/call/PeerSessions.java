@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions of this node to the others, each made when it is needed first. Thread-safe. */
+/** Holds the sessions between this node and its peers, each created on first use. Thread-safe. */
 final class PeerSessions {
 
   private static final int LIVES_REMEMBERED = 1_000;
@@ -32,7 +32,10 @@ final class PeerSessions {
     this.clock = clock;
   }
 
-  /** Keeps so many that whatever may still come of older ones has come; with a life its sessions are forgotten. */
+  /**
+   * Retains enough ended incarnations that no frame of an older one can still arrive. Dropping an incarnation also
+   * removes its sessions.
+   */
   private Set<NodeId> newestOnly() {
     return Collections.newSetFromMap(new LinkedHashMap<>() {
       private static final long serialVersionUID = 1L;
@@ -50,7 +53,7 @@ final class PeerSessions {
 
   private record Ends(NodeId here, NodeId there) {}
 
-  /** The session to a member; null if the node is none, whatever may still come from it. */
+  /** Returns the session to a member; null if the node is not a member, even if frames from it still arrive. */
   @Nullable
   PeerSession to(NodeId node) {
     UUID address = cluster.addressOf(node);
@@ -62,7 +65,7 @@ final class PeerSessions {
         ends, id -> new PeerSession(id.here(), id.there(), queues.apply(address)));
   }
 
-  /** Sends a frame; false if it surely was not sent. */
+  /** Sends a frame; false if it was definitely not sent. */
   boolean send(PeerSession session, CallFrame frame) {
     if (!session.isIntroduced() && give(session, new TakesContext())) {
       session.introduced();
@@ -76,8 +79,8 @@ final class PeerSessions {
   }
 
   /**
-   * What {@code deadline} is at the other end at the earliest; if that can't be said the other one is asked for its time, and
-   * soon it can.
+   * Converts {@code deadline} to the earliest corresponding time on the peer's clock. If that is unknown, requests the
+   * peer's time, so that a later attempt succeeds.
    */
   OptionalLong deadlineThere(PeerSession session, long deadline) {
     OptionalLong there = session.deadlineThere(deadline, clock.getAsLong());
@@ -87,7 +90,7 @@ final class PeerSessions {
     return there;
   }
 
-  /** The session by which a frame came; null if the same one came before, or if the life that sent it is over. */
+  /** Returns the session of a received frame; null if the frame is a duplicate or the sending incarnation has ended. */
   @Nullable
   PeerSession receiving(UUID address, Envelope envelope) {
     if (isOver(envelope.from())) {
@@ -98,8 +101,8 @@ final class PeerSessions {
   }
 
   /**
-   * A node that was put out while it was joining does not notice, and is taken in again as the life that it was: its sessions go on where they
-   * were, for it numbers what it sends as if nothing had been.
+   * A node that is evicted while it joins does not notice, and is readmitted as the same incarnation. Its sessions must
+   * continue, because it does not reset its sequence numbers.
    */
   private boolean isOver(NodeId life) {
     if (over.contains(life) && cluster.addressOf(life) != null) {
@@ -108,7 +111,7 @@ final class PeerSessions {
     return over.contains(life);
   }
 
-  /** Takes nothing of lives that are over, however late it comes. */
+  /** Marks incarnations as ended, so that their frames are dropped, however late they arrive. */
   void forget(Collection<NodeId> gone) {
     over.addAll(gone);
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A call from when it was made until it is known how it ended. */
+/** An outgoing call, from its creation until its outcome is known. */
 final class PendingCall {
 
   private final String child;
@@ -28,19 +28,19 @@ final class PendingCall {
   private volatile boolean repeated;
   private volatile Optional<StartFailure> startFailure = Optional.empty();
   private @Nullable NodeId refusedBy; // under the lock of its outbox
-  private @Nullable DeliveryLimit delivery; // the same
+  private @Nullable DeliveryLimit delivery; // also under that lock
   private volatile boolean accepted;
 
-  /** Where a call was sent, and as what. */
+  /** The host to which a call was sent, and the id that it was sent with. */
   record Sending(NodeId host, CallId id) {}
 
   /**
-   * A call.
+   * Creates a call.
    *
-   * @param made when, by the clock of this node, in nanoseconds
+   * @param made the creation time, by the clock of this node, in nanoseconds
    * @param allowed how long it may take, in nanoseconds
    * @param chain the children that wait for it
-   * @param context what goes along with it
+   * @param context the propagated context
    * @param callerThread runs it if the child is local; null if any thread may
    */
   PendingCall(
@@ -113,12 +113,12 @@ final class PendingCall {
     sending = new Sending(host, id);
   }
 
-  /** The host has not made it, and it is to be sent again. */
+  /** Marks the call as unsent, so that it is sent again. */
   void cameBack() {
     sending = null;
   }
 
-  /** Null while it waits to be sent. */
+  /** The current transmission; null while the call waits to be sent. */
   @Nullable
   Sending sending() {
     return sending;
@@ -165,7 +165,7 @@ final class PendingCall {
     return repeated;
   }
 
-  /** The refusal of a later attempt must not tell the caller that the call did not run. */
+  /** The refusal of a later attempt must not be reported to the caller as if the call did not run. */
   private @Nullable Object afterRepeat(Outcome how) throws Throwable {
     try {
       return how.get();

@@ -2,19 +2,19 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.child.Refusal;
 
-/** Why a node did not make a call. */
+/** The reason why a node did not run a call. */
 enum RefusalReason {
 
-  /** The child does not run there at the moment; it may elsewhere, or soon. */
+  /** The child is not running on the node; it may be running elsewhere, or start soon. */
   NOT_HERE(1, true),
 
   /** The node may not run children at the moment. */
   NO_LEASE(2, true),
 
-  /** The child belongs to another segment than the one of its name, which the node knows. */
+  /** The child is not in the segment of its name, but in another one that the node knows. */
   ELSEWHERE(8, true),
 
-  /** Too many calls wait already. */
+  /** Too many calls are already waiting. */
   OVERLOADED(3, false),
 
   /** The store cannot be written, and the node acknowledges nothing without it. */
@@ -22,28 +22,28 @@ enum RefusalReason {
   /** No node has a current replica of the child's segment. */
   NO_REPLICA(24, false),
 
-  /** The time of the call is over. */
+  /** The deadline of the call has expired. */
   EXPIRED(4, false),
 
   /** The node is responsible for the name, and there is no such child. */
   NO_SUCH_CHILD(5, false),
 
-  /** The child has ended by itself too often. */
+  /** The child has exceeded its restart limit. */
   GIVEN_UP(9, false),
 
   /** The child has no such method. */
   WRONG_TYPE(6, false),
 
-  /** The arguments could not be read there. */
+  /** The node could not deserialize the arguments. */
   UNREADABLE(7, false),
 
   /** The child and the caller wait for each other. */
   CYCLE(11, false),
 
-  /** The node runs an older build, which does not know what is asked of it. */
+  /** The node runs an older version, which does not know the kind of request. */
   UNKNOWN_KIND(10, false),
 
-  /** A reason that a newer build has, and this one does not know. */
+  /** A reason from a newer version that this version does not know. */
   UNKNOWN(0, false);
 
   private final int code;
@@ -54,12 +54,12 @@ enum RefusalReason {
     this.passing = passing;
   }
 
-  /** What stands for it in a frame. */
+  /** The code of this reason in a frame. */
   int code() {
     return code;
   }
 
-  /** The reason of that code. */
+  /** Returns the reason for a code, or {@code UNKNOWN}. */
   static RefusalReason withCode(int code) {
     for (RefusalReason reason : values()) {
       if (reason.code == code) {
@@ -69,7 +69,7 @@ enum RefusalReason {
     return UNKNOWN;
   }
 
-  /** Whether it passes, so that the call is tried again. */
+  /** Whether the refusal is temporary, so that the call is retried. */
   boolean isPassing() {
     return passing;
   }

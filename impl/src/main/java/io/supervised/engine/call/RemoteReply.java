@@ -10,7 +10,7 @@ import io.supervised.engine.call.CallFrame.Unsendable;
 import io.supervised.engine.codec.Codec;
 import org.jspecify.annotations.Nullable;
 
-/** The way back to another node. */
+/** Sends a reply to a caller on another node. */
 record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, CallId id)
     implements ReplyTo {
 
@@ -42,7 +42,7 @@ record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, Call
     send(new Refused(id, reason, detail));
   }
 
-  /** An answer that can't be sent is lost, as one on the way would be. */
+  /** Drops a reply that cannot be sent, as if it were lost in transit. */
   private void send(CallFrame frame) {
     if (!sessions.send(session, frame)) {
       CallLog.LOG.debugf("answer to %s not sent", session.there());

@@ -7,8 +7,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames to one process, in their order. As long as the process keeps up they are sent at once; else they wait here for a thread that
- * may wait for it, so that nobody who makes, answers or ends calls ever does. Thread-safe.
+ * Sends frames to one process in order. While the process keeps up, frames are sent immediately. Otherwise they are
+ * queued for a thread that may block, so that threads that make, answer or end calls never do. Thread-safe.
  */
 final class SendQueue {
 
@@ -24,7 +24,7 @@ final class SendQueue {
   /**
    * A queue to one process.
    *
-   * @param waiting runs what may wait for it
+   * @param waiting runs the task that may block on the process
    */
   SendQueue(FrameChannel channel, Executor waiting, UUID to) {
     this.channel = channel;
@@ -32,12 +32,12 @@ final class SendQueue {
     this.to = to;
   }
 
-  /** Whether so much waits that nothing should be added which can be made again. */
+  /** Whether the queue is so full that frames that can be retried should not be added. */
   synchronized boolean isFull() {
     return bytes > MOST_BYTES;
   }
 
-  /** Sends a frame after those before it; false if it surely was not sent. */
+  /** Sends a frame after all earlier ones; false if it was definitely not sent. */
   synchronized boolean send(byte[] frame) {
     if (!draining && !channel.isBehind(to, frame.length)) {
       return channel.send(to, frame);
@@ -55,7 +55,7 @@ final class SendQueue {
     try {
       waiting.execute(this::drain);
     } catch (Error noThread) {
-      // nothing waits when nobody drains, so that no later frame overtakes this one
+      // leave nothing queued without a draining thread, or later frames would overtake it
       draining = false;
       bytes -= frames.removeLast().length;
       throw noThread;
@@ -64,7 +64,7 @@ final class SendQueue {
 
   private void drain() {
     for (byte[] next = next(); next != null; next = next()) {
-      channel.send(to, next); // if it can't be sent, the process is gone, and so is what it was for
+      channel.send(to, next); // on failure the process is gone, and the frame is obsolete
     }
   }
 

@@ -10,20 +10,20 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is kept of a {@link Child} or a stub outside of a node, as in a session: the name of the child. Where it is read, it is made
- * anew by the supervisor of the application.
+ * The serial form of a {@link Child} or a stub outside a node, for example in a session. It holds the name of the
+ * child, from which the application's supervisor recreates the reference on deserialization.
  *
- * @param within deadline of the calls; null for the usual one
- * @param form what it is to become again
+ * @param within the deadline of the calls; null for the default
+ * @param form the kind of object to recreate
  */
 record SerializedChild(String name, Class<?> type, @Nullable Duration within, Form form)
     implements Serializable {
 
-  /** What may have been serialized. */
+  /** The kind of object that was serialized. */
   enum Form {
     CHILD,
     PROXY,
-    /** The handler of a proxy of an interface, which is serialized by itself. */
+    /** The handler of an interface proxy, which is serialized separately from its proxy. */
     HANDLER
   }
 

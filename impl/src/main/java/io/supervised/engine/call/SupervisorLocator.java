@@ -6,16 +6,16 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
 /**
- * Finds the supervisor of the application that runs in this thread, for objects that are read from a session, where nothing else is
- * at hand. A service of whatever the application runs in; without one, {@link io.supervised.Child}s and stubs can be written, and not
- * read.
+ * Finds the supervisor of the current thread's application, for objects that are deserialized from a session, where no
+ * other context is available. The runtime integration provides this service; without it, {@link io.supervised.Child}
+ * references and stubs can be serialized, but not deserialized.
  */
 public interface SupervisorLocator {
 
   /** Finds the children of all supervisors of this thread's application, if it has one. */
   Optional<Finder> locate();
 
-  /** Asks the service that comes with this library. */
+  /** Queries the provider that the class loader of this library finds. */
   static Optional<Finder> find() {
     try {
       return ServiceLoader.load(SupervisorLocator.class, SupervisorLocator.class.getClassLoader())

@@ -1,8 +1,9 @@
 /**
- * From a child's name to its instance, on whichever node it is: each call at most once, in the order of its caller, in time.
+ * Routes calls from a child's name to its instance on any node: at most once, in order per caller, and within the
+ * deadline.
  *
- * <p>A call begins at {@link io.supervised.engine.call.CallRouter}. What ends in a {@link io.supervised.NotExecutedException}
- * surely did not run.
+ * <p>A call begins at {@link io.supervised.engine.call.CallRouter}. A call that fails with
+ * {@link io.supervised.NotExecutedException} definitely did not run.
  */
 @NullMarked
 package io.supervised.engine.call;

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which classes may be instantiated from the bytes of another node: values, collections and exceptions of the JDK, what the
- * signatures of supervised beans reach, and what the configuration adds. Thread-safe.
+ * Decides which classes may be deserialized from another node: JDK values, collections and exceptions, the classes
+ * reachable from the signatures of supervised beans, and configured classes. Thread-safe.
  *
- * <p>Interfaces are always allowed, for they have no objects of their own; allowing one does not allow who implements it.
+ * <p>Interfaces are always allowed, because they cannot be instantiated; this does not allow their implementations.
  */
 public final class AllowList {
 
@@ -46,10 +46,11 @@ public final class AllowList {
   }
 
   /**
-   * A list for an application.
+   * Creates the list for an application.
    *
    * @param supervisedTypes the classes and interfaces whose methods can be called
-   * @param patterns names of classes, packages as {@code com.acme.*}, or packages with all below as {@code com.acme.**}
+   * @param patterns class names, packages as {@code com.acme.*}, or packages with their subpackages as
+   *     {@code com.acme.**}
    * @throws io.supervised.StartupException if a pattern is malformed
    */
   public static AllowList of(Collection<Class<?>> supervisedTypes, List<String> patterns) {
@@ -58,8 +59,8 @@ public final class AllowList {
   }
 
   /**
-   * This list, and all exceptions that lie in the same archives as these classes: what a bean throws without declaring it
-   * should reach its caller as what it is.
+   * Returns a copy that also allows all exceptions in the archives of these classes, so that an undeclared exception of
+   * a bean reaches the caller with its own type.
    */
   public AllowList withExceptionsBeside(Collection<Class<?>> supervisedTypes) {
     Set<String> places = supervisedTypes.stream()
@@ -69,7 +70,10 @@ public final class AllowList {
     return new AllowList(reached, patterns, places, exceptions);
   }
 
-  /** This list, and what these exceptions consist of, as if a method declared them; and what extends those that are not of the JDK. */
+  /**
+   * Returns a copy that also allows these exceptions and the classes reachable from them, as if a method declared them.
+   * Their subclasses are allowed too, except those of a named JDK exception.
+   */
   public AllowList withExceptions(Collection<? extends Class<? extends Throwable>> named) {
     Set<Class<?>> more = new HashSet<>(reached);
     more.addAll(SignatureClosure.ofNamed(named));
@@ -83,22 +87,22 @@ public final class AllowList {
     CodeSource source = type.getProtectionDomain().getCodeSource();
     return source == null || source.getLocation() == null
         ? null
-        : source.getLocation().toString(); // the equality of URLs asks the network
+        : source.getLocation().toString(); // URL.equals resolves host names
   }
 
-  /** Whether {@link #of} takes the text for a pattern: the name of a class, {@code com.acme.*} or {@code com.acme.**}. */
+  /** Whether {@link #of} accepts the text as a pattern: a class name, {@code com.acme.*} or {@code com.acme.**}. */
   public static boolean isPattern(String text) {
     return ClassPatterns.isPattern(text);
   }
 
-  /** Whether objects of exactly this class may be made; for an array, whether those of its elements' type may. */
+  /** Whether exactly this class may be instantiated; for an array, whether its element type may. */
   public boolean allows(Class<?> type) {
     return decisions.get(type);
   }
 
   /**
-   * A filter for one stream of that many bytes. Apart from classes it bounds how deep objects are nested, and arrays by what
-   * the stream can hold; there can't be more references than bytes.
+   * Returns a filter for one stream of the given size. It restricts classes, nesting depth, and array lengths to what
+   * the stream can hold. References need no limit, because there cannot be more of them than bytes.
    */
   public ObjectInputFilter filter(int bytes) {
     return new StreamFilter(this, bytes);

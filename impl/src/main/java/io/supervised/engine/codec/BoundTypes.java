@@ -5,7 +5,7 @@ import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 import io.supervised.SerializationException;
 import java.util.regex.Pattern;
 
-/** Classes that make no sense on another node, whatever is allowed: lazy collections of JPA entities, and generated proxies. */
+/** Recognizes classes that cannot work on another node even if allowed: lazy JPA collections and generated proxies. */
 final class BoundTypes {
 
   private static final Pattern NAMES = Pattern.compile(
@@ -13,7 +13,7 @@ final class BoundTypes {
 
   private BoundTypes() {}
 
-  /** Says what to do about a class that is not allowed. */
+  /** Creates the exception for a class that is not allowed, with the remedy that applies to it. */
   static SerializationException refused(String typeName, String path) {
     return NAMES.matcher(typeName).matches()
         ? MESSAGES.bound(typeName, path)

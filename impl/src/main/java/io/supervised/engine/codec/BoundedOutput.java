@@ -5,7 +5,9 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** Collects bytes up to a limit. Whatever would pass it is refused, so that nothing larger is ever held. */
+/**
+ * Collects bytes up to a limit. A write that would exceed the limit is refused, so the buffer never grows beyond it.
+ */
 final class BoundedOutput extends OutputStream {
 
   private static final int FIRST_SIZE = 128;
@@ -34,7 +36,7 @@ final class BoundedOutput extends OutputStream {
     count += length;
   }
 
-  /** Makes room for so many bytes more; to be asked before something of that size is built. */
+  /** Ensures capacity for more bytes; to be called before data of that size is built. */
   void require(long more) throws IOException {
     if (more > limit - count) {
       overflown = true;
@@ -46,7 +48,7 @@ final class BoundedOutput extends OutputStream {
     }
   }
 
-  /** Whether something was refused, also if whoever wrote it went on as if it were not. */
+  /** Whether a write was refused, even if the writer ignored the exception. */
   boolean isOverflown() {
     return overflown;
   }

@@ -2,5 +2,5 @@ package io.supervised.engine.codec;
 
 import java.io.Serializable;
 
-/** Stands in the serial form of a throwable for its cause, which travels apart from it. */
+/** Replaces the cause in the serial form of a throwable, because the cause is serialized separately. */
 record CauseSurrogate() implements Serializable {}

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Classes by name: {@code com.acme.Order} is that class, {@code com.acme.*} all of that package, {@code com.acme.**} all of it
- * and of those below. A nested class is written with a dollar sign.
+ * Matches classes by name: {@code com.acme.Order} matches that class, {@code com.acme.*} its package, and
+ * {@code com.acme.**} also the subpackages. A nested class is written with a dollar sign.
  *
  * @param names of classes
  * @param packages whose classes match
@@ -21,9 +21,9 @@ record ClassPatterns(Set<String> names, Set<String> packages, Set<String> roots)
   private static final Pattern FORM = Pattern.compile(PART + "(\\." + PART + ")*(\\.\\*\\*?)?");
 
   /**
-   * Patterns from their text form.
+   * Parses patterns.
    *
-   * @throws io.supervised.StartupException if one is neither of the three forms; {@code **} alone is not
+   * @throws io.supervised.StartupException if a pattern has none of the three forms; {@code **} alone is invalid
    */
   static ClassPatterns of(List<String> patterns) {
     Set<String> names = new HashSet<>();
@@ -44,7 +44,7 @@ record ClassPatterns(Set<String> names, Set<String> packages, Set<String> roots)
     return new ClassPatterns(Set.copyOf(names), Set.copyOf(packages), Set.copyOf(roots));
   }
 
-  /** Whether the text is of one of the three forms. */
+  /** Whether the text has one of the three forms. */
   static boolean isPattern(String text) {
     return FORM.matcher(text).matches();
   }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns arguments, results and exceptions of calls into bytes and back. Thread-safe.
  *
- * <p>Values may be plain objects if the codec has a {@link FieldFormat}, and anything serializable, records, optionals, what stands for a child, and what is made of these; they arrive as copies, and references
- * that the values of one call share stay shared. Only objects of classes on the {@link AllowList} are written or read.
+ * <p>Values may be serializable objects, records, optionals, child references, plain objects if the codec has a
+ * {@link FieldFormat}, and graphs of these. They arrive as copies, and references shared between the values of one call
+ * stay shared. Only classes on the {@link AllowList} are written or read.
  */
 public final class Codec {
 
@@ -28,16 +29,19 @@ public final class Codec {
   private final ThrownWriter thrownWriter;
   private final ThrownReader thrownReader;
 
-  /** So many of the longest texts that are passed as they are would not fit into a call: a character takes up to three bytes. */
+  /**
+   * Strings are passed uncopied up to the size limit divided by this number, because a character takes up to three
+   * bytes.
+   */
   private static final int MOST_TEXTS_OF_ONE_CALL = 4;
 
   /**
    * A codec for one application.
    *
    * @param allowed the classes that may be written and read
-   * @param loader sees the classes of the application
-   * @param maxBytes how large the frame of one call or answer may be
-   * @param references knows what stands for children
+   * @param loader loads the classes of the application
+   * @param maxBytes the maximum size of the frame of one call or reply
+   * @param references converts child references
    */
   public Codec(AllowList allowed, ClassLoader loader, int maxBytes, References references) {
     this(
@@ -101,28 +105,28 @@ public final class Codec {
   }
 
   /**
-   * The bytes of some values.
+   * Encodes values.
    *
-   * @param what they are, for messages: {@code argument} or {@code result}; where there are several, their number is added
-   * @throws SerializationException if one of them can't travel, or all are too large
+   * @param what their label in messages, {@code argument} or {@code result}; a number is appended if there are several
+   * @throws SerializationException if a value cannot be serialized, or their total size exceeds the limit
    */
   public byte[] encode(@Nullable Object[] values, String what) {
     return valueWriter.write(values, what);
   }
 
   /**
-   * The values that were encoded.
+   * Decodes values.
    *
-   * @param what they are, as in {@link #encode}
-   * @throws SerializationException if the bytes name a class that is not allowed or not known, or are not what {@code encode}
-   *     makes
+   * @param what their label, as in {@link #encode}
+   * @throws SerializationException if the bytes name a disallowed or unknown class, or were not produced by
+   *     {@code encode}
    */
   public @Nullable Object[] decode(byte[] bytes, int offset, int length, String what) {
     Objects.checkFromIndexSize(offset, length, bytes.length);
     return valueReader.read(new TaggedReader(bytes, offset, length), what);
   }
 
-  /** The bytes of any throwable, shortened where they would be too many. Never throws. */
+  /** Encodes any throwable, truncated if it would exceed the size limit. Never throws. */
   public byte[] encodeThrown(Throwable thrown) {
     return thrownWriter.write(thrown, true);
   }
@@ -138,11 +142,11 @@ public final class Codec {
   }
 
   /**
-   * The throwable that was encoded, or a {@link io.supervised.ChildFailedException} in its place. Its stack trace is that of
-   * the other node, one line with the name of that node, and that of the calling thread.
+   * Decodes a throwable, or returns a {@link io.supervised.ChildFailedException} in its place. Its stack trace consists
+   * of the remote frames, one line with the name of that node, and the frames of the calling thread.
    *
    * @param node where it was thrown
-   * @throws SerializationException if the bytes are not what {@code encodeThrown} makes
+   * @throws SerializationException if the bytes were not produced by {@code encodeThrown}
    */
   public Throwable decodeThrown(byte[] bytes, int offset, int length, String node) {
     Objects.checkFromIndexSize(offset, length, bytes.length);
@@ -162,11 +166,11 @@ public final class Codec {
   }
 
   /**
-   * What the other side gets of some values if caller and child are on the same node: the values themselves if all are immutable, else
-   * copies as from another node.
+   * Isolates the values of a local call: returns the values themselves if all are immutable, and otherwise copies as in
+   * a remote call.
    *
-   * @param what they are, as in {@link #encode}
-   * @throws SerializationException if one of them can't travel, or all are too large
+   * @param what their label, as in {@link #encode}
+   * @throws SerializationException if a value cannot be serialized, or their total size exceeds the limit
    */
   public @Nullable Object[] isolatedAll(@Nullable Object[] values, String what) {
     for (Object value : values) {
@@ -178,7 +182,7 @@ public final class Codec {
     return values.clone();
   }
 
-  /** The same for a single value. */
+  /** Isolates a single value in the same way. */
   public @Nullable Object isolated(@Nullable Object value, String what) {
     return immutability.holdsFor(value)
         ? value

@@ -17,7 +17,7 @@ interface CodecMessages {
 
   CodecMessages MESSAGES = Messages.getBundle(MethodHandles.lookup(), CodecMessages.class);
 
-  /** How the message of {@link #tooLarge} begins. */
+  /** The prefix of the message of {@link #tooLarge}. */
   String TOO_LARGE = "SUPV00332";
 
   @Message(id = 330, value = "%s cannot be serialized: class %s is not Serializable. %s")

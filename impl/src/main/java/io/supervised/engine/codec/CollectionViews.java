@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the collections of the JDK hand out without a class that an application could name, as {@code keySet()}, {@code subList()} or
- * {@code Map.entry}. Most of it is not serializable, so a plain copy travels.
+ * Handles JDK collection views whose classes an application cannot name, such as the results of {@code keySet()},
+ * {@code subList()} or {@code Map.entry}. Most are not serializable, so a plain copy is serialized instead.
  */
 final class CollectionViews {
 
@@ -31,7 +31,7 @@ final class CollectionViews {
         && !JdkTypes.allow(type);
   }
 
-  /** How many elements a copy has, each of which takes a byte at least. */
+  /** The number of elements in a copy, each of which takes at least one byte. */
   static int size(Object view) {
     if (view instanceof Collection<?> collection) {
       return collection.size();

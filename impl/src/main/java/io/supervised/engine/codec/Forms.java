@@ -1,11 +1,11 @@
 package io.supervised.engine.codec;
 
 /**
- * How objects are written and read that Java serialization alone would not, and which objects are not.
+ * The rules that extend Java serialization to further objects, and restrict the classes that it accepts.
  *
  * @param allowed the classes that may be written and read
- * @param records how records that are not serializable are taken apart
- * @param references what stands for children
- * @param loader sees the classes of the application
+ * @param records decomposes records that are not serializable
+ * @param references converts child references
+ * @param loader loads the classes of the application
  */
 record Forms(AllowList allowed, RecordTypes records, References references, ClassLoader loader) {}

@@ -17,15 +17,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which objects caller and child may share: neither can change anything that the other sees, and they could as well travel, so
- * that a call has the same end wherever the child runs.
+ * Decides which objects a caller and a child may share. Neither can modify them, and they could also be serialized, so
+ * that a call has the same outcome wherever the child runs.
  */
 final class Immutability {
 
-  /** How many records inside one another are looked into; what is deeper counts as mutable. */
+  /** The maximum nesting depth that is inspected; deeper values count as mutable. */
   private static final int MAX_DEPTH = 8;
 
-  /** Exact classes: some of them could be extended by a mutable one. */
+  /** Matched exactly, because some of these classes could have mutable subclasses. */
   private static final Set<Class<?>> TYPES = Set.of(
       Boolean.class,
       Byte.class,
@@ -49,16 +49,17 @@ final class Immutability {
   private final int longestText;
 
   /**
-   * Rules for objects of these forms.
+   * Creates the rules for the given forms.
    *
-   * @param longestText a longer text counts as mutable, so that what is too large to travel is found wherever the child runs
+   * @param longestText a longer string counts as mutable, so that an oversized value is detected wherever the child
+   *     runs
    */
   Immutability(Forms forms, int longestText) {
     this.forms = forms;
     this.longestText = longestText;
   }
 
-  /** Whether an object is known to be immutable, with all that it refers to. */
+  /** Whether an object is known to be deeply immutable. */
   boolean holdsFor(@Nullable Object value) {
     return holdsFor(value, MAX_DEPTH);
   }
@@ -81,7 +82,7 @@ final class Immutability {
     }
     return value.getClass().getPackageName().startsWith("java.time")
         && value instanceof Serializable
-        && !(value instanceof Clock); // it may be made of one of the application
+        && !(value instanceof Clock); // it may wrap an application clock
   }
 
   private boolean holdsForComponents(Object instance, int depth) {

@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 
 /** The classes of the JDK that calls may use without naming them: values, collections in common use, exceptions. */
 final class JdkTypes {
-  /* In:      what holds data and does nothing more than that when it is read, with the classes that stand for it in a stream.
-   * Not in:  URL, whose hash code asks the network; Collections.nCopies, a few bytes of which are any number of elements;
-   *          whatever an application can name in a signature if it needs it.
-   * By name, since many are private to the JDK; no application can define a class in these packages. */
+  /* Included: classes that only hold data and have no side effects when deserialized, and their serial proxies.
+   * Excluded: URL, whose hash code resolves host names; Collections.nCopies, which expands a few bytes to any number
+   *           of elements; classes that an application can name in a signature if it needs them.
+   * Listed by name, because many are private to the JDK; no application can define a class in these packages. */
 
   private static final Set<String> NAMES = Stream.of(
           in("java.lang.", """
@@ -41,12 +41,12 @@ final class JdkTypes {
           in(
               "java.util.concurrent.atomic.",
               "AtomicBoolean AtomicInteger AtomicLong AtomicReference"),
-          // an empty shell of the locks that ConcurrentHashMap once had is part of its serial form
+          // the serial form of ConcurrentHashMap still contains empty segment locks
           in("java.util.concurrent.locks.", """
               AbstractOwnableSynchronizer AbstractQueuedSynchronizer ReentrantLock ReentrantLock$NonfairSync
               ReentrantLock$Sync"""),
           in("java.sql.", "Date Time Timestamp"),
-          in("sun.util.", "BuddhistCalendar calendar.ZoneInfo")) // what Calendar and TimeZone give
+          in("sun.util.", "BuddhistCalendar calendar.ZoneInfo")) // for Calendar and TimeZone
       .flatMap(names -> names)
       .collect(Collectors.toUnmodifiableSet());
 
@@ -72,7 +72,7 @@ final class JdkTypes {
 
   private JdkTypes() {}
 
-  /** Whether a class, which is no array, may be read. */
+  /** Whether a non-array class may be deserialized. */
   static boolean allow(Class<?> type) {
     return NAMES.contains(type.getName())
         || KOTLIN.contains(type.getName())
@@ -85,7 +85,7 @@ final class JdkTypes {
         && PACKAGES_OF_EXCEPTIONS.contains(type.getPackageName());
   }
 
-  /** Whether a class belongs to the JDK, so that what it consists of is no matter of the application. */
+  /** Whether a class belongs to the JDK, so that its fields are not the application's concern. */
   static boolean include(Class<?> type) {
     String module = type.getModule().getName();
     return module != null && (module.startsWith("java.") || module.startsWith("jdk."));

@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the objects of one call stumbled over while they were written. The first obstacle counts; later ones follow from it. */
+/** Records the first object of a call that could not be serialized. Later failures are consequences of the first. */
 final class Obstacle {
-  /* A stream that an IOException stops writes that exception too, as any other object, and may stumble over its class. So the
-   * exception that stopped it is one that was written and is in none of the values. */
+  /* When an IOException aborts a stream, the stream serializes that exception too, and may fail on its class. So the
+   * aborting exception is one that was written but is not part of any value. */
 
-  /** Why an object can't be written. */
+  /** The reason why an object cannot be serialized. */
   enum Kind {
     NOT_SERIALIZABLE,
     CODE,
@@ -35,10 +35,10 @@ final class Obstacle {
   }
 
   /**
-   * Takes note of an obstacle.
+   * Records an obstacle.
    *
-   * @param recognizer tells it from the other objects
-   * @return to be thrown; whether it arrives is up to the methods of the application that it passes
+   * @param recognizer identifies the offending object
+   * @return the exception to throw, which application methods on the stack may swallow
    */
   NotSerializableException found(Kind kind, String typeName, Predicate<Object> recognizer) {
     if (first == null) {
@@ -47,12 +47,12 @@ final class Obstacle {
     return new NotSerializableException(typeName);
   }
 
-  /** Takes note of an exception that is written, for whatever reason. */
+  /** Records an exception that is being serialized, for any reason. */
   void passedBy(IOException exception) {
     lastException = exception;
   }
 
-  /** The exception of the application that stopped the writing of these values, if one did. */
+  /** The application exception that aborted the serialization of these values, if any. */
   @Nullable
   IOException stop(@Nullable Object[] values) {
     IOException exception = lastException;
@@ -61,7 +61,7 @@ final class Obstacle {
         : exception;
   }
 
-  /** The first value that contains the obstacle, if that is known; {@code otherwise} if not. */
+  /** The index of the first value that contains the obstacle, or {@code otherwise} if it is unknown. */
   int indexIn(@Nullable Object[] values, int otherwise) {
     Finding found = first;
     return found == null || (found.kind() != Kind.CYCLE && found.kind() != Kind.INHERITED)
@@ -76,7 +76,7 @@ final class Obstacle {
    * The exception for the caller, if an obstacle was found.
    *
    * @param root the value that was written
-   * @param start what it is called in a path
+   * @param start its label in a path
    */
   @Nullable
   SerializationException exception(@Nullable Object root, String start) {

@@ -14,15 +14,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The shortest way from a value to an object in it, for people to read: {@code argument 2 -> order -> lines[3] -> engine}. */
+/**
+ * Finds the shortest path from a value to an object in it, for messages:
+ * {@code argument 2 -> order -> lines[3] -> engine}.
+ */
 final class ObstaclePath {
-  /* The search goes by references, which is nearly what serialization does: classes that write themselves in their own way may
-   * hold the object elsewhere, and fields of closed modules can't be read. Then the path ends at its start. It runs after a
-   * call has failed, and through objects of the application, so it is bounded and survives their exceptions. */
+  /* The search follows references, which approximates serialization: a class with a custom serial form may hold the
+   * object elsewhere, and fields in closed modules are inaccessible. The path then consists of its start alone. The
+   * search runs over application objects after a call has failed, so it is bounded and tolerates their exceptions. */
 
   private static final int MAX_OBJECTS = 10_000;
-  private static final int MAX_ELEMENTS =
-      1_000_000; // of one collection, which may be the same one again and again
+  private static final int MAX_ELEMENTS = 1_000_000; // per collection, which may repeat one element
   private static final int MAX_DEPTH = 100;
   private static final int MAX_KEY = 40;
 
@@ -38,18 +40,18 @@ final class ObstaclePath {
 
   private ObstaclePath() {}
 
-  /** What a value is called: {@code argument 2}, or without a number if it is the only one. */
+  /** The label of a value, such as {@code argument 2}; without a number if it is the only value. */
   static String start(String what, int index, int count) {
     return count == 1 ? what : what + " " + (index + 1);
   }
 
-  /** The path to the nearest object that is wanted, or {@code start} alone if none is found. */
+  /** The path to the nearest matching object, or {@code start} alone if none is found. */
   static String find(@Nullable Object root, String start, Predicate<Object> wanted) {
     Place place = new ObstaclePath().search(root, start, wanted);
     return place == null ? start : place.path();
   }
 
-  /** Whether an object is found in another one. */
+  /** Whether a matching object is reachable from the root. */
   static boolean contains(@Nullable Object root, Predicate<Object> wanted) {
     return new ObstaclePath().search(root, "", wanted) != null;
   }
@@ -64,7 +66,7 @@ final class ObstaclePath {
       try {
         addContent(place);
       } catch (RuntimeException | LinkageError unreadable) {
-        // an object that can't be looked into hides what it holds, no more
+        // skip only the content of an object that cannot be inspected
       }
     }
     return null;
@@ -128,7 +130,7 @@ final class ObstaclePath {
     }
   }
 
-  /** A key as text if that is short and runs no code of the application, else its class. */
+  /** Returns a key as short text if that runs no application code, and otherwise its class name. */
   private static String nameOf(@Nullable Object key) {
     if (key == null || TaggedWriter.knows(key)) {
       String text = String.valueOf(key);

@@ -9,15 +9,15 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for an {@link Optional}, or for one of its primitive kin.
+ * The serial form of an {@link Optional} or one of its primitive variants.
  *
- * @param kind which of them: {@code O}, {@code I}, {@code L} or {@code D}
+ * @param kind the variant: {@code O}, {@code I}, {@code L} or {@code D}
  * @param value null if it is empty
  */
 @SuppressWarnings("serial") // the value was checked or has a surrogate too
 record OptionalSurrogate(char kind, @Nullable Object value) implements Serializable {
 
-  /** The surrogate of an object, or null if it is no optional. */
+  /** The surrogate of an object, or null if it is not an optional. */
   static @Nullable OptionalSurrogate of(Object object) {
     if (object instanceof Optional<?> optional) {
       return new OptionalSurrogate('O', optional.orElse(null));

@@ -3,7 +3,8 @@ package io.supervised.engine.codec;
 import java.io.Serializable;
 
 /**
- * A class of records as the writer knows it. The reader's may have gained or lost components, as with serializable records.
+ * Describes a record class as the writer knows it. The reader's class may have gained or lost components, as with
+ * serializable records.
  *
  * @param type the class
  * @param names of its components, in the order of their values

@@ -4,13 +4,13 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for a record that is not serializable.
+ * The serial form of a record that is not serializable.
  *
- * @param shape what the values belong to; all records of a class share it within a stream
+ * @param shape describes the values; shared by all records of a class within a stream
  * @param values of the components
  */
 @SuppressWarnings({
   "ArrayRecordComponent", // written and read, never compared
-  "serial" // what is in the array was checked or has a surrogate too
+  "serial" // each element was checked or has a surrogate too
 })
 record RecordSurrogate(RecordShape shape, @Nullable Object[] values) implements Serializable {}

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to take records of a class apart and put them together.
+ * Decomposes and reconstructs the records of one class.
  *
  * @param shape the class and the names of its components
  * @param accessors of the components
@@ -25,7 +25,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     String[] names = Stream.of(components).map(RecordComponent::getName).toArray(String[]::new);
     List<Method> accessors =
         Stream.of(components).map(RecordComponent::getAccessor).toList();
-    // where a module is closed, calling them tells why they can't be called
+    // in a closed module, the later invocation reports the access error
     accessors.forEach(Method::trySetAccessible);
     Constructor<?> constructor = canonicalConstructor(type, components);
     constructor.trySetAccessible();
@@ -45,7 +45,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     return values;
   }
 
-  /** A record from values that belong to components of these names; what is missing is zero, false or null. */
+  /** Creates a record from named component values; missing components are zero, false or null. */
   Object create(String[] names, @Nullable Object[] values) throws InvalidObjectException {
     if (names.length != values.length) {
       throw new InvalidObjectException(names.length + " names for " + values.length + " values");

@@ -1,6 +1,6 @@
 package io.supervised.engine.codec;
 
-/** The classes of records that were met, each looked into once; they are forgotten with their loader. Thread-safe. */
+/** Caches the reflection data of record classes, without retaining their class loaders. Thread-safe. */
 final class RecordTypes {
 
   private final ClassValue<RecordType> types = new ClassValue<>() {
@@ -10,7 +10,7 @@ final class RecordTypes {
     }
   };
 
-  /** How to handle a class, which is one of records. */
+  /** Returns the reflection data of a record class. */
   RecordType get(Class<?> type) {
     return types.get(type);
   }

@@ -4,10 +4,10 @@ import java.io.Serializable;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Objects that stand for children: they travel as the name of the child, and are made anew where they arrive. */
+/** Converts child references, which are serialized as the name of the child and recreated by the receiver. */
 public interface References {
 
-  /** Knows no such objects. */
+  /** Recognizes no references. */
   References NONE = new References() {
     @Override
     public @Nullable Reference of(Object object) {
@@ -21,21 +21,21 @@ public interface References {
   };
 
   /**
-   * What travels.
+   * The serial form of a child reference.
    *
-   * @param type the name of the type by which the child is called
+   * @param type the name of the type through which the child is called
    * @param proxy whether the object is of that type, rather than a {@link io.supervised.Child}
-   * @param within the deadline of its calls; null for the usual one
+   * @param within the deadline of its calls; null for the default
    */
   record Reference(
       String child, String type, boolean proxy, @Nullable Duration within)
       implements Serializable {}
 
-  /** What an object stands for; null if it is no such object. */
+  /** Returns the serial form of an object; null if it is not a child reference. */
   @Nullable
   Reference of(Object object);
 
-  /** An object for a child, on this node; null if the type is none by which children are called here. */
+  /** Recreates a child reference on this node; null if children cannot be called through its type here. */
   @Nullable
   Object resolve(Reference reference);
 }

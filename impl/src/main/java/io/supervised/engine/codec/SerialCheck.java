@@ -44,7 +44,7 @@ final class SerialCheck {
     this.obstacle = obstacle;
   }
 
-  /** Takes note of an object of the stream. */
+  /** Records an object that is written to the stream. */
   void written(Object object) {
     written++;
     Class<?> type = object.getClass();

@@ -17,13 +17,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The classes that the methods of supervised beans name, and those that objects of these classes consist of. */
+/** Computes the classes that the methods of supervised beans name, and all classes reachable from them. */
 final class SignatureClosure {
-  /* From a method:  parameters, result and declared exceptions, whatever their type arguments and bounds name.
+  /* From a method:  parameters, result and declared exceptions, with their type arguments and bounds.
    * From a bean:    the types of its fields with @Keep
-   * From a class:   what it extends and implements, its fields as far as they are serialized, permitted subclasses.
-   * Not followed:   classes of the JDK, of which only the superclasses are reached; the bean itself, which does not travel.
-   * An interface is reached like a class, but says nothing of who implements it unless it is sealed. */
+   * From a class:   its supertypes, the types of its serialized fields, and its permitted subclasses.
+   * Not followed:   classes of the JDK, of which only the superclasses are reached; the bean itself, which is not serialized.
+   * An interface is reached like a class, but its implementations are not, unless it is sealed. */
 
   private final Set<Type> seen = new HashSet<>();
   private final Deque<Type> open = new ArrayDeque<>();
@@ -38,7 +38,7 @@ final class SignatureClosure {
     return closure.complete();
   }
 
-  /** The same for types that are named apart from a method. */
+  /** Computes the closure of types that are named outside a method signature. */
   static Set<Class<?>> ofNamed(Collection<? extends Class<?>> types) {
     SignatureClosure closure = new SignatureClosure();
     types.forEach(closure::addAll);
@@ -110,7 +110,7 @@ final class SignatureClosure {
     if (type.isSealed()) {
       tolerantly(() -> addAll(type.getPermittedSubclasses()));
     }
-    // what an enum's constants hold stays where they are: a constant travels as its name
+    // an enum constant is serialized by name, without its fields
     if (!type.isEnum()) {
       tolerantly(() -> Stream.of(type.getDeclaredFields())
           .filter(SignatureClosure::isSerialized)
@@ -141,7 +141,7 @@ final class SignatureClosure {
     }
   }
 
-  /** An application may well run with classes whose optional dependencies are missing; what can't load can't be sent. */
+  /** Tolerates classes whose optional dependencies are missing: a class that cannot be loaded cannot be sent either. */
   static void tolerantly(Runnable reflection) {
     try {
       reflection.run();

@@ -4,13 +4,13 @@ import java.io.ObjectInputFilter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Watches over one stream: which classes it names, how deep it goes, how much memory its arrays claim. Not thread-safe. */
+/** Restricts the classes, the depth and the array allocations of one stream. Not thread-safe. */
 final class StreamFilter implements ObjectInputFilter {
   /* Arrays are allocated before their elements are read, so a stream must not claim more elements than it can have bytes for.
    * That holds for all its arrays together: nested ones could otherwise each claim the whole. A hash table is announced as
    * an array of Map.Entry; it has room for up to eight times its entries, each of which takes five bytes or more. */
 
-  /** Objects on the way from a value to the innermost one; reading takes some frames of the stack for each. */
+  /** The maximum nesting depth of a value; deserialization uses several stack frames per level. */
   static final int MAX_DEPTH = 250;
 
   private static final Map<Class<?>, Integer> WIDTHS = Map.of(
@@ -51,12 +51,15 @@ final class StreamFilter implements ObjectInputFilter {
     return claim(type, info.arrayLength()) ? Status.ALLOWED : Status.REJECTED;
   }
 
-  /** The next object of this class was not read, but made in the place of one that was; Java asks for it too. */
+  /**
+   * Allows the next object of this class, which replaces a deserialized one; Java also applies the filter to
+   * replacements.
+   */
   void resolvedTo(Class<?> type) {
     resolved = type;
   }
 
-  /** Takes note of a class that must not be read; the first one counts. */
+  /** Records a refused class; only the first one is retained. */
   void refuse(String typeName) {
     if (refused == null) {
       refused = typeName;
@@ -73,7 +76,7 @@ final class StreamFilter implements ObjectInputFilter {
     return tooDeep;
   }
 
-  /** The last class that was let through. */
+  /** The last class that was allowed. */
   String latest() {
     return latest == null ? "unknown" : latest;
   }

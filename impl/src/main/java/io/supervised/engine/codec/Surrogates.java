@@ -6,7 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The classes that stand in a stream for objects which are not serializable. The loader of an application may not see them. */
+/**
+ * The classes that replace non-serializable objects in a stream. They may be invisible to the application's class
+ * loader.
+ */
 final class Surrogates {
 
   private static final Map<String, Class<?>> TYPES = Stream.of(

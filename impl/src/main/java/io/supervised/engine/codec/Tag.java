@@ -1,6 +1,6 @@
 package io.supervised.engine.codec;
 
-/** What follows in a frame: the first byte of each value. Numbers are never used again for something else. */
+/** The type tags in a frame: the first byte of each value. Tag numbers are never reused. */
 final class Tag {
 
   static final byte NULL = 0;

@@ -22,7 +22,7 @@ final class TaggedReader {
     this.in = ByteBuffer.wrap(bytes, offset, length);
   }
 
-  /** Whether the next value is in the stream at the end; if so, its place is read. */
+  /** Whether the next value is in the stream at the end of the frame; if so, consumes its marker. */
   boolean isObject() throws IOException {
     require(1);
     if (in.get(in.position()) != Tag.OBJECT) {
@@ -69,7 +69,7 @@ final class TaggedReader {
     return type.cast(value());
   }
 
-  /** Reads how many elements follow, each of at least {@code width} bytes. */
+  /** Reads the number of following elements, each of at least {@code width} bytes. */
   int size(int width) throws IOException {
     long size = 0;
     for (int shift = 0; shift < 35; shift += 7) {

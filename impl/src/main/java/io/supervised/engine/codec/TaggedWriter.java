@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes frequent values in a short form, a tag and the value; {@link TaggedReader} is its mirror. */
+/** Writes common values in a short form, a tag and the value, which {@link TaggedReader} reads. */
 final class TaggedWriter {
 
   private final BoundedOutput bytes;
@@ -21,7 +21,7 @@ final class TaggedWriter {
     this.out = new DataOutputStream(bytes);
   }
 
-  /** Whether a value has a short form; all that have are immutable, so nobody notices which references were shared. */
+  /** Whether a value has a short form. All such values are immutable, so shared references need not be preserved. */
   static boolean knows(@Nullable Object value) {
     return value == null
         || value instanceof String
@@ -66,7 +66,7 @@ final class TaggedWriter {
     }
   }
 
-  /** Writes the place of a value that is in the stream at the end. */
+  /** Writes the marker for a value that is in the stream at the end of the frame. */
   void object() throws IOException {
     tag(Tag.OBJECT);
   }
@@ -77,7 +77,7 @@ final class TaggedWriter {
     out.write(array);
   }
 
-  /** Writes a number that is not negative: seven bits in each byte, the low ones first. */
+  /** Writes a non-negative number, seven bits per byte, least significant first. */
   void size(int size) throws IOException {
     int rest = size;
     while (rest > 0x7f) {
@@ -87,7 +87,7 @@ final class TaggedWriter {
     out.writeByte(rest);
   }
 
-  /* UTF-8 would lose surrogates that stand alone, which a string may have. */
+  /* UTF-8 would lose unpaired surrogates, which a string may contain. */
   void text(String text) throws IOException {
     int length = text.length();
     bytes.require(length);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link ThrownOutput} writes, and puts the cause that was read before in its place. */
+/** Reads what {@link ThrownOutput} writes, and substitutes the separately read cause for its surrogate. */
 final class ThrownInput extends ValueInput {
 
   private final @Nullable Throwable cause;

@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes a throwable without what the frame holds apart from it: its cause, its stack trace, the suppressed ones. */
+/**
+ * Serializes a throwable without the parts that the frame holds separately: cause, stack trace and suppressed
+ * exceptions.
+ */
 final class ThrownOutput extends ValueOutput {
 
   private final ThrownParts parts;

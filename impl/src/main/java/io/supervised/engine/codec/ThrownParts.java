@@ -5,14 +5,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a throwable says of itself, as far as its own methods let it.
+ * The properties of a throwable, with fallbacks for accessors that throw.
  *
  * @param typeName its class
  * @param message its message
- * @param shortMessage the message or its beginning
+ * @param shortMessage the message, truncated if necessary
  * @param frames its stack trace
- * @param cause its cause, which is another one
- * @param suppressed those that it suppressed
+ * @param cause its cause, never the throwable itself
+ * @param suppressed its suppressed exceptions
  */
 record ThrownParts(
     String typeName,

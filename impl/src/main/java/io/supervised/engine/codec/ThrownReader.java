@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link ThrownWriter} writes: throwables of their own class, or a {@link ChildFailedException} in their place. */
 final class ThrownReader {
-  /* The stack traces are the remote ones, with one line at the end that tells on which node that was. */
+  /* The stack traces are the remote ones, followed by one line that names the node. */
 
   private static final int MAX_DEPTH = 32;
 
@@ -40,7 +40,7 @@ final class ThrownReader {
    * Reads a throwable.
    *
    * @param node where it was thrown
-   * @param here what the stack trace of the outermost one ends with
+   * @param here the local frames to append to the stack trace of the outermost throwable
    */
   Throwable read(TaggedReader in, String node, List<StackTraceElement> here) {
     int size = in.remaining();
@@ -87,7 +87,7 @@ final class ThrownReader {
     return all;
   }
 
-  /* Loaders and modules are left out: a frame that Java did not fill in itself prints them at length. */
+  /* Omits loaders and modules, which a manually created frame would print in full. */
   private static List<StackTraceElement> readFrames(TaggedReader in) throws IOException {
     int count = in.size(4);
     List<StackTraceElement> frames = new ArrayList<>();
@@ -125,7 +125,7 @@ final class ThrownReader {
     }
   }
 
-  /** What a throwable is connected with. */
+  /** The stack trace, cause and suppressed exceptions of a throwable. */
   private record Links(
       List<StackTraceElement> frames, @Nullable Throwable cause, List<Throwable> suppressed) {
 

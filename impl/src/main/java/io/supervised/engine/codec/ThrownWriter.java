@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a throwable into a frame, whatever it is like: the caller waits for an answer. */
+/** Encodes any throwable as a frame without failing, because the caller is waiting for a reply. */
 final class ThrownWriter {
-  /* Each throwable is written as text, which any node can read: class, message, stack trace, and in the same way its cause and
-   * those that it suppressed. Beside it stands its serialized form, if it has one, for nodes that may read it. What does not
-   * fit is tried again in less detail. */
+  /* Each throwable is written as text, which any node can read: class, message, stack trace, and recursively its
+   * cause and suppressed exceptions. Its serialized form, if any, is included for nodes that may deserialize it. If
+   * the frame does not fit, it is rewritten with less detail. */
 
   private static final int MAX_DEPTH = 16;
 
@@ -22,12 +22,12 @@ final class ThrownWriter {
   private static final int MAX_VALUE_BYTES = 16_384;
 
   /**
-   * How much is written.
+   * The limits of one level of detail.
    *
-   * @param throwables in all
-   * @param frames of each stack trace
-   * @param chars of each message
-   * @param share of all bytes for serialized forms: one in so many, or none if it is zero
+   * @param throwables in total
+   * @param frames per stack trace
+   * @param chars per message
+   * @param share serialized forms may use the size limit divided by this number; zero omits them
    */
   private record Detail(int throwables, int frames, int chars, int share) {}
 
@@ -54,7 +54,7 @@ final class ThrownWriter {
       try {
         return new Pass(detail, withStack).write(thrown);
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError tooMuch) {
-        // the next one is shorter
+        // retry with less detail
       }
     }
     return new byte[0];
@@ -121,7 +121,7 @@ final class ThrownWriter {
       out.value(frame.getLineNumber());
     }
 
-    /** The serialized form, or nothing if there is none that is small enough. */
+    /** The serialized form, or no bytes if there is none or it is too large. */
     private byte[] serialized(Throwable thrown, ThrownParts parts) {
       byte[] form = adapted(thrown, parts, serialize(List.of(thrown), parts, serializedBytes));
       serializedBytes -= form.length;

@@ -9,9 +9,9 @@ import java.io.ObjectStreamClass;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link ValueOutput} writes, and no object of a class that its filter does not know. */
+/** Reads what {@link ValueOutput} writes, and rejects classes that its filter does not allow. */
 class ValueInput extends ObjectInputStream {
-  /* The filter of this stream takes the place of one for the whole JVM, which may forbid everything (jdk.serialFilter=!*). */
+  /* The filter of this stream replaces the JVM-wide filter, which may forbid everything (jdk.serialFilter=!*). */
 
   private static final Map<String, Class<?>> PRIMITIVES = Map.of(
       "boolean", boolean.class,

@@ -10,8 +10,8 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes objects, also records and optionals that are not serializable. It stops at what the other side would refuse, since
- * here it can still be told where that is.
+ * Serializes objects, including records and optionals that are not serializable. It fails on objects that the receiver
+ * would refuse, because only the sender can report their path.
  */
 class ValueOutput extends ObjectOutputStream {
 

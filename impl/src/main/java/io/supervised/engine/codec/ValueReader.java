@@ -10,7 +10,7 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link ValueWriter} writes; whatever is wrong with the bytes becomes a {@link SerializationException}. */
+/** Reads what {@link ValueWriter} writes, and reports any invalid input as a {@link SerializationException}. */
 final class ValueReader {
 
   private final Forms forms;
@@ -94,7 +94,7 @@ final class ValueReader {
         | StackOverflowError e) {
       failure = e;
     }
-    // a class may catch what refuses one of its fields
+    // a class may swallow the exception for a refused field
     if (failure != null || filter.refused() != null) {
       throw explain(ObstaclePath.start(what, at, values.length), size, failure, filter);
     }

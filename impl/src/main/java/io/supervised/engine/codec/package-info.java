@@ -1,8 +1,9 @@
 /**
- * Arguments, results and exceptions of calls as bytes: frequent values in a short form, all others by field or by Java serialization.
+ * Encodes the arguments, results and exceptions of calls: common values in a short form, all others by field or by Java
+ * serialization.
  *
- * <p>Bytes make objects of no other classes than those that the signatures of supervised beans name, the JDK's values and
- * collections, and what the configuration adds.
+ * <p>Decoding instantiates only the classes that the signatures of supervised beans name, JDK values and collections,
+ * and configured classes.
  */
 @NullMarked
 package io.supervised.engine.codec;

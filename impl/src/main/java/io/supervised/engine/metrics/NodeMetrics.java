@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Aggregates this node's calls by method and over time. Times are those of {@link System#nanoTime}. Thread-safe. */
 public final class NodeMetrics {
 
-  /** How often the node calls {@link #sample}. */
+  /** The interval at which the node calls {@link #sample}. */
   public static final Duration INTERVAL = Duration.ofSeconds(5);
 
   /** Fifteen minutes. */

@@ -27,7 +27,7 @@ public final class InstanceState {
    * Lets a state keep its lower {@code stateVersion} until it changes, so that the earlier release can still read it.
    *
    * @param restored the state of the instance after the restore
-   * @param saved what is saved in its place
+   * @param saved the snapshot that is saved instead
    */
   private record Baseline(Snapshot restored, Snapshot saved) {}
 
@@ -37,7 +37,10 @@ public final class InstanceState {
     this.root = rules.schema().root();
   }
 
-  /** Records the collections that the fields of a new instance have, so that a later release can tell that it has changed them. */
+  /**
+   * Records the collections that the fields of a new instance have, so that a later release can detect that it has
+   * changed them.
+   */
   public void begin(Subject created) {
     root = rules.form().root(created);
   }

@@ -36,7 +36,7 @@ final class KeptFields implements StateForm {
     lastRoot = schema.root();
   }
 
-  /** Those of a class and of what it extends. */
+  /** Returns the {@code @Keep} fields of a class and its superclasses. */
   static List<Field> of(Class<?> type) {
     List<Field> kept = new ArrayList<>();
     for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
@@ -49,7 +49,7 @@ final class KeptFields implements StateForm {
     return kept;
   }
 
-  /** What keeps fields from being kept. */
+  /** Definition errors of the {@code @Keep} fields, one sentence each. */
   static List<String> objections(Class<?> type) {
     List<String> objections = new ArrayList<>();
     Map<String, Field> names = new LinkedHashMap<>();

@@ -21,7 +21,7 @@ public final class LedgerSection {
 
   private LedgerSection() {}
 
-  /** Null if there is none. Also for a damaged document, which the decoder of the state reports. */
+  /** Returns the section; null if there is none, or if the document is damaged, which the state decoder reports. */
   public static byte @Nullable [] of(Snapshot record) {
     try {
       return Sections.find(record.bytes(), NAME);

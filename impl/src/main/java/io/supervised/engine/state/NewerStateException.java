@@ -1,6 +1,9 @@
 package io.supervised.engine.state;
 
-/** A state that a newer build has written can't be restored here; it is kept for nodes that can. */
+/**
+ * Thrown if a state was written by a newer version and cannot be restored here. It is retained for nodes that can
+ * restore it.
+ */
 public final class NewerStateException extends UnreadableStateException {
 
   private static final long serialVersionUID = 1L;
@@ -13,7 +16,7 @@ public final class NewerStateException extends UnreadableStateException {
     super(message, version);
   }
 
-  /** Not even how it is kept is known here. */
+  /** Creates the exception for a state whose format this version does not know. */
   public static NewerStateException unknownFormat() {
     return StateMessages.MESSAGES.unknownFormat();
   }

@@ -6,8 +6,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * Summarizes the reminders and outgoing messages of a child, so that its segment can wake it without reading its state. The summary
- * is the header of the {@link LedgerSection}.
+ * Summarizes the reminders and outgoing messages of a child, so that its segment can activate it without reading its
+ * state. The summary is the header of the {@link LedgerSection}.
  *
  * @param due the time of the next delivery attempt in epoch milliseconds, or {@link #NEVER}
  * @param parked the number of deliveries that wait for an operator

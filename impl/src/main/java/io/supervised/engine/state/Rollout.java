@@ -2,7 +2,7 @@ package io.supervised.engine.state;
 
 import io.supervised.engine.format.FormatGate;
 
-/** What an activation needs to know about the releases of the other members. Thread-safe. */
+/** Informs an activation about the releases of the other members. Thread-safe. */
 public interface Rollout extends FormatGate {
   /** For a node that knows no other members. */
   Rollout NONE = () -> BASELINE;

@@ -4,27 +4,27 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state as it travels.
+ * The serialized state of a child.
  *
- * <p>The states that a child leaves one after the other are a line: each goes on from the one before. A cluster that begins anew while
- * the nodes that have a child's state are cut off begins another line.
+ * <p>The successive states of a child form a lineage, in which each derives from the previous one. A cluster that
+ * bootstraps again while the nodes with the child's state are unreachable starts a new lineage.
  *
- * @param version of the bean that wrote it
- * @param bytes not to be changed; empty for none
- * @param begun the round of the epoch in which its line began; 0 while no state of the child was ever known
+ * @param version the {@code stateVersion} of the bean that wrote it
+ * @param bytes must not be modified; empty if there is no state
+ * @param begun the round of the epoch in which its lineage began; 0 if no state of the child was ever known
  */
-@SuppressWarnings("ArrayRecordComponent") // it carries them, and is never compared
+@SuppressWarnings("ArrayRecordComponent") // only carries the bytes, and is never compared
 public record Snapshot(int version, byte[] bytes, long begun) {
 
   private static final long LONG_AGO = 1;
 
-  /** There is nothing to go on from. */
+  /** There is no state to restore. */
   public static final Snapshot NONE = new Snapshot(0, new byte[0]);
 
-  /** There was something to go on from, and it was dropped with its child. */
+  /** A state existed, but was deleted with its child. */
   public static final Snapshot DROPPED = NONE.begunLongAgo();
 
-  /** One whose line is yet to be said. */
+  /** Creates a snapshot whose lineage is not yet assigned. */
   public Snapshot(int version, byte[] bytes) {
     this(version, bytes, 0);
   }
@@ -37,7 +37,7 @@ public record Snapshot(int version, byte[] bytes, long begun) {
     return other != null && version == other.version && Arrays.equals(bytes, other.bytes);
   }
 
-  /** The same in a line that began before all that can be compared with it. */
+  /** Returns a copy in a lineage that began before any other that it can be compared with. */
   public Snapshot begunLongAgo() {
     return begunIn(LONG_AGO);
   }
@@ -46,7 +46,7 @@ public record Snapshot(int version, byte[] bytes, long begun) {
     return new Snapshot(version, bytes, round);
   }
 
-  /** Nothing to go on from, in the same line. */
+  /** Returns an empty snapshot in the same lineage. */
   public Snapshot emptied() {
     return NONE.begunIn(begun);
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a {@link Stateful}: what it says. */
+/** The state of a {@link Stateful} bean, which its {@code snapshot} method returns. */
 final class Snapshots implements StateForm {
 
   private static final Method SNAPSHOT = method("snapshot");

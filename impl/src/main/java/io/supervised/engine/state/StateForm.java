@@ -7,7 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How the state of a bean's instances is read and set. Thread-safe. */
+/** Reads and sets the state of a bean's instances. Thread-safe. */
 interface StateForm {
   /** The type of a stored root that has {@code @Keep} fields. */
   String KEEP = "@Keep";

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the state of a bean's children is, and when it is kept. Thread-safe. */
+/** Defines the state of a bean's children, and when it is saved. Thread-safe. */
 public final class StateRules {
 
   /** The upper bound of {@code supervised.state.max-size}. */
@@ -55,10 +55,10 @@ public final class StateRules {
   }
 
   /**
-   * Those of a class; empty if it has no state.
+   * Returns the rules for a class; empty if it has no state.
    *
    * @param interval for {@link Durability#EVERY}
-   * @param version of the class
+   * @param version the {@code stateVersion} of the class
    */
   public static Optional<StateRules> of(
       Class<?> type, Durability durability, Duration interval, int version) {
@@ -69,7 +69,7 @@ public final class StateRules {
         new StateRules(formOf(type), StateCallbacks.of(type), durability, interval, version, true));
   }
 
-  /** Those of a bean without state, whose children commit only reminders, messages and receipts. */
+  /** Returns the rules for a bean without state, whose children commit only reminders, messages and receipts. */
   public static StateRules ofStateless() {
     return new StateRules(
         new KeptFields(Object.class),
@@ -98,7 +98,7 @@ public final class StateRules {
     return new StateRules(form, callbacks, durability, interval, version, enabled);
   }
 
-  /** What keeps the state of a class from being kept: one sentence each. */
+  /** Definition errors in the state of a class, one sentence each. */
   public static List<String> objections(Class<?> type) {
     List<String> objections = new ArrayList<>(KeptFields.objections(type));
     if (Stateful.class.isAssignableFrom(type) && !KeptFields.of(type).isEmpty()) {
@@ -145,7 +145,7 @@ public final class StateRules {
     return schema().fingerprint();
   }
 
-  /** For all states that carry nothing along. */
+  /** The shared encoder for states without unknown values or sections. */
   StateEncoder plainEncoder() {
     return plainEncoder;
   }
@@ -207,8 +207,8 @@ public final class StateRules {
   }
 
   /**
-   * A state as a value: what {@link Stateful#snapshot} has returned, or the values of all fields with {@link io.supervised.Keep} by their
-   * names.
+   * Decodes a state to the result of {@link Stateful#snapshot}, or to the values of all {@link io.supervised.Keep}
+   * fields by name.
    */
   public Object value(Snapshot state, Codec codec) {
     StateDecoder decoder = new StateDecoder(this, codec);
@@ -226,7 +226,7 @@ public final class StateRules {
         : fields;
   }
 
-  /** How much a state looks like one of this bean, from 0 to 1. One that cannot be read fits no bean. */
+  /** Scores how well a state matches this bean, from 0 to 1. An unreadable state matches no bean. */
   public double fit(Snapshot state, Codec codec) {
     if (state.isNone()) {
       return form instanceof Snapshots ? 1 : 0;

@@ -1,8 +1,8 @@
 package io.supervised.engine.state;
 
 /**
- * A writer for a state whose database row is the truth. {@link #open} reads and claims that row; it may be called again to learn the outcome of
- * a transaction.
+ * A writer for a state whose database row is authoritative. {@link #open} reads and claims that row; it may be called
+ * again to learn the outcome of a transaction.
  */
 public interface TransactionalWriter extends StateWriter {
   /** Writes the row in the transaction of this thread. Blocks, and throws if the write fails or a later activation has claimed the row. */

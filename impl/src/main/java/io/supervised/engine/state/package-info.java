@@ -1,4 +1,4 @@
-/** The state of children: how it is read from an instance, how it travels, and how it gets into the next one. */
+/** Reads the state of a child from its instance, serializes it, and restores it into the next instance. */
 @NullMarked
 package io.supervised.engine.state;
 

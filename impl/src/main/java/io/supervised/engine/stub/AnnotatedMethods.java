@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class AnnotatedMethods {
   private AnnotatedMethods() {}
 
-  /** The methods of a class and of those it extends that carry an annotation, except those that are overridden. */
+  /** The methods of a class and its superclasses that have an annotation, except those that are overridden. */
   public static List<Method> of(Class<?> bean, Class<? extends Annotation> annotation) {
     return matching(bean, method -> method.isAnnotationPresent(annotation));
   }
@@ -33,7 +33,7 @@ public final class AnnotatedMethods {
     for (Class<?> type = bean; type != null; type = type.getSuperclass()) {
       for (Method method : type.getDeclaredMethods()) {
         boolean first = method.getParameterCount() > 0
-            || overridden.add(method.getName()); // no overloads without
+            || overridden.add(method.getName()); // parameterless, so not an overload
         if (first && !method.isBridge() && annotated.test(method)) {
           methods.add(method);
         }

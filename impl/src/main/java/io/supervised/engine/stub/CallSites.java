@@ -12,8 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * Finds out what a lambda that is calling a recording stub will do with the result, from the methods on the stack. Running the lambda
- * again with the real result would repeat its side effects, and no placeholder reveals every computation. Thread-safe.
+ * Determines from the methods on the stack how a lambda that is calling a recording stub uses the result. Running the
+ * lambda again with the real result would repeat its side effects, and no placeholder reveals every computation.
+ * Thread-safe.
  */
 final class CallSites {
 

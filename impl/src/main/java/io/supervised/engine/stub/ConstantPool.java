@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The constant pool of a class file in the making: each method gives an entry's index and adds the entry at need. */
+/**
+ * Builds the constant pool of a class file. Each method returns the index of an entry, and adds the entry if necessary.
+ */
 final class ConstantPool {
 
   private static final int UTF8 = 1;

@@ -18,12 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places where a method is declared: in a type, its superclasses and then its interfaces, so that what a class says goes before
- * what it inherits.
+ * The declarations of a method in a type, its superclasses and then its interfaces, so that the annotations of a class
+ * override inherited ones.
  */
 public record Declarations(List<Method> methods) {
 
-  /** Those in a type and above it of the method, and of what it overrides by other parameter types. */
+  /**
+   * Finds the declarations of a method in a type and its supertypes, including those that it overrides with other
+   * parameter types.
+   */
   public static Declarations of(Class<?> type, Method method) {
     List<Class<?>> types = typesOf(type);
     Set<List<Class<?>>> signatures = new LinkedHashSet<>();
@@ -39,7 +42,7 @@ public record Declarations(List<Method> methods) {
         .toList());
   }
 
-  /** A type and all above it: the classes from below, then the interfaces, the nearer ones first. */
+  /** A type and its supertypes: the classes from the subclass upward, then the interfaces, nearest first. */
   public static List<Class<?>> typesOf(Class<?> type) {
     Collection<Class<?>> types = new LinkedHashSet<>();
     Deque<Class<?>> interfaces = new ArrayDeque<>();
@@ -72,7 +75,7 @@ public record Declarations(List<Method> methods) {
             .allMatch(i -> theirs[i].isAssignableFrom(ours[i]));
   }
 
-  /** Byte code does not tell which of several overloads a bridge calls; then it is taken for none. */
+  /** Reflection does not show which of several overloads a bridge calls, so an ambiguous bridge matches none. */
   private static boolean standsForOne(Method bridge) {
     return Stream.of(bridge.getDeclaringClass().getDeclaredMethods())
             .filter(method -> !method.isBridge() && isBridgeTo(method, bridge))

@@ -4,7 +4,7 @@ import io.supervised.FormerNames;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells the class names in a bean's {@link FormerNames} from the bean names. */
+/** Distinguishes class names from bean names in a bean's {@link FormerNames}. */
 public final class FormerClassNames {
   private FormerClassNames() {}
 

@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generated subclass of one class, and how to make an object of it without running a constructor.
+ * The generated subclass of one class, which it instantiates without running a constructor of that class.
  *
- * @param constructor that of {@link Object}, for objects of the subclass
+ * @param constructor allocates the subclass and runs only the constructor of {@link Object}
  * @param handler sets the handler of a stub
  */
 record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implements StubMaker {
-  /* The class has a fixed name and is looked for first, so that all containers in one loader share it; they may, since it
-   * holds nothing but Methods, the same ones in the same order whoever sets them. Of two threads that define it at once one
-   * gets a LinkageError and finds the class of the other. */
+  /* The class has a fixed name and is looked up first, so that all containers in one loader share it. This is safe
+   * because it holds only Methods, and every container sets the same ones in the same order. If two threads define
+   * it concurrently, one gets a LinkageError and uses the class of the other. */
 
   private static final MethodType SET_HANDLER =
       MethodType.methodType(void.class, Object.class, InvocationHandler.class);
@@ -41,7 +41,7 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
       MethodHandle handler = lookup.findSetter(stub, StubBytecode.HANDLER, InvocationHandler.class);
       return new GeneratedStub(constructor(stub), handler.asType(SET_HANDLER));
     } catch (Error | SupervisedException e) {
-      throw e; // an error for example of the static initialiser of the bean
+      throw e; // for example, an error in the static initializer of the bean
     } catch (Throwable e) {
       throw MESSAGES.notDefined(type, e, e);
     }
@@ -52,7 +52,7 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
     try {
       Object stub = constructor.newInstance();
       handler.invokeExact(stub, (InvocationHandler) answers);
-      // whoever sees the stub sees its handler, as if the field were final
+      // publishes the handler safely, as if the field were final
       VarHandle.storeStoreFence();
       return stub;
     } catch (Throwable e) {
@@ -110,7 +110,10 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
     return Class.forName(type.getName() + StubBytecode.SUFFIX, false, type.getClassLoader());
   }
 
-  /** What deserialization uses. By reflection, since javac warns of each mention; by the boot loader, which all JVMs have. */
+  /**
+   * Returns a constructor of the kind that deserialization uses. The factory is accessed by reflection, because javac
+   * warns about each direct reference, and through the boot loader, which all JVMs have.
+   */
   private static Constructor<?> constructor(Class<?> stub) throws ReflectiveOperationException {
     try {
       Class<?> type = Class.forName("sun.reflect.ReflectionFactory", true, null);

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods of a type by a number that depends on name, parameters and result alone: nodes that run different versions of a
- * class still mean the same method by it. Immutable.
+ * Indexes the methods of a type by a key that depends only on name, parameter types and return type, so that nodes with
+ * different versions of a class agree on it. Immutable.
  */
 public final class MethodTable {
 
@@ -27,22 +27,22 @@ public final class MethodTable {
     return table;
   }
 
-  /** The method of that number, or null if the type has none. */
+  /** The method with that key, or null if the type has none. */
   public @Nullable Method find(long key) {
     return methods.get(key);
   }
 
-  /** All methods, by their numbers. */
+  /** All methods, by key. */
   public Map<Long, Method> all() {
     return Collections.unmodifiableMap(methods);
   }
 
-  /** The number of a method, in whichever type it is declared. */
+  /** The key of a method, independent of its declaring type. */
   public static long key(Method method) {
     return key(method.getName() + StubMethods.descriptor(method));
   }
 
-  /** The number of a type, by its first name. */
+  /** The key of a type, derived from its original name. */
   public static long key(Class<?> type) {
     return key(FormerClassNames.original(type));
   }

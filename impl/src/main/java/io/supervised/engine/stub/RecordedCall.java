@@ -4,11 +4,11 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that was made on paper.
+ * A call that was recorded but not executed.
  *
  * @param method the method that was called
  * @param args the arguments as they were given, primitives boxed
  */
 @SuppressWarnings(
-    "ArrayRecordComponent") // handed from one recording to one sender; nobody compares or keeps it
+    "ArrayRecordComponent") // passed from one recording to one sender; never compared or retained
 public record RecordedCall(Method method, @Nullable Object[] args) {}

@@ -9,13 +9,13 @@ import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a lambda that makes one call on a child into data, by running it on a stub that only takes note. */
+/** Turns a lambda that makes one call on a child into data, by running it on a recording stub. */
 public final class Recorder {
 
   /**
    * One call on a child, for example {@code Cart::total}.
    *
-   * @param <X> what the called method declares; the recording itself does not throw it
+   * @param <X> the exception that the called method declares; the recording itself does not throw it
    */
   @FunctionalInterface
   public interface ChildCall<T, X extends Exception> {
@@ -29,8 +29,8 @@ public final class Recorder {
    * Runs a lambda on a stub of its own, whose methods return zero, false or null.
    *
    * @return the one call that it made
-   * @throws IllegalArgumentException if it made none or more than one, or stumbled over the result
-   * @throws X what the lambda throws before its call, as any other exception from there
+   * @throws IllegalArgumentException if it made no call or several, or threw an exception when it used the result
+   * @throws X if the lambda throws it before its call; other exceptions from there also propagate
    */
   public static <T, X extends Exception> RecordedCall record(
       StubClass<T> type, ChildCall<? super T, X> call) throws X {

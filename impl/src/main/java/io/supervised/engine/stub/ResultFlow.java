@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /** Follows the result of a call through the instructions of the calling method. Whatever it cannot follow counts as a use. */
 final class ResultFlow {
 
-  /** What a method does with the result of a call. */
+  /** The ways in which a method can use the result of a call. */
   enum Use {
     RETURNED,
     IGNORED,
@@ -48,9 +48,10 @@ final class ResultFlow {
   }
 
   /**
-   * What a method does with the result of a callee, which is given by name and descriptor.
+   * Determines how a method uses the result of a callee, which is given by name and descriptor.
    *
-   * @param position of the call; if an agent has moved it by instrumenting the class, all calls of the callee must agree
+   * @param position of the call; if an agent has moved it by instrumenting the class, all calls of the callee must
+   *     agree
    */
   static Use of(MethodCode code, String callee, int position) {
     int[] calls = IntStream.range(0, code.length())

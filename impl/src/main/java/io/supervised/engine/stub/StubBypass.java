@@ -12,21 +12,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds what a class uses of a bean past its stub: fields, and private methods, which a class of the same file can call. The stub has
- * its own, in which nothing was ever written. The constant pool of the class names all that its code uses.
+ * Finds the members of a bean that a class accesses in a way that bypasses the stub: fields, and private methods, which
+ * a class in the same file can call. Such access reaches the stub's own fields, which are never set. The constant pool
+ * of the class names every member that its code uses.
  */
 public final class StubBypass {
 
   private static final int MAGIC = 0xCAFEBABE;
 
-  /** What stands at a place of the pool: a text, or the places of one or two others. */
+  /** A constant pool entry: a text, or the indexes of one or two other entries. */
   private record Constant(int tag, String text, int first, int second) {}
 
   private final List<Constant> pool = new ArrayList<>();
 
   private StubBypass() {}
 
-  /** The members, such as {@code Cart.total}; empty also if the class can't be read. */
+  /** Returns the accessed members, such as {@code Cart.total}; also empty if the class file cannot be read. */
   public static List<String> of(Class<?> user, Class<?> bean) {
     StubBypass reader = new StubBypass();
     String file = user.getName().substring(user.getName().lastIndexOf('.') + 1) + ".class";
@@ -62,7 +63,7 @@ public final class StubBypass {
       Constant next = constant(in);
       pool.add(next);
       if (next.tag() == 5 || next.tag() == 6) {
-        pool.add(next); // a long or double takes two places
+        pool.add(next); // a long or double takes two indexes
       }
     }
   }

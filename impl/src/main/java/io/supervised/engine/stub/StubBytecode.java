@@ -10,9 +10,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 
-/** The class file of a stub. */
+/** Generates the class file of a stub. */
 final class StubBytecode {
-  /* For a bean Cart it is what this source would give, if a constructor could be left out:
+  /* For a bean Cart it is equivalent to this source, but has no constructor:
    *
    *   final class Cart$$SupervisedStub extends Cart implements Serializable {
    *     InvocationHandler $handler;
@@ -20,14 +20,14 @@ final class StubBytecode {
    *     int add(String item, int count) {
    *       return (Integer) $handler.invoke(this, $methods[0], new Object[] {item, count});
    *     }
-   *     Object writeReplace() {           // what Java serialization writes in its place
+   *     Object writeReplace() {           // the serial form of the stub
    *       return $handler.invoke(this, $methods[last], null);
    *     }
    *     protected void finalize() {}      // the bean's own must not run on fields that were never set
    *   }
    *
-   * Straight-line code has no frames to declare. All types named but those of the signatures are the JDK's, so the class
-   * links in any loader, also where this library is not visible. */
+   * Straight-line code has no frames to declare. Apart from the signatures, it names only JDK types, so the class
+   * links in any loader, even where this library is not visible. */
 
   static final String SUFFIX = "$$SupervisedStub";
   static final String HANDLER = "$handler";
@@ -43,8 +43,10 @@ final class StubBytecode {
 
   private StubBytecode() {}
 
-  /** The stub of a class; the first parameter of the handler is the stub, the second {@code methods[i]} of the field, which has one
-   * more, the {@linkplain StubMethods#REPLACE_OBJECT last}, for serialization. */
+  /**
+   * Generates the stub of a class. The handler receives the stub and element {@code i} of the methods field. That field
+   * has one more element than {@code methods}, the {@linkplain StubMethods#REPLACE_OBJECT last}, for serialization.
+   */
   static byte[] of(Class<?> type, List<Method> methods) {
     try {
       StubBytecode file = new StubBytecode();

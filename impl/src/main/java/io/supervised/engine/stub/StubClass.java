@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes stubs of one type: objects that are of that type and hand each call to a {@link StubHandler}.
+ * Creates stubs of one type: instances of that type that pass each call to a {@link StubHandler}.
  *
- * <p>No constructor and no field initialiser of the type runs for a stub, and no method of it, unless a package other than
- * its own calls a package-private method that the type inherits from there. Two stubs are equal if they are the same object.
- * A stub is serializable if its handler says what stands for it. Made once for each type, which costs milliseconds; thread-safe.
+ * <p>No constructor, field initializer or method of the type runs on a stub, except a package-private method that the
+ * type inherits from another package, if that package calls it. Stubs are compared by identity. A stub is serializable
+ * if its handler provides a serial form. Created once per type, which takes milliseconds; thread-safe.
  *
  * @param <T> a class without {@linkplain StubRules#objections objections}, or an interface
  */
@@ -30,9 +30,9 @@ public final class StubClass<T> {
   }
 
   /**
-   * Finds or makes the stub class of a type.
+   * Finds or generates the stub class of a type.
    *
-   * @throws io.supervised.SupervisedException if there is an objection to the class, or its module does not open its package
+   * @throws io.supervised.SupervisedException if the class cannot have a stub, or its module does not open its package
    */
   public static <T> StubClass<T> of(Class<T> type) {
     boolean isInterface = type.isInterface() && !type.isAnnotation() && !type.isSealed();
@@ -45,7 +45,7 @@ public final class StubClass<T> {
     return new StubClass<>(type, methods, maker);
   }
 
-  /** Whether an object is a stub; also one that another copy of this library made for a class. */
+  /** Whether an object is a stub, including a class stub that another copy of this library created. */
   public static boolean isStub(Object object) {
     Class<?> type = object.getClass();
     return Proxy.isProxyClass(type)
@@ -53,7 +53,7 @@ public final class StubClass<T> {
         : type.isSynthetic() && type.getName().endsWith(StubBytecode.SUFFIX);
   }
 
-  /** The handler of a stub; null if the object is none, or one that another copy of this library made. */
+  /** The handler of a stub; null if the object is not a stub, or another copy of this library created it. */
   public static @Nullable StubHandler handlerOf(Object injected) {
     Object object = ClientProxies.unwrap(injected);
     if (!isStub(object)) {
@@ -65,25 +65,26 @@ public final class StubClass<T> {
     return handler instanceof StubHandler ours ? ours : null;
   }
 
-  /** The type that a stub is of. */
+  /** The stubbed type of a stub. */
   public static Class<?> typeOf(Object stub) {
     Class<?> type = stub.getClass();
     return Proxy.isProxyClass(type) ? type.getInterfaces()[0] : type.getSuperclass();
   }
 
-  /** A new stub. Costs some tens of nanoseconds and 16 bytes beside the handler, plus the fields of the bean. */
+  /** Creates a stub. Costs tens of nanoseconds, and 16 bytes plus the fields of the bean, excluding the handler. */
   public T create(StubHandler handler) {
     return type.cast(maker.make(handler));
   }
 
-  /** The type that the stubs are of. */
+  /** The stubbed type. */
   public Class<T> type() {
     return type;
   }
 
   /**
-   * What the stubs hand to their handlers: the non-final methods, inherited ones and bridges included, in an order that is the
-   * same on each node with the same classes. They are accessible, save those of modules that are not open to this library.
+   * The methods that stubs pass to their handlers: all non-final methods, including inherited ones and bridges, in the
+   * same order on all nodes with the same classes. They are accessible, unless their module is not open to this
+   * library.
    */
   public List<Method> methods() {
     return methods;

@@ -39,7 +39,7 @@ final class StubCode {
     this.pool = pool;
   }
 
-  /** Hands the call to the handler as the method at an index, and its answer to the caller. */
+  /** Generates a body that passes the call to the handler as the method at an index, and returns its result. */
   static StubCode routing(ConstantPool pool, String stub, Method method, int index)
       throws IOException {
     StubCode body = new StubCode(pool);
@@ -50,7 +50,7 @@ final class StubCode {
     return body;
   }
 
-  /** Asks the handler what is to be written in the place of the stub. */
+  /** Generates a body that obtains the serial form of the stub from the handler. */
   static StubCode replacing(ConstantPool pool, String stub, int index) throws IOException {
     StubCode body = new StubCode(pool);
     body.pushTarget(pool.type(stub), index);
@@ -146,7 +146,7 @@ final class StubCode {
     return MethodType.methodType(type).wrap().returnType();
   }
 
-  /** The place of a type in the groups of five opcodes. */
+  /** The offset of a type within each group of five typed opcodes. */
   private static int kind(Class<?> type) {
     if (!type.isPrimitive()) {
       return 4;

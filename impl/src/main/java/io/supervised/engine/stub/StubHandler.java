@@ -6,18 +6,18 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the calls on a stub do. A handler is asked by many threads at once and may serve any number of stubs.
+ * Handles the calls on a stub. A handler is called by many threads concurrently and may serve any number of stubs.
  *
- * <p>What it throws reaches the caller unchanged, a checked exception that the method does not declare included; only the
- * stub of an interface wraps such a one in an {@link java.lang.reflect.UndeclaredThrowableException}. A result that does not
- * fit the method is a {@link ClassCastException}, null for a primitive a {@link NullPointerException}.
+ * <p>Its exceptions reach the caller unchanged, including undeclared checked exceptions, which only the stub of an
+ * interface wraps in an {@link java.lang.reflect.UndeclaredThrowableException}. A result of the wrong type causes a
+ * {@link ClassCastException}, and null for a primitive a {@link NullPointerException}.
  *
  * <p>It extends {@link InvocationHandler} so that the generated classes refer to types of the JDK alone.
  */
 public interface StubHandler extends InvocationHandler {
 
   /**
-   * Answers one call; never one of {@code equals}, {@code hashCode} and {@code toString}.
+   * Handles one call; never invoked for {@code equals}, {@code hashCode} or {@code toString}.
    *
    * @param method one of {@link StubClass#methods()}
    * @param args the arguments, primitives boxed; an empty array if there are none
@@ -26,25 +26,31 @@ public interface StubHandler extends InvocationHandler {
   @Nullable
   Object invoke(Method method, @Nullable Object[] args) throws Throwable;
 
-  /** What the stub stands for, for example {@code cart-42}; its {@code toString} says {@code stub of cart-42}. */
+  /**
+   * Describes the target of the stub, for example {@code cart-42}; its {@code toString} then returns
+   * {@code stub of cart-42}.
+   */
   String describe();
 
-  /** The name of the child that the stub stands for, and that it would stand for on any node; null if there is none. */
+  /** The name of the child that the stub represents, valid on any node; null if there is none. */
   default @Nullable String child() {
     return null;
   }
 
   /**
-   * What Java serialization writes in the place of a stub, as when it is kept in a session.
+   * Returns the object that Java serialization writes instead of a stub, for example in a session.
    *
-   * @param type that the stub is of
-   * @throws NotSerializableException if there is nothing that stands for the stub outside of this node
+   * @param type the stubbed type
+   * @throws NotSerializableException if the stub has no representation outside this node
    */
   default Object serialForm(Class<?> type) throws NotSerializableException {
     throw new NotSerializableException("stub of " + describe());
   }
 
-  /** Entry of the generated code, not to be overridden: answers the identity methods, whatever the bean made of them. */
+  /**
+   * The entry point for generated code; must not be overridden. Handles the identity methods itself, even if the bean
+   * overrides them.
+   */
   @Override
   default @Nullable Object invoke(Object stub, Method method, @Nullable Object @Nullable [] args)
       throws Throwable {

@@ -13,13 +13,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Which methods of a type a stub answers, and in which order. */
+/** Selects and orders the methods of a type that a stub handles. */
 final class StubMethods {
-  /* Which:  what a subclass in the package of the type can override. That includes package-private methods, default methods
-   *         of interfaces, and all bridges: some call the method they stand for through super, past the stub, and byte code
-   *         alone tells which. Routing one is right in any case, since the bridge of the real instance calls its override.
-   * Order:  by signature, not as reflection lists them: nodes that run equal classes count alike.
-   * Not:    a package-private method inherited from another package. Only that package can call it, and runs it on the stub.
+  /* Included: methods that a subclass in the package of the type can override, including package-private methods,
+   *           default methods and all bridges. Some bridges call their target through super, bypassing the stub, and
+   *           only the bytecode shows which. Routing a bridge is always correct, because the bridge of the real
+   *           instance calls its override.
+   * Order:    by signature, not by reflection order, so that nodes with equal classes use the same indexes.
+   * Excluded: a package-private method inherited from another package. Only that package can call it, and it then
+   *           runs on the stub.
    */
 
   /** Two methods are equal in this order if one overrides the other or could. */
@@ -37,7 +39,10 @@ final class StubMethods {
 
   private static final Set<String> OWN = Set.of("finalize", WRITE_REPLACE);
 
-  /** Stands for {@link #WRITE_REPLACE} to the handler: a method of the JDK, as stubs in one loader may come from several libraries. */
+  /**
+   * Represents {@link #WRITE_REPLACE} to the handler. It is a JDK method, because stubs in one loader may come from
+   * several copies of this library.
+   */
   static final Method REPLACE_OBJECT = replaceObject();
 
   private static Method replaceObject() {

@@ -11,16 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a class must keep to so that a stub can stand for it. */
+/** Checks that a class can have a stub. */
 public final class StubRules {
 
   private StubRules() {}
 
   /**
-   * The reasons why a class cannot have a stub of its own type, each as a sentence that says what to do about it. An interface
-   * is among them: it can have a stub, but no instances.
+   * Returns the reasons why a class cannot have a stub of its own type, one sentence each, with the remedy. An
+   * interface is also rejected: it can have a stub, but no instances.
    *
-   * @return empty if there is nothing to object
+   * @return an empty list if the class is valid
    */
   public static List<String> objections(Class<?> type) {
     String kind = kindOtherThanClass(type);

@@ -1,9 +1,9 @@
 /**
- * Objects of an application's own type that hand each call to a {@link io.supervised.engine.stub.StubHandler}: one mechanism
- * for injected references, for references by name and for recording a single call.
+ * Stubs: instances of an application type that pass each call to a {@link io.supervised.engine.stub.StubHandler}. They
+ * implement injected references, references by name and the recording of a single call.
  *
- * <p>There is no CDI and no library in it: a class is stubbed by a generated subclass, an interface by {@link
- * java.lang.reflect.Proxy}.
+ * <p>The package needs neither CDI nor a bytecode library: a class is stubbed by a generated subclass, an interface by
+ * {@code java.lang.reflect.Proxy}.
  */
 @NullMarked
 package io.supervised.engine.stub;
