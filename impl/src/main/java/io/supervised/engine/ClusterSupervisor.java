@@ -35,8 +35,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The supervisor in plain Java: a node that joins the cluster by {@link #start} and leaves it by {@link #close}.
  *
- * <p>It may be handed out before it starts; it then answers as a node that knows nobody. After the end it can be started
- * again, as another life of the node. Thread-safe.
+ * <p>It may be handed out before it starts; it then answers as a node that knows no members. After it is closed, it can be started again as
+ * a new incarnation. Thread-safe.
  */
 public final class ClusterSupervisor extends ScopedSupervisor implements AutoCloseable {
 
@@ -49,11 +49,11 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   private Optional<AdminEndpoint> admin = Optional.empty();
 
   /**
-   * Makes a supervisor that has not started.
+   * Creates a supervisor that has not started.
    *
-   * @param beans the beans whose children it runs; their names differ
+   * @param beans the beans whose children it runs; their names are unique
    * @param loader the context class loader of all threads that run user code
-   * @throws StartupException if the annotations of a bean can't hold
+   * @throws StartupException if the annotations of a bean are invalid
    */
   public ClusterSupervisor(
       Configuration configuration,
@@ -87,7 +87,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /**
-   * Another supervisor on the same node, with names of its own.
+   * Returns another supervisor on the same node, with its own namespace.
    *
    * @param name one of those in the configuration
    * @throws IllegalArgumentException if it is none of them
@@ -97,7 +97,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     return new ScopedSupervisor(scope, slot, deadlineOf(name));
   }
 
-  /** A child of any supervisor on this node, by the name that the cluster calls it. */
+  /** A child of any supervisor on this node, by its cluster-wide name. */
   public Child<?> anyChild(Class<?> type, String full) {
     SupervisorScope scope = SupervisorScope.of(full, supervisors());
     return slot.child(type, scope, full, deadlineOf(scope.supervisor()));
@@ -112,8 +112,8 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /**
-   * Joins the cluster, or begins one, and returns once the node is a member; its children start meanwhile. Does nothing if
-   * the node has already started.
+   * Joins the cluster, or bootstraps one, and returns once the node is a member; its children start meanwhile. Does nothing if the node has
+   * already started.
    *
    * @throws StartupException if the node can't join; nothing is left running
    */
@@ -136,7 +136,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private void join(long begun) {
     Node joining = Node.connect(plan);
-    slot.set(joining); // from here on children and observers may ask
+    slot.set(joining); // from here on, children and observers can use the supervisor
     try {
       joining.join();
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
@@ -164,13 +164,13 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /**
-   * Puts the start off until {@link #start} is called, or something is asked of this supervisor, its children or its other names that
-   * needs the node; who asks then waits for the start, and gets what it throws.
+   * Defers the start until {@link #start} is called, or until a call to this supervisor, its children or its named supervisors needs the
+   * node. That caller waits for the start, and receives any exception from it.
    */
   public synchronized void startWhenNeeded() {
     if (slot.present().isEmpty()) {
       slot.startBy(() -> {
-        if (!Thread.holdsLock(this)) { // what asks during the start comes too early
+        if (!Thread.holdsLock(this)) { // a call from within the start must not start it again
           start();
         }
       });
@@ -178,20 +178,20 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /**
-   * Has other nodes take over the children of this one, for {@code supervised.shutdown.drain-timeout} at most, stops those that are left,
-   * and leaves the cluster; returns when that is done. Does nothing if it did not start. On a thread that is interrupted it does not wait for
-   * others to take over; children are stopped in order all the same, and the thread is interrupted afterwards, too.
+   * Hands this node's children off to other nodes, for {@code supervised.shutdown.drain-timeout} at most, stops the remaining ones, and
+   * leaves the cluster; returns when that is done. Does nothing if the node has not started. On an interrupted thread it does not wait for
+   * the handoff, but still stops the children gracefully and preserves the interrupt flag.
    */
   @Override
   public synchronized void close() {
     slot.present().ifPresent(Node::leave);
     joined = false;
     slot.set(null);
-    admin.ifPresent(AdminEndpoint::close); // last, so that it tells how the children leave
+    admin.ifPresent(AdminEndpoint::close); // last, so that it can report the handoff
     admin = Optional.empty();
   }
 
-  /** Calls a method of all children of a bean that run on this node or begin to, each in its turn among their calls. */
+  /** Calls a method of all children of a bean that are running or starting on this node, each in its turn among their calls. */
   public void tell(Class<?> bean, Method method, Object event) {
     slot.present().ifPresent(running -> running.tell(bean, method, event));
   }
@@ -201,12 +201,12 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     return slot.present().filter(running -> running.planner().isAtRest()).isPresent();
   }
 
-  /** Whether this node is a member of its cluster. To ask that starts nothing, unlike what is asked of a {@link Supervisor}. */
+  /** Whether this node is a member of its cluster. This never triggers a deferred start, unlike the methods of {@link Supervisor}. */
   public boolean hasJoined() {
     return joined;
   }
 
-  /** What probes ask of this node; waits 5 s at most, if the node hangs. */
+  /** Returns the status of this node for health probes; waits 5 s at most if the node hangs. */
   public NodeHealth health() {
     return slot.present()
         .filter(running -> joined)
@@ -225,13 +225,13 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
         .orElse(ProblemList.EMPTY);
   }
 
-  /** Where the admin page of this node is; empty if it has none. */
+  /** The URL of this node's admin page; empty if it has none. */
   public synchronized Optional<String> adminUrl() {
     return admin.map(AdminEndpoint::url);
   }
 
   /**
-   * The way to the children, for stubs.
+   * Returns the router through which stubs call a child.
    *
    * @throws io.supervised.NotExecutedException if this node has not started, or has ended
    */

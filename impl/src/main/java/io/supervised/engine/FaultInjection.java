@@ -4,14 +4,14 @@ import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeFaults;
 import java.util.function.Consumer;
 
-/** What can happen to a node besides an orderly end, for tests that have several in one JVM. The node does not come back from any of it. */
+/** Injects failures into a node, for tests that run several nodes in one JVM. The node does not recover from any of them. */
 public final class FaultInjection {
 
   private FaultInjection() {}
 
-  /** The node ends without a farewell, as its peers would see that of a killed process. Returns once what ran on it has stopped. */
+  /** Stops the node without a farewell, so that its peers see a killed process. Returns once its children have stopped. */
   public static void crash(ClusterSupervisor supervisor) {
-    synchronized (supervisor) { // as it starts and closes
+    synchronized (supervisor) { // the lock of start and close
       inject(supervisor, NodeFaults::crash);
       supervisor.slot.set(null);
     }
@@ -29,12 +29,12 @@ public final class FaultInjection {
     return cleanup;
   }
 
-  /** From now on the node and the others hear nothing of each other, and neither side can know what has become of the other. */
+  /** Partitions the node from the others, so that neither side can determine whether the other is alive. */
   public static void cutOff(ClusterSupervisor supervisor) {
     inject(supervisor, NodeFaults::silence);
   }
 
-  /** The same, and no time passes on the node: it takes its lease for valid, whatever others do meanwhile. */
+  /** Partitions the node and freezes its clock, so that it considers its lease valid whatever the others do meanwhile. */
   public static void pause(ClusterSupervisor supervisor) {
     inject(supervisor, NodeFaults::pause);
   }

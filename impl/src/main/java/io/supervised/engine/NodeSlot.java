@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A place for the node that all supervisors of an application share, which it takes while it runs. Thread-safe. */
+/** Holds the running node that all supervisors of an application share. Thread-safe. */
 final class NodeSlot implements ChildReference.Calls {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
@@ -22,7 +22,7 @@ final class NodeSlot implements ChildReference.Calls {
   private volatile @Nullable Runnable start;
   private volatile Consumer<Node> beforeJoin = connected -> {};
 
-  /** Takes a node that has begun to start, or none after its end. */
+  /** Sets the node that is starting, or null after it has stopped. */
   void set(@Nullable Node running) {
     if (running != null) {
       beforeJoin.accept(running);
@@ -36,17 +36,17 @@ final class NodeSlot implements ChildReference.Calls {
     beforeJoin = preparation;
   }
 
-  /** What starts the node once somebody asks for it. */
+  /** Sets the action that starts the node on first use. */
   void startBy(Runnable whenNeeded) {
     start = whenNeeded;
   }
 
-  /** The node as it is. */
+  /** Returns the current node without starting it. */
   Optional<Node> present() {
     return Optional.ofNullable(node);
   }
 
-  /** The node for somebody who needs it. */
+  /** Returns the node, and first starts it if its start was deferred. */
   Optional<Node> node() {
     Runnable starting = start;
     if (starting != null) {
@@ -67,7 +67,7 @@ final class NodeSlot implements ChildReference.Calls {
     return deadline.map(child::within).orElse(child);
   }
 
-  @SuppressWarnings("unchecked") // made for that type
+  @SuppressWarnings("unchecked") // created for that type
   private <T> StubClass<T> stub(Class<T> type) {
     return (StubClass<T>) stubs.computeIfAbsent(type, StubClass::of);
   }

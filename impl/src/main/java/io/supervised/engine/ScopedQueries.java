@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a supervisor answers from the memory of its node, in the names of its {@link SupervisorScope}. Thread-safe. */
+/** The queries of a supervisor, answered from its node's memory with the names of its {@link SupervisorScope}. Thread-safe. */
 abstract class ScopedQueries implements Supervisor {
 
   private final SupervisorScope scope;
   private final NodeSlot slot;
   private final int pageSize;
 
-  /** Answers that stream so many children at a time. */
+  /** Creates queries that stream children in pages of the given size. */
   ScopedQueries(SupervisorScope scope, NodeSlot slot, int pageSize) {
     this.scope = scope;
     this.slot = slot;
@@ -189,7 +189,7 @@ abstract class ScopedQueries implements Supervisor {
     return ours(slot.node().map(Node::planner).map(RebalancePlanner::plan).orElse(List.of()));
   }
 
-  /** Those of this supervisor, by the names that its users give them. */
+  /** Selects the moves of this supervisor's children, and converts their names to those within the supervisor. */
   List<PlannedMove> ours(List<PlannedMove> all) {
     return all.stream()
         .filter(move -> scope.has(move.child()))

@@ -34,12 +34,12 @@ public class ScopedSupervisor extends ScopedQueries {
   private final NodeSlot slot;
   private final Optional<Duration> deadline;
 
-  /** A supervisor whose calls and operations have a deadline of its own, or the one that is configured for all. */
+  /** Creates a supervisor whose calls and operations have the given deadline, or else the configured default. */
   ScopedSupervisor(SupervisorScope scope, NodeSlot slot, Optional<Duration> deadline) {
     this(scope, slot, deadline, PAGE);
   }
 
-  /** The same that streams so many children at a time. */
+  /** Creates a supervisor that streams children in pages of the given size. */
   ScopedSupervisor(
       SupervisorScope scope, NodeSlot slot, Optional<Duration> deadline, int pageSize) {
     super(scope, slot, pageSize);

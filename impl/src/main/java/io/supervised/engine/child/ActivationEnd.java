@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an activation is from its end, and how it ends: once, by whatever comes first, be it the order to stop, the end of its work loop,
- * a crash or a failed start.
+ * Tracks the phase of an activation and ends it exactly once, on the first of a stop request, the end of its work loop, a crash or a failed
+ * start.
  *
- * <p>There is a time limit for everything the child does on its way out; beyond that its threads are interrupted and soon abandoned, and
- * the activation counts as ended. Thread-safe.
+ * <p>Everything that the child does while it stops has a time limit. After that, its threads are interrupted and soon abandoned, and the
+ * activation counts as ended. Thread-safe.
  */
 final class ActivationEnd {
 
@@ -37,16 +37,16 @@ final class ActivationEnd {
   private volatile boolean asked;
   private volatile boolean timedOut;
   private volatile boolean awaitingCalls;
-  private Exit exit = Exit.CRASHED; // unless it turns out to be another
+  private Exit exit = Exit.CRASHED; // unless another reason is set
   private boolean byItself;
   private @Nullable Throwable cause;
   private PendingWork work = PendingWork.NONE;
   private long activeSince;
   private @Nullable Thread worker;
   private @Nullable InterruptibleTask loop;
-  private @Nullable StopLimit limit; // once it ends
+  private @Nullable StopLimit limit; // set when the end begins
 
-  /** The end of a child that has not started yet. */
+  /** Creates the tracker for a child that has not started yet. */
   ActivationEnd(LiveChild child, ChildHost host, ChildTimers timers, ChildCalls calls) {
     this.child = child;
     this.host = host;
@@ -58,24 +58,24 @@ final class ActivationEnd {
     return child.plan();
   }
 
-  /** Whether the activation neither ends nor was told to. */
+  /** Whether the activation is starting or active, and no stop has been requested. */
   boolean isAhead() {
     return !asked && (phase == Phase.STARTING || phase == Phase.ACTIVE);
   }
 
-  /** Whether, besides, it has become active. */
+  /** Whether the activation is active, and no stop has been requested. */
   boolean isRunning() {
     return !asked && phase == Phase.ACTIVE;
   }
 
-  /** Whether nobody knows what the instance has become, and nobody is to go on with that. */
+  /** Whether a crash has left the instance in an unknown state, from which no work may continue. */
   private synchronized boolean hasCrashed() {
     return byItself && exit.isCrash();
   }
 
-  // ---- before it
+  // ---- start
 
-  /** This thread is about to make the instance; false if that is not to be, and the activation has ended. */
+  /** Registers this thread as the one that creates the instance; false if the start is not permitted, which ends the activation. */
   synchronized boolean permitsStart() {
     if (asked || !host.permission().isValid()) {
       exit = Exit.NOT_TRIED;
@@ -86,7 +86,7 @@ final class ActivationEnd {
     return true;
   }
 
-  /** There is no instance: {@link #now} is to be called. */
+  /** Records that no instance was created. The caller must then call {@link #now}. */
   synchronized void startFailed(Throwable why, PendingWork waiting) {
     work = waiting;
     worker = null;
@@ -98,9 +98,10 @@ final class ActivationEnd {
   }
 
   /**
-   * The instance is made: the child becomes active, unless it was told to stop in the meantime. If false, {@link #now} is to be called.
+   * Makes the child active once its instance exists, unless a stop was requested meanwhile. If this returns false, the caller must call
+   * {@link #now}.
    *
-   * @param begin what an active child begins with; whatever ends it waits for that
+   * @param begin the first actions of an active child; any attempt to end the activation waits for them
    */
   synchronized boolean permitsActive(Runnable begin) {
     worker = null;
@@ -114,14 +115,14 @@ final class ActivationEnd {
     return true;
   }
 
-  /** The work loop is about to begin. */
+  /** Registers the work loop that is about to start. */
   synchronized void waitFor(InterruptibleTask begun) {
     loop = begun;
   }
 
-  // ---- what leads to it
+  // ---- causes of the end
 
-  /** The order to stop. */
+  /** Handles a stop request. */
   void ordered() {
     synchronized (this) {
       if (asked || phase == Phase.ENDED) {
@@ -130,7 +131,7 @@ final class ActivationEnd {
       asked = true;
       limit(plan().stopTimeout());
       if (phase != Phase.ACTIVE) {
-        return; // it is starting or ending, and will find that it was asked
+        return; // it is starting or ending, and will see the request
       }
       phase = Phase.ENDING;
       interruptLoop();
@@ -138,7 +139,7 @@ final class ActivationEnd {
     soon();
   }
 
-  /** A called method has thrown what is no answer. Its caller hears of it after this. */
+  /** Crashes the activation because a called method has thrown a fatal exception. The caller receives the exception afterwards. */
   void byCall(Throwable thrown) {
     byCall(
         thrown,
@@ -146,7 +147,7 @@ final class ActivationEnd {
         told -> ChildLog.LOG.callCrashed(plan().name(), child.node(), child.token(), told));
   }
 
-  /** A call has crashed the child, which is to end within that time; the calls behind that one wait for the next activation. */
+  /** Ends a child that a call has crashed, within the given time. Queued calls wait for the next activation. */
   void byCall(Throwable why, Duration within, Consumer<Throwable> log) {
     if (comesBy(Exit.CRASHED_BY_CALL, why, within)) {
       host.await(child);
@@ -174,7 +175,7 @@ final class ActivationEnd {
     interruptLoop();
   }
 
-  /** The work loop has returned, or thrown something. */
+  /** Handles the return or the exception of the work loop. */
   void loopEnded(@Nullable Throwable thrown) {
     if (child.isTerminating()) {
       return; // the activation has yet to deliver its outbox
@@ -193,12 +194,12 @@ final class ActivationEnd {
 
   private synchronized boolean loopEnds(Exit how, @Nullable Throwable why) {
     if (phase == Phase.ACTIVE) {
-      loop = null; // nobody needs to wait for it
+      loop = null; // the stop need not wait for it
     }
     return comesBy(how, why, plan().stopTimeout());
   }
 
-  /** Whether the activation ends by this: false if it was ending already. */
+  /** Begins to end the activation for this reason; false if it is not active. */
   private synchronized boolean comesBy(Exit how, @Nullable Throwable why, Duration within) {
     if (phase != Phase.ACTIVE) {
       return false;
@@ -216,7 +217,7 @@ final class ActivationEnd {
     return true;
   }
 
-  /** The time to end begins to run, unless it does already. */
+  /** Starts the stop timeout, unless it is already running. */
   private void limit(Duration time) {
     if (limit == null) {
       limit = new StopLimit(host.threads(), this::interrupt, this::abandon);
@@ -230,9 +231,9 @@ final class ActivationEnd {
     }
   }
 
-  // ---- the way out
+  // ---- stop
 
-  /** On a thread of its own; if there is none, the time limit ends the activation. */
+  /** Ends the activation on another thread. If none is available, the stop timeout ends it. */
   private void soon() {
     try {
       host.threads().execute(this::now);
@@ -274,7 +275,7 @@ final class ActivationEnd {
     awaitingCalls = false;
   }
 
-  /** The time to end is over. */
+  /** Interrupts the child's threads when the stop timeout expires. */
   private synchronized void interrupt() {
     timedOut = true;
     interruptLoop();
@@ -288,12 +289,12 @@ final class ActivationEnd {
     }
   }
 
-  /** Whether the worker waits for others, which have been interrupted, rather than runs code of the child. */
+  /** Whether the worker is waiting for other, interrupted threads instead of running code of the child. */
   private boolean isWaiting() {
     return (loop != null && !loop.isOver()) || awaitingCalls || calls.areRunning();
   }
 
-  /** So is the time after the interrupt: whatever still runs is left to itself. */
+  /** Abandons the threads that still run when the grace period after the interrupt expires. */
   private synchronized void abandon() {
     if (phase == Phase.ENDED) {
       return;
@@ -332,7 +333,7 @@ final class ActivationEnd {
     long activeMillis = wasActive
         ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeSince)
         : Ending.NEVER_ACTIVE;
-    boolean stopped = asked && !byItself; // what has crashed before it was asked has crashed
+    boolean stopped = asked && !byItself; // a crash before the stop request remains a crash
     host.reports()
         .ended(
             child,

@@ -13,7 +13,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** How an activation starts: its instance is made, and with it, unless it is to end already, begin the timers, the work loop and the calls. */
+/** Starts an activation: creates its instance and, unless it is already stopping, starts its timers, work loop and calls. */
 record ActivationStart(
     LiveChild child,
     ChildHost host,
@@ -23,7 +23,7 @@ record ActivationStart(
 
   private static final long WAKE_RETRY_MILLIS = 5_000;
 
-  /** Runs the code of the bean, which may take its time. */
+  /** Runs the code of the bean, which may block. */
   void begin() {
     if (!child.end().permitsStart()) {
       return;
@@ -73,7 +73,7 @@ record ActivationStart(
     }
   }
 
-  /** False if it ends already. */
+  /** Returns false if the activation is already stopping. */
   private boolean becomesActive(Instance created) {
     SupervisedBean bean = child.bean();
     host.problems().started(child.plan().name());
@@ -92,7 +92,7 @@ record ActivationStart(
       child.usedLedger().ifPresent(ledger -> ledger.scheduler().saveSoon());
       child
           .state()
-          .ifPresent(StateOperations::reloadIfOutdated); // one may have come during the start
+          .ifPresent(StateOperations::reloadIfOutdated); // a newer state may have arrived meanwhile
     }
     return active;
   }

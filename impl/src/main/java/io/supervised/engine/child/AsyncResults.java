@@ -12,16 +12,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Results that an instance has promised and not yet completed: its work on them goes on. Thread-safe. */
+/** Tracks the stages that an instance has returned and not yet completed, which count as work in progress. Thread-safe. */
 final class AsyncResults {
   private static final long CHECK_MILLIS = 20;
 
-  /** When each was returned; null before the first. Nobody completes what nobody refers to any more. */
+  /**
+   * The time at which each stage was returned; null before the first. The keys are weak, because an unreachable stage can never complete.
+   */
   private @Nullable Map<CompletionStage<?>, Long> pending;
 
   private int heldReplies;
 
-  /** The instance with an eye on what it returns. */
+  /** Wraps the instance to track the stages that it returns. */
   Instance of(Instance instance) {
     return new Watched(instance, this);
   }
@@ -42,7 +44,7 @@ final class AsyncResults {
   }
 
   private synchronized void begun(CompletionStage<?> result) {
-    if (pending == null) { // most children never promise anything
+    if (pending == null) { // most children never return a stage
       pending = new WeakHashMap<>();
     }
     pending.put(result, System.nanoTime());
@@ -82,7 +84,7 @@ final class AsyncResults {
     }
   }
 
-  /** Whether one has been waited for that long. */
+  /** Whether a stage has been pending for at least the given time. */
   synchronized boolean arePending(long nanos) {
     return pending != null
         && pending.values().stream().anyMatch(since -> System.nanoTime() - since >= nanos);

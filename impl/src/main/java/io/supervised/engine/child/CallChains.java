@@ -9,7 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which children wait for the code that runs on the current thread, itself the last, and what a call to another one has thrown in it last.
+ * Tracks, for each thread, the chain of children that wait for the running code, ending with the running child, and the last exception that
+ * a call to another child has thrown in that code.
  */
 public final class CallChains {
 
@@ -23,11 +24,11 @@ public final class CallChains {
   private final ThreadLocal<@Nullable Throwable> passing = new ThreadLocal<>();
 
   /**
-   * Code of a child on a thread.
+   * The code of a child that runs on a thread.
    *
-   * @param waiting the names of the children that wait for it, itself the last
-   * @param runs what stands still on this thread while it waits, as given to {@link #enter}
-   * @param caller who has made the call that runs, as the node of the child sees it; null if none does
+   * @param waiting the names of the children that wait for it, ending with its own child
+   * @param runs the executions that are blocked while this thread waits, as given to {@link #enter}
+   * @param caller the caller of the running call, as the child's node sees it; null outside a call
    * @param outputGate waits until this code may call another child; null if it always may
    */
   public record Link(
@@ -36,12 +37,12 @@ public final class CallChains {
       @Nullable Function<ClusterNode, Caller> caller,
       @Nullable Runnable outputGate) {}
 
-  /** The names of these children, the first one first; empty if no code of a child runs. */
+  /** The names of the children in the chain, outermost first; empty if no code of a child runs. */
   public List<String> current() {
     return link().waiting();
   }
 
-  /** What stands still while the code on this thread waits; empty if no code of a child runs. */
+  /** The executions that are blocked while this thread waits; empty if no code of a child runs. */
   public List<Object> runs() {
     return link().runs();
   }
@@ -51,15 +52,15 @@ public final class CallChains {
     return link == null ? NONE : link;
   }
 
-  /** Enters code of a child beside which no other of it runs. The caller gives what this returns to {@link #leave}. */
+  /** Enters code of a child that runs exclusively. The caller passes the result to {@link #leave}. */
   public Link enter(List<String> waiting, String child) {
     return enter(waiting, child, child, null);
   }
 
   /**
-   * The same for any code of a child.
+   * Enters any code of a child, exclusive or concurrent.
    *
-   * @param run the name of the child if the code runs alone, else something that stands for this run of it
+   * @param run the name of the child if the code runs exclusively, otherwise an object that identifies this execution
    * @param caller as in {@link Link}
    */
   public Link enter(
@@ -72,7 +73,7 @@ public final class CallChains {
     return before;
   }
 
-  /** Who has made the call of this child that runs on the current thread; empty if none does. */
+  /** The caller of this child's call that runs on the current thread; empty if none runs. */
   Optional<Caller> caller(String child, ClusterNode here) {
     Link link = link();
     List<String> waiting = link.waiting();
@@ -84,7 +85,7 @@ public final class CallChains {
 
   private static <T> List<T> with(List<? extends T> some, T last) {
     if (some.isEmpty()) {
-      return List.of(last); // most calls are none of a child
+      return List.of(last); // most callers are not children
     }
     List<T> longer = new ArrayList<>(some);
     longer.add(last);
@@ -107,14 +108,14 @@ public final class CallChains {
     }
   }
 
-  /** A call to another child throws this now, on a thread that runs code of a child. */
+  /** Records the exception that a call to another child is about to throw, if this thread runs code of a child. */
   public void passes(Throwable thrown) {
     if (!current().isEmpty()) {
       passing.set(thrown);
     }
   }
 
-  /** Whether what the child's code throws is no more than what another one has thrown, to which it made a call. */
+  /** Whether the child's code only propagates the exception of its call to another child. */
   boolean isPassing(Throwable thrown) {
     return passing.get() == thrown;
   }
@@ -123,7 +124,7 @@ public final class CallChains {
   public void leave(Link before) {
     passing.remove();
     // null instead of NONE, which would keep our classes in a thread of the server; and not
-    // removed, or each call would make the entry anew
+    // removed, or each call would recreate the entry
     current.set(before.waiting().isEmpty() ? null : before);
   }
 }

@@ -3,12 +3,12 @@ package io.supervised.engine.child;
 import java.util.Map;
 
 /**
- * How children of a node were called within the last minute. Its name and members travel between builds.
+ * The call statistics of a node's children for the last minute. Its name and components are part of the wire format.
  *
- * @param counted whether calls are counted there: only where there is an admin endpoint
- * @param beans by name, with all their children there, also those that have ended since
- * @param children some of them, by name
- * @param work what those do at the moment that were asked for, by name
+ * @param counted whether the node counts calls, which it does only if it has an admin endpoint
+ * @param beans by bean name, covering all children of the bean on the node, including those that have ended
+ * @param children selected children, by name
+ * @param work the current work of the requested children, by name
  */
 public record CallReport(
     boolean counted,

@@ -5,10 +5,10 @@ import io.supervised.engine.bean.SupervisedBean;
 /** A running child as its callers see it. */
 public interface Callee {
 
-  /** What it is an instance of. */
+  /** The bean of which the child is an instance. */
   SupervisedBean bean();
 
-  /** Takes a call into the mailbox, or refuses it at once. */
+  /** Adds a call to the mailbox, or refuses it immediately. */
   void take(Delivery call);
 
   /**

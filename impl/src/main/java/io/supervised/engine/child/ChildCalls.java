@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of one activation: those that wait, those that run, and what is done about those that do not end. Thread-safe. */
+/** Queues and runs the calls of one activation, and handles those that are stuck. Thread-safe. */
 final class ChildCalls {
   private static final long RETRY_MILLIS = 10;
 
@@ -35,7 +35,7 @@ final class ChildCalls {
   private volatile long lastUse; // when the last use began, or the activation
   private boolean mayHoldReply; // of the call that has the turn
 
-  /** No calls yet. */
+  /** Creates an empty mailbox for the activation. */
   ChildCalls(LiveChild child, ChildHost host, LogContext log) {
     this.child = child;
     this.host = host;
@@ -49,7 +49,7 @@ final class ChildCalls {
     mailbox.add(call);
   }
 
-  /** In the caller's thread; false if it has to wait, or be refused. */
+  /** Runs a call on the caller's thread; false if it has to be queued or refused instead. */
   boolean performNow(Delivery call) {
     if (!mayRunOnThisThread()) {
       return false;
@@ -110,7 +110,7 @@ final class ChildCalls {
     return true;
   }
 
-  /** Never throws, or the mailbox would stand still. */
+  /** Never throws, or the mailbox would stall. */
   private void handle(Delivery call, boolean onOurThread) {
     try {
       performOrRefuse(call, onOurThread);
@@ -153,7 +153,7 @@ final class ChildCalls {
 
   private void perform(Delivery call, Instance instance, boolean onOurThread) {
     Running begun = running.begin(call.isConcurrent(), onOurThread);
-    host.callRuns(); // in this order: whoever looks meanwhile finds the call, or is told of it
+    host.callRuns(); // in this order: a concurrent scan sees the call or the flag
     if (call.isUse()) {
       lastUse = host.timerClock().nanoTime();
     }
@@ -228,12 +228,12 @@ final class ChildCalls {
     return results.count() > (mailbox.isTurnExtended() ? 1 : 0);
   }
 
-  /** When the child was last used, by {@link TimerClock#nanoTime}; empty while something is at work. */
+  /** When the child was last used, by {@link TimerClock#nanoTime}; empty while work is in progress. */
   OptionalLong unusedSince() {
     return areAtWork(0) ? OptionalLong.empty() : OptionalLong.of(lastUse);
   }
 
-  /** Reports calls that take too long, each once, and replaces the child if one takes longer than that; whether any run. */
+  /** Logs each stuck call once, and replaces the child if a call exceeds the abandon limit. Returns whether any call is running. */
   boolean lookForStuck(StuckCallLimits patience) {
     running.forEach(call -> {
       if (patience.isStuck(call.nanos()) && call.isNews()) {
@@ -251,7 +251,7 @@ final class ChildCalls {
     return running.areAny();
   }
 
-  /** The next activation does not wait for the call. */
+  /** Crashes the child, so that the next activation starts without waiting for the call. */
   private void goOnWithout(Running call) {
     Duration time = seconds(call);
     Throwable stack = StackOf.thread(call.thread());
@@ -270,12 +270,12 @@ final class ChildCalls {
 
   // ---- from one activation to the next
 
-  /** Takes no more, and gives away what waits and suits the next instance. */
+  /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
   List<Delivery> bequeath() {
     return mailbox.bequeath();
   }
 
-  /** Takes what has waited for this activation, to be run after {@link #begin}; false if that ends already. */
+  /** Accepts the calls that have waited for this activation, to run after {@link #begin}; false if it is already stopping. */
   boolean inherit(List<Delivery> calls) {
     return mailbox.inherit(calls);
   }
@@ -286,18 +286,18 @@ final class ChildCalls {
     }
   }
 
-  /** The instance with an eye on the results that it completes later, and on how long all takes if somebody wants to know. */
+  /** Wraps the instance to track the stages that it returns and, if calls are counted, their durations. */
   Instance watched(Instance instance) {
     Instance watched = results.of(instance);
     return recent == null ? watched : new ObservedInstance(watched, recent);
   }
 
-  /** Those of the last minute, as far as they are counted. */
+  /** The latencies of the last minute; empty if calls are not counted. */
   LatencyHistogram figures(long now) {
     return recent == null ? LatencyHistogram.EMPTY : recent.figures(now);
   }
 
-  /** Those that wait or run. */
+  /** The queued and running calls. */
   ChildWork work() {
     Map<String, Long> methods = new TreeMap<>();
     running.forEach(call -> methods.merge(
@@ -307,9 +307,9 @@ final class ChildCalls {
     return new ChildWork(mailbox.waiting(), methods);
   }
 
-  // ---- when it is to move
+  // ---- moves
 
-  /** Whether a call, or what is due by the clock, has taken so long at least. */
+  /** Whether a call or a scheduled task has been running for at least the given time. */
   boolean areAtWork(long nanos) {
     return results.arePending(nanos) || (nanos == 0 ? mailbox.isBusy() : running.isOneOf(nanos));
   }
@@ -332,7 +332,7 @@ final class ChildCalls {
 
   // ---- at the end
 
-  /** Refuses what waits and what comes from now on. */
+  /** Refuses the queued calls and all later ones. */
   void close() {
     mailbox.close();
   }
@@ -348,12 +348,12 @@ final class ChildCalls {
     mailbox.awaitIdle();
   }
 
-  /** Interrupts those that do not run in a caller's own thread. */
+  /** Interrupts the calls that do not run on their caller's thread. */
   void interrupt() {
     running.interrupt();
   }
 
-  /** The thread of one that runs, or null. */
+  /** The thread of any running call, or null. */
   @Nullable
   Thread thread() {
     Thread[] one = {null};

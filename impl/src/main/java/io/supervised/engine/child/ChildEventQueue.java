@@ -14,9 +14,9 @@ final class ChildEventQueue {
   private final Deque<Work> untold = new ArrayDeque<>(1);
 
   /**
-   * None yet.
+   * Creates an empty queue.
    *
-   * @param turns runs something as soon as the child is active and idle
+   * @param turns runs a task as soon as the child is active and idle
    */
   ChildEventQueue(Consumer<Work> turns) {
     this.turns = turns;
@@ -47,7 +47,7 @@ final class ChildEventQueue {
     return untold.element();
   }
 
-  /** What has been told goes only now, so that nothing overtakes it. */
+  /** Removes an event only after its delivery, so that no later event overtakes it. */
   private synchronized boolean hasMore() {
     untold.remove();
     return !untold.isEmpty();

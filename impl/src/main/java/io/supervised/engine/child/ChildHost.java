@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The children that live on this node. Starting and stopping return at once; thread-safe. */
+/** Hosts the children that run on this node. Starting and stopping do not block. Thread-safe. */
 public final class ChildHost {
 
   private static final long LONGEST_WAIT_MILLIS = 1_000;
@@ -54,14 +54,14 @@ public final class ChildHost {
   private final NodeCalls calls = new NodeCalls(children.values());
   private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
   private volatile @Nullable Queue<Instance> undestroyed; // set by a simulated kill
-  private volatile boolean called; // since somebody last looked for calls that run
+  private volatile boolean called; // since the last scan for running calls
 
   /**
-   * A node without children.
+   * Creates a host without children.
    *
    * @param mailboxCapacity how many calls may wait for a child
-   * @param clock by which children's timetables are read
-   * @param states turns the states of children into bytes and back
+   * @param clock the clock for the children's cron schedules
+   * @param states serializes and deserializes the states of children
    */
   public ChildHost(
       int mailboxCapacity,
@@ -82,7 +82,7 @@ public final class ChildHost {
     this.problems = new ChildProblems(deliveries);
   }
 
-  /** Starts a child for the life {@code node} of this node. */
+  /** Starts a child in the incarnation {@code node} of this node. */
   public void start(ChildPlan plan, Token token, ClusterNode node) {
     LiveChild live = new LiveChild(plan, node, token, this);
     children.put(plan.name(), live);
@@ -95,7 +95,7 @@ public final class ChildHost {
     }
   }
 
-  /** Has what a child would leave at its end kept while it goes on; completed when that is over, in whatever way. */
+  /** Saves the state of a child ahead of its stop, while it keeps running. Completes when the save ends, with any outcome. */
   public CompletableFuture<Void> keepAhead(String child, Token token) {
     LiveChild live = children.get(child);
     return live != null && live.token().equals(token)
@@ -110,13 +110,13 @@ public final class ChildHost {
     }
   }
 
-  /** Forgets an activation that is over, unless the next one has taken its place. */
+  /** Removes an activation that has ended, unless the next one has replaced it. */
   public void forget(LiveChild ended) {
     children.remove(ended.plan().name(), ended);
     ended.resources().releaseAll(ended.plan().name());
   }
 
-  /** Has calls counted, since somebody may ask for that; to be called before the first child starts. */
+  /** Enables call statistics for monitoring. Must be called before the first child starts. */
   public void countCalls() {
     calls.count();
   }
@@ -138,10 +138,10 @@ public final class ChildHost {
   }
 
   /**
-   * How the children of this node were called in the last minute; looks at each of them.
+   * Returns the call statistics of this node's children for the last minute. Scans all children.
    *
-   * @param named children to be told of, whether or not they run here
-   * @param busiest how many others are to be told of
+   * @param named the children to report, whether or not they run here
+   * @param busiest how many other children to report
    */
   public CallReport calls(Collection<String> named, int busiest) {
     return calls.report(named, busiest);
@@ -152,13 +152,13 @@ public final class ChildHost {
     return Optional.ofNullable(children.get(name)).filter(LiveChild::isRunning);
   }
 
-  /** The running child of that name, or who takes its calls until it runs again; null if there is neither. */
+  /** The running child of that name, or the queue that holds its calls until it runs again; null if there is neither. */
   public @Nullable Callee callee(String name) {
     WaitingCalls between = waiting.get(name);
     return between == null ? find(name).orElse(null) : between;
   }
 
-  /** A call has ended an activation: those behind it wait a while for the next one. */
+  /** Holds the queued calls for a limited time for the next activation, after a call has ended the current one. */
   void await(LiveChild ended) {
     String name = ended.plan().name();
     WaitingCalls calls =
@@ -170,7 +170,7 @@ public final class ChildHost {
     var unused = threads.later(() -> end(name, calls), LONGEST_WAIT_MILLIS);
   }
 
-  /** The next activation is there. */
+  /** Passes the waiting calls to the next activation. */
   void goOn(LiveChild live) {
     String name = live.plan().name();
     WaitingCalls calls = waiting.get(name);
@@ -181,7 +181,7 @@ public final class ChildHost {
     }
   }
 
-  /** There is no next activation of the child here for the time being. */
+  /** Refuses the waiting calls, because the child will not be activated here soon. */
   public void rests(String name) {
     WaitingCalls calls = waiting.get(name);
     if (calls != null) {
@@ -223,33 +223,33 @@ public final class ChildHost {
         .toList();
   }
 
-  /** The running children that nobody has used for as long as their beans let them. */
+  /** The running children that have reached the idle limit of their beans. */
   public List<LiveChild> unused() {
     return children.values().stream().filter(LiveChild::isUnused).toList();
   }
 
-  /** How long the slowest of the children may take to stop, but that at least. */
+  /** The longest stop timeout of any child, but at least {@code least}. */
   public Duration longestStop(Duration least) {
     return children.values().stream()
         .map(child -> child.plan().stopTimeout())
         .reduce(least, (one, other) -> one.compareTo(other) >= 0 ? one : other);
   }
 
-  /** Calls a method of all children of a bean, in their turn, also of those that are about to start: what happens then is news to them. */
+  /** Calls a method on all children of a bean, in their turn. Includes children that are starting, which would otherwise miss the event. */
   public void tell(Class<?> bean, Method method, Object event) {
     children.values().stream()
         .filter(child -> child.bean().type() == bean && child.isActive())
         .forEach(child -> child.tell(method, event));
   }
 
-  /** The child whose instance the object is; looks at each child of this node. */
+  /** The child whose instance the object is; scans all children of this node. */
   public Optional<LiveChild> holding(Object instance) {
     return children.values().stream()
         .filter(child -> child.isInstance(instance))
         .findFirst();
   }
 
-  /** Reports calls that are stuck, and replaces children that have been for longer; to be called now and then. */
+  /** Logs stuck calls, and replaces children whose calls exceed the abandon limit. To be called periodically. */
   public void lookForStuckCalls(StuckCallLimits patience) {
     if (!called) {
       return; // a node with many idle children has nothing to do
@@ -262,14 +262,14 @@ public final class ChildHost {
     }
   }
 
-  /** A call has begun to run. */
+  /** Records that a call has started, for the next scan for stuck calls. */
   void callRuns() {
-    if (!called) { // or all threads would write here
+    if (!called) { // avoids a contended write in every call
       called = true;
     }
   }
 
-  /** The work loop of a bean; each bean is looked through once. */
+  /** The work loop of a bean; each bean class is inspected once. */
   Optional<Method> workLoop(SupervisedBean bean) {
     return loops.computeIfAbsent(bean.type(), type -> bean.workLoop());
   }
@@ -358,7 +358,7 @@ public final class ChildHost {
     return rollout;
   }
 
-  /** In which the code of these children runs. */
+  /** The call chains in which the code of these children runs. */
   public CallChains chains() {
     return chains;
   }

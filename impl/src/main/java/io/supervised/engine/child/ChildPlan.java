@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What an activation is to be.
+ * The parameters of an activation.
  *
- * @param name what the cluster calls it: behind the name of its supervisor and a colon, if that has one
+ * @param name the cluster-wide name, prefixed with the supervisor's name and a colon if the supervisor is named
  * @param supervisor the name of its supervisor, empty if that has none
- * @param segment in whose name it runs
- * @param bean it is an instance of
+ * @param segment the segment that the child belongs to
+ * @param bean the bean of which it is an instance
  * @param index number among the bean's instances, from 0
- * @param arguments reads what it was started with; may throw {@link io.supervised.SerializationException}
+ * @param arguments reads its start arguments; may throw {@link io.supervised.SerializationException}
  * @param stopTimeout how long it may take to stop
  * @param state reads and writes its replicated state
- * @param ticks up to when the ticks of its {@link CronMethod}s have run, by method
+ * @param ticks the time up to which the ticks of its {@link CronMethod}s have run, by method
  */
 public record ChildPlan(
     String name,
@@ -33,7 +33,7 @@ public record ChildPlan(
     StateWriter state,
     Map<String, Instant> ticks) {
 
-  /** What users of its supervisor call it. */
+  /** The name of the child within its supervisor. */
   String shown() {
     return supervisor.isEmpty() ? name : name.substring(supervisor.length() + 1);
   }

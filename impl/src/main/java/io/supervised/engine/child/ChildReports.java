@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What becomes of children; called on their threads, {@code started} before {@code ended} for each activation. */
+/** Receives the lifecycle events of children. Called on their threads, {@code started} before {@code ended} for each activation. */
 public interface ChildReports {
 
   /** The child is about to be started. */
@@ -12,7 +12,7 @@ public interface ChildReports {
 
   void started(LiveChild child);
 
-  /** A method is about to run by its timetable; answered with whether it may, once all members know. */
+  /** A cron method is about to run. Completes with whether it may, once the tick is replicated to all members. */
   CompletionStage<Boolean> tick(LiveChild child, String method, Instant time);
 
   /** The child's own termination takes effect. Completes with whether all members know, without waiting for the child to stop. */
@@ -20,6 +20,6 @@ public interface ChildReports {
     return CompletableFuture.completedStage(false);
   }
 
-  /** The activation is over, once and for all. */
+  /** The activation has ended for good. */
   void ended(LiveChild child, Ending ending);
 }

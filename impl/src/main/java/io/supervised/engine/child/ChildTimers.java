@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What an activation runs by the clock, in its turn among the calls. Thread-safe. */
+/** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
 final class ChildTimers {
 
   private static final Duration ONCE_MORE = Duration.ofMillis(10);
@@ -33,7 +33,7 @@ final class ChildTimers {
   private volatile List<CronTimer> ticking = List.of();
   private volatile Map<String, Timed> periodic = Map.of();
   private Set<Timed> due = Set.of(); // under the lock; most children never have any
-  private @Nullable ChildEventQueue told; // the same
+  private @Nullable ChildEventQueue told; // likewise
   private volatile boolean begun;
   private volatile boolean over;
 
@@ -46,7 +46,7 @@ final class ChildTimers {
     return new TimedRun(child, host);
   }
 
-  /** Begins what the bean declares; called when the child has become active. */
+  /** Starts the timers that the bean declares; called when the child has become active. */
   void begin(List<TimedMethod> methods, List<CronMethod> crons) {
     Map<String, Timed> byName = new HashMap<>();
     for (TimedMethod each : methods) {
@@ -88,7 +88,7 @@ final class ChildTimers {
         .after(checked);
   }
 
-  /** Calls a method of the bean with something that has happened, as soon as the child is active and idle and has heard what came before. */
+  /** Passes an event to a method of the bean, as soon as the child is active and idle and has received all earlier events. */
   void tell(Method method, Object event) {
     told().tell(instance -> instance.invoke(method, new Object[] {event}));
   }
@@ -100,7 +100,7 @@ final class ChildTimers {
     return told;
   }
 
-  /** Has the state kept again and again. */
+  /** Saves the state periodically. */
   void keepEvery(Duration period, StateKeeper keeper) {
     new Timed(
             instance -> {
@@ -111,19 +111,19 @@ final class ChildTimers {
         .after(period);
   }
 
-  /** Cancels what the instance has scheduled, because another instance replaces it. */
+  /** Cancels the tasks that the instance has scheduled, because another instance replaces it. */
   void cancelTasks() {
     allDue().stream().filter(timed -> timed.source == Source.INSTANCE).forEach(Timed::cancel);
   }
 
-  /** Begins no further run, and keeps nothing that was due. */
+  /** Cancels all scheduled work and starts no further run. */
   void end() {
     over = true;
     allDue().forEach(Timed::cancel);
     ticking.forEach(CronTimer::end);
   }
 
-  /** How long it takes until each timer of the application is due; zero or less until it has run. */
+  /** The time until each timer of the application is due; zero or less until it has run. */
   Stream<Duration> waits() {
     if (!begun) {
       return Stream.of(Duration.ZERO);
@@ -157,14 +157,14 @@ final class ChildTimers {
     }
   }
 
-  /** Who has scheduled some work. */
+  /** The origin of scheduled work. */
   private enum Source {
     BEAN,
     INSTANCE,
     ENGINE
   }
 
-  /** Work that is due once, or again and again. */
+  /** One-time or periodic work. */
   private final class Timed implements Scheduled, Delivery {
 
     private final Work work;
@@ -188,7 +188,7 @@ final class ChildTimers {
 
     private synchronized Timed after(Duration delay) {
       if (!cancelled) {
-        add(this); // first: who ends all looks at these after it has said so
+        add(this); // first: end() sets its flag and then reads this set
         long millis = Math.max(0, delay.toMillis());
         dueNanos = host.timerClock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         waiting = true;
@@ -214,7 +214,7 @@ final class ChildTimers {
       }
     }
 
-    /** A simulated clock may have stood still, and the timer then waits again. */
+    /** A simulated clock may not have advanced, and the timer then waits again. */
     private synchronized boolean takeTurn() {
       if (!waiting || cancelled) {
         return false;

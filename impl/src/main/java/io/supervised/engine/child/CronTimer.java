@@ -13,10 +13,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a method of an activation when its timetable says so, and all members know of the tick. Thread-safe. */
+/** Runs a method of an activation on its cron schedule, after the tick is replicated to all members. Thread-safe. */
 final class CronTimer implements Delivery {
 
-  /** A wall clock may be put right, or the machine have slept, while a tick is waited for. */
+  /** The wall clock may be adjusted, or the machine suspended, during the wait for a tick. */
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
   private static final Duration ONCE_MORE = Duration.ofMillis(100);
@@ -39,7 +39,7 @@ final class CronTimer implements Delivery {
     this.clock = clock;
   }
 
-  /** Begins to wait for ticks; what was missed is due at once, if it is to be made up for. */
+  /** Starts waiting for ticks. A missed tick is due immediately if the method catches up on missed ticks. */
   synchronized void begin(Instant deployed) {
     Instant now = clock.instant();
     done = firstMissable(now, deployed);
@@ -62,7 +62,7 @@ final class CronTimer implements Delivery {
     }
   }
 
-  /** How long it takes until the next tick; zero or less until that has begun. */
+  /** The time until the next tick; zero or less until that has begun. */
   synchronized Optional<Duration> remaining() {
     return over
         ? Optional.empty()
@@ -73,7 +73,10 @@ final class CronTimer implements Delivery {
     after(Duration.ZERO);
   }
 
-  /** Up to when ticks have run. No clock that was far ahead, here or on another node, keeps them from running for long. */
+  /**
+   * The time up to which ticks have run. It is reset if a clock, here or on another node, was far ahead, so that ticks are not blocked for
+   * long.
+   */
   private synchronized Instant done() {
     Instant now = clock.instant();
     if (!TickTime.isCredible(done, now)) {
@@ -114,7 +117,7 @@ final class CronTimer implements Delivery {
     });
   }
 
-  /** A timetable is code of others: where it fails, the ticks go on all the same. */
+  /** Logs a failure and retries later: the cron schedule is third-party code, and its failure must not stop the ticks. */
   private void orTell(Runnable step) {
     try {
       step.run();

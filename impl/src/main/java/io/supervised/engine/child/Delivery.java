@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** A call that is handed to a child. It is performed once or refused once. */
 public interface Delivery {
 
-  /** Whether it may run while others of the child do. */
+  /** Whether it may run concurrently with other calls of the child. */
   default boolean isConcurrent() {
     return false;
   }
@@ -29,7 +29,7 @@ public interface Delivery {
     return null;
   }
 
-  /** Whether another instance of the child may perform it, if a call ends this one before. */
+  /** Whether another instance of the child may perform it, if a call ends this instance first. */
   default boolean suitsNextInstance() {
     return false;
   }
@@ -44,16 +44,14 @@ public interface Delivery {
     return true;
   }
 
-  /** Whether a call that has begun ends by it, so that it runs also while nothing new may begin. */
+  /** Whether it completes a call in progress, so that it runs even while the mailbox is on hold. */
   default boolean endsCall() {
     return false;
   }
 
-  /**
-   * Performs it; on a thread for user code, while no other call of the child runs but those that are concurrent. Throws nothing.
-   */
+  /** Performs the call on a thread for user code, while only concurrent calls of the child may be running. Does not throw. */
   void perform(Instance instance);
 
-  /** It will not be performed. Returns at once; on any thread. */
+  /** Reports that the call will not be performed. Does not block, and may be called on any thread. */
   void refuse(Refusal reason);
 }

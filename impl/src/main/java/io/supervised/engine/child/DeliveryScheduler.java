@@ -39,7 +39,7 @@ final class DeliveryScheduler {
   private final AtomicBoolean reminderQueued = new AtomicBoolean();
   private volatile Ledger replicated = Ledger.EMPTY;
 
-  /** What the previous activation may have sent. Nothing is sent until these are marked as in doubt. */
+  /** The messages that the previous activation may have sent. Nothing is sent until these are marked as in doubt. */
   private volatile List<PendingMessage> inherited;
 
   private long timerDue = PendingWork.NEVER;

@@ -4,10 +4,10 @@ import io.supervised.engine.state.PendingWork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an activation ended, and after what time.
+ * The reason for the end of an activation, and its duration.
  *
  * @param activeMillis how long it was active, negative if it never was
- * @param cause why it crashed; null if it did not, or was to be stopped by then
+ * @param cause why it crashed; null if it did not, or if a stop had already been requested
  * @param work the reminders and messages that wait for a child whose start has failed
  */
 public record Ending(Exit exit, long activeMillis, @Nullable Throwable cause, PendingWork work) {
@@ -15,10 +15,10 @@ public record Ending(Exit exit, long activeMillis, @Nullable Throwable cause, Pe
     this(exit, activeMillis, cause, PendingWork.NONE);
   }
 
-  /** It was never active. */
+  /** The value of {@code activeMillis} for an activation that never became active. */
   public static final long NEVER_ACTIVE = -1;
 
-  /** It was not even tried. */
+  /** The ending of an activation whose start was not attempted. */
   public static Ending notTried() {
     return new Ending(Exit.NOT_TRIED, NEVER_ACTIVE, null);
   }

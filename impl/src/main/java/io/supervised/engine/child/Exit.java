@@ -1,24 +1,26 @@
 package io.supervised.engine.child;
 
-/** How an activation ended. */
+/** The reason why an activation ended. */
 public enum Exit {
 
-  /** It was told to stop. */
+  /** A stop was requested. */
   ASKED,
 
   /** Its work loop returned. */
   NORMAL,
 
-  /** It was not even made, for a reason of the node: no lease, no such bean, no thread. No fault of the child. */
+  /**
+   * It was not created or had to be reloaded, through no fault of the child: for example, the node had no lease, no such bean or no thread.
+   */
   NOT_TRIED,
 
-  /** It could not be made, or its work loop threw something. */
+  /** Its instance could not be created, or its work loop threw. */
   CRASHED,
 
-  /** A call has ended it, so that its caller may be to blame: it threw something, was stuck, or left a state that can't be kept. */
+  /** A call ended it, so the caller may be at fault: the call threw, was stuck, or left a state that cannot be saved. */
   CRASHED_BY_CALL;
 
-  /** Whether nobody knows what the instance has become. */
+  /** Whether the instance was left in an unknown state. */
   public boolean isCrash() {
     return this == CRASHED || this == CRASHED_BY_CALL;
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Keeps children that fail again and again from filling the log: the same failure of a child is told of once a minute. Thread-safe. */
+/** Keeps children that fail repeatedly from flooding the log: the same failure of a child is logged once a minute. Thread-safe. */
 final class FailureLog {
 
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -21,7 +21,7 @@ final class FailureLog {
     this.nanos = nanos;
   }
 
-  /** Logs a failure, in a form that can be printed, unless the same one was told of lately. */
+  /** Logs a failure in a printable form, unless the same one was logged recently. */
   void tell(String child, Throwable thrown, Consumer<Throwable> log) {
     long now = nanos.getAsLong();
     Throwable printable = Thrown.printable(thrown);
@@ -40,7 +40,7 @@ final class FailureLog {
     }
   }
 
-  /** Without the message, in which there may be what a caller has sent. */
+  /** Omits the message, which may contain data from a caller. */
   private static String kind(Throwable thrown) {
     StackTraceElement[] stack = thrown.getStackTrace();
     return thrown.getClass().getName() + (stack.length == 0 ? "" : stack[0]);

@@ -6,7 +6,7 @@ import io.supervised.engine.log.ChildLog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the instance of an activation and ends it, in the name of its child. */
+/** Creates and destroys the instance of an activation, within the call chain and log context of its child. */
 record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
 
   /** Creates and restores an instance; throws whatever its code throws. */
@@ -41,7 +41,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
     });
   }
 
-  /** Has the state kept, if there is a keeper, and destroys the instance. */
+  /** Saves the state, if there is a keeper, and destroys the instance. */
   void end(Instance ending, @Nullable StateKeeper keeper) throws Exception {
     inTheNameOfTheChild(() -> {
       if (keeper != null) {

@@ -174,7 +174,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return used == null ? Ledger.EMPTY : used.scheduler().replicated();
   }
 
-  /** What it was made from. */
+  /** The plan from which the activation was created. */
   public ChildPlan plan() {
     return plan;
   }
@@ -272,24 +272,24 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return Optional.ofNullable(keeper).map(present -> new StateOperations(this, present));
   }
 
-  /** What its instance is made and ended with. */
+  /** The lifecycle that creates and destroys its instance. */
   InstanceLifecycle care() {
     return new InstanceLifecycle(this, host.chains(), log);
   }
 
-  /** How it ends, or has ended. */
+  /** The tracker of its phase and its end. */
   ActivationEnd end() {
     return end;
   }
 
   // ---- ticks
 
-  /** Tells all members that ticks of a method have been run up to now. */
+  /** Replicates to all members that the ticks of a method have run up to the given time. */
   CompletionStage<Boolean> note(String method, Instant time) {
     return host.reports().tick(this, method, time);
   }
 
-  /** Waits until all members know; false if the tick must not run. */
+  /** Records a tick and waits until it is replicated to all members; false if the tick must not run. */
   boolean isNoted(String method, Instant time) {
     try {
       return note(method, time).toCompletableFuture().get();
@@ -336,18 +336,18 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     host.threads().execute(start::begin);
   }
 
-  /** What it is made with; to be called before it is made. */
+  /** Reads the start arguments; to be called before the instance is created. */
   void receiveArguments() {
     arguments = plan.arguments().get();
   }
 
-  /** What can be called from now on, once it is active. */
+  /** Sets the instance that receives calls once the child is active. */
   void receive(Instance made) {
     committing.wrap(made);
     instance = calls.watched(committing);
   }
 
-  /** Whether it runs and has been unused for as long as its bean lets it. */
+  /** Whether it is running and has reached the idle limit of its bean. */
   public boolean isUnused() {
     OptionalLong since = unusedSince();
     return since.isPresent()
@@ -359,7 +359,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
             .isPresent();
   }
 
-  /** When it was last used, by {@link TimerClock#nanoTime}; empty if it is at work, holds a resource or does not run. */
+  /** When it was last used, by {@link TimerClock#nanoTime}; empty if it is busy, holds a resource or does not run. */
   public OptionalLong unusedSince() {
     return isRunning()
             && resources.isEmpty()
@@ -368,7 +368,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
         : OptionalLong.empty();
   }
 
-  // ---- moves for the sake of balance
+  // ---- rebalancing
 
   @Override
   public boolean stays(Duration atWork, Duration asked) {
@@ -382,7 +382,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
         || (rule.spares(asked) && isAtWork(atWork.toNanos()));
   }
 
-  /** A work loop has no end to wait for, and what ends already has its time limit. */
+  /** Ignores a work loop, which has no end to wait for, and a stopping child, which already has a time limit. */
   private boolean isAtWork(long nanos) {
     boolean starting = end.isAhead() && !end.isRunning();
     return starting
@@ -402,14 +402,14 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   // ---- the end
 
-  /** Has what it would leave at its end kept while it goes on; completed when that is over, in whatever way. */
+  /** Saves the state ahead of a stop, while the child keeps running. Completes when the save ends, with any outcome. */
   CompletableFuture<Void> keepAhead() {
     return keeper == null || keeper.rules().durability() == Durability.EACH_CALL
         ? CompletableFuture.completedFuture(null)
         : new StateOperations(this, keeper).save(false).thenAccept(known -> {});
   }
 
-  /** Begins nothing new, since it is about to end; completed with whether all members have its state. */
+  /** Holds new calls, because the child is about to stop. Completes with whether all members have its state. */
   public CompletableFuture<Boolean> holdForEnd() {
     calls.holdForEnd();
     return keeper == null
@@ -417,7 +417,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
         : new StateOperations(this, keeper).save(true);
   }
 
-  /** Goes on after {@link #holdForEnd}. */
+  /** Resumes after {@link #holdForEnd}. */
   public void goOnInstead() {
     calls.goOnInstead();
   }
@@ -426,7 +426,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     end.ordered();
   }
 
-  /** Takes the instance out of the reach of calls, to be destroyed; null if there is none. */
+  /** Detaches the instance from calls and returns it for destruction; null if there is none. */
   @Nullable
   Instance release() {
     Instance last = instance;

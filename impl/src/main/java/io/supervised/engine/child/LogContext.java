@@ -6,7 +6,7 @@ import org.jboss.logging.MDC;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log says of a child beside each message, as the mapped diagnostic context of the thread: {@code supervised.child}, {@code
+ * Identifies a child in each log message through the mapped diagnostic context of the thread: {@code supervised.child}, {@code
  * supervised.token} and {@code supervised.node}. Thread-safe.
  */
 final class LogContext {
@@ -19,7 +19,7 @@ final class LogContext {
   private final Object token;
   private final String node;
 
-  /** Kept from the second time on: most children of many are only started. */
+  /** Cached only from the second use, because in a large population most children are started and never called. */
   private @Nullable String tokenText;
 
   private boolean used;
@@ -28,7 +28,7 @@ final class LogContext {
     this(child, (Object) token, node.name());
   }
 
-  /** Begins; what this returns is to be given to {@link #leave}. */
+  /** Sets the context on this thread. The caller passes the result to {@link #leave}. */
   @Nullable
   LogContext enter() {
     LogContext before = present();
@@ -59,7 +59,7 @@ final class LogContext {
     MDC.put(NODE, node);
   }
 
-  /** Ends; the thread may be within another child, whose code has called this one. */
+  /** Restores the previous context, because the thread may be within another child that has called this one. */
   static void leave(@Nullable LogContext before) {
     if (before == null) {
       MDC.remove(CHILD);

@@ -10,15 +10,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of one activation: one at a time, in the order in which they came, and beside that those that are concurrent; at most
- * {@code capacity} of them waiting or running beside.
+ * Runs the calls of one activation one at a time in arrival order, and concurrent calls alongside them. At most {@code capacity} calls are
+ * queued or running concurrently.
  *
- * <p>While calls wait, one thread of the executor works them off. Who finds the mailbox idle may {@link #enter} it instead, and
- * make a call in a thread of its own. While it is on {@link #hold}, all that comes waits. Thread-safe.
+ * <p>While calls are queued, one thread of the executor drains them. A caller that finds the mailbox idle may {@link #enter} it instead,
+ * and run the call on its own thread. While the mailbox is on {@link #hold}, new calls wait. Thread-safe.
  */
 final class Mailbox {
 
-  /** Stands for a queue that nothing was ever put in, as those of most children. */
+  /** Shared placeholder for a queue that has never been used, which is the case for most children. */
   private static final Deque<Delivery> NEVER_USED = new ArrayDeque<>(0);
 
   private final int capacity;
@@ -27,21 +27,21 @@ final class Mailbox {
   private Deque<Delivery> waiting = NEVER_USED;
   private Deque<Delivery> later = NEVER_USED; // waits for the end of a hold
   private boolean busy;
-  private int beside; // running at the same time
+  private int beside; // running concurrent calls
   private boolean held;
   private boolean ending;
   private boolean closed;
   private boolean extended; // the turn outlasts the thread that began it
   private boolean parked; // and that thread has left
 
-  /** A mailbox that is open; {@code handler} performs or refuses a delivery, and throws nothing. */
+  /** Creates an open mailbox; {@code handler} performs or refuses a delivery, and must not throw. */
   Mailbox(int capacity, Executor executor, Consumer<Delivery> handler) {
     this.capacity = capacity;
     this.executor = executor;
     this.handler = handler;
   }
 
-  /** Takes a call in, or refuses it at once. */
+  /** Accepts a call, or refuses it immediately. */
   void add(Delivery delivery) {
     Refusal refusal = delivery.isConcurrent() ? startBeside(delivery) : queue(delivery);
     if (refusal != null) {
@@ -136,13 +136,13 @@ final class Mailbox {
     return held || ending;
   }
 
-  /** Nothing begins from now on but what ends a call that runs. */
+  /** Holds all deliveries except those that complete a running call. */
   synchronized void hold() {
     held = true;
     holdBack();
   }
 
-  /** The same since the child is about to end: a {@link #goOn} of somebody else does not change that. */
+  /** Holds deliveries because the child is about to stop. A {@link #goOn} for another hold does not release them. */
   synchronized void holdForEnd() {
     ending = true;
     holdBack();
@@ -152,12 +152,12 @@ final class Mailbox {
     waiting.removeIf(delivery -> !delivery.endsCall() && keepForLater(delivery));
   }
 
-  /** What waits may begin. */
+  /** Ends a {@code hold}, so that the held calls can start. */
   void goOn() {
     release(() -> held = false);
   }
 
-  /** The child does not end after all. */
+  /** Ends a {@code holdForEnd}, because the stop was cancelled. */
   void goOnInstead() {
     release(() -> ending = false);
   }
@@ -182,7 +182,7 @@ final class Mailbox {
     }
   }
 
-  /** Makes the caller the one whose call runs, if the mailbox is idle; it must {@link #leave} afterwards. */
+  /** Gives the caller the turn if the mailbox is idle; it must {@link #leave} afterwards. */
   synchronized boolean enter() {
     if (closed || busy || isHeld()) {
       return false;
@@ -236,7 +236,7 @@ final class Mailbox {
     return busy || beside > 0;
   }
 
-  /** Takes no more, and gives away what waits and suits the next instance. */
+  /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
   synchronized List<Delivery> bequeath() {
     closed = true;
     List<Delivery> left = new ArrayList<>();
@@ -245,7 +245,7 @@ final class Mailbox {
     return left;
   }
 
-  /** Takes what has waited for this instance, without running it yet; false if the mailbox is closed. */
+  /** Queues the calls that have waited for this instance, without running them yet; false if the mailbox is closed. */
   synchronized boolean inherit(List<Delivery> calls) {
     if (!closed) {
       calls.forEach(isHeld() ? this::keepForLater : this::line);
@@ -253,7 +253,7 @@ final class Mailbox {
     return !closed;
   }
 
-  /** Refuses what waits and what comes from now on. What runs goes on. */
+  /** Refuses the queued calls and all later ones. Running calls continue. */
   void close() {
     synchronized (this) {
       closed = true;
@@ -261,7 +261,7 @@ final class Mailbox {
     refuseAll(Refusal.NOT_HERE);
   }
 
-  /** How many have to wait. */
+  /** The number of queued and held calls. */
   synchronized int waiting() {
     return waiting.size() + later.size();
   }

@@ -2,20 +2,20 @@ package io.supervised.engine.child;
 
 import java.time.Duration;
 
-/** A child as somebody sees it who would like to move it for the sake of balance. Thread-safe. */
+/** A child as the rebalancer sees it. Thread-safe. */
 public interface Movable {
 
   /**
-   * Whether it stays where it is, since its bean says so, or since it has been at work for so long at least.
+   * Whether the child must stay on its node, for example because its bean says so or it has been busy for too long.
    *
-   * @param atWork how long; zero for any work
-   * @param asked how long it has been asked to move
+   * @param atWork the minimum duration of work that keeps it; zero for any work
+   * @param asked the time since its move was first requested
    */
   boolean stays(Duration atWork, Duration asked);
 
-  /** Begins nothing new: calls, and what is due by the clock, wait. */
+  /** Holds new calls and scheduled work. */
   void hold();
 
-  /** Goes on as before. */
+  /** Releases the held calls and scheduled work. */
   void goOn();
 }

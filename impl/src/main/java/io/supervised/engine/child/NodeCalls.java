@@ -22,7 +22,7 @@ final class NodeCalls {
     this.children = children;
   }
 
-  /** Has calls counted of children that start from now on. */
+  /** Enables call statistics for children that start afterwards. */
   void count() {
     counted = true;
   }
@@ -36,10 +36,10 @@ final class NodeCalls {
   }
 
   /**
-   * Looks at each child.
+   * Scans all children.
    *
-   * @param named the children to be told of, whether or not they run here
-   * @param busiest how many others are to be told of
+   * @param named the children to report, whether or not they run here
+   * @param busiest how many other children to report
    */
   CallReport report(Collection<String> named, int busiest) {
     long now = System.nanoTime();

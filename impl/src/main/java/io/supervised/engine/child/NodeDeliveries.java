@@ -47,11 +47,11 @@ public final class NodeDeliveries {
   public interface Transport {
     CompletionStage<?> deliver(PendingMessage message);
 
-    /** How long an attempt may take. */
+    /** The time limit of an attempt. */
     Duration deadline();
   }
 
-  /** What the node knows of the receivers of messages. Methods may block and throw. */
+  /** The node's view of the receivers of messages. Methods may block and throw. */
   public interface Directory {
     boolean exists(String child);
 

@@ -103,7 +103,7 @@ final class OutboxRelay {
     return !unrecorded.isEmpty();
   }
 
-  /** Has the results so far recorded, and releases the retries that are due. */
+  /** Passes the results so far to the recorder, and releases the retries that are due. */
   <T> T record(long now, Function<UnaryOperator<Backlog>, T> recorder) {
     List<Attempt> ended;
     synchronized (this) {

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-/** Why a child does not take a call. Whatever is refused did not run. */
+/** The reason why a child refuses a call. A refused call did not run. */
 public enum Refusal {
 
   /** No child of that name runs on this node at the moment. */
@@ -15,6 +15,6 @@ public enum Refusal {
   /** The store cannot be written, and the node acknowledges nothing without it. */
   NO_STORE,
 
-  /** The time of the call is over. */
+  /** The deadline of the call has passed. */
   EXPIRED
 }

@@ -6,13 +6,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of an activation that run at the moment, and where. Thread-safe. */
+/** Tracks the running calls of an activation and their threads. Thread-safe. */
 final class RunningCalls {
 
   private volatile @Nullable Set<Running> beside; // null before the first
   private volatile @Nullable Running alone; // a field of its own, since most calls are of that kind
 
-  /** A call that runs. */
+  /** A running call. */
   static final class Running {
 
     private final Thread thread = Thread.currentThread();
@@ -36,7 +36,7 @@ final class RunningCalls {
       return System.nanoTime() - since;
     }
 
-    /** Whether this was not asked before. */
+    /** Returns true only the first time, so that a stuck call is logged once. */
     synchronized boolean isNews() {
       boolean news = !reported;
       reported = true;
@@ -50,7 +50,7 @@ final class RunningCalls {
       }
     }
 
-    /** An interrupt that was meant for the call is not left to whatever runs in its thread next. */
+    /** Clears an interrupt that was meant for the call, so that it does not affect the thread's next task. */
     private synchronized boolean end() {
       over = true;
       return interrupted && Thread.interrupted();
@@ -58,10 +58,10 @@ final class RunningCalls {
   }
 
   /**
-   * A call begins in this thread.
+   * Registers a call that starts on this thread.
    *
    * @param concurrent whether others may run at the same time
-   * @param ours whether the thread is of this node, so that it may be interrupted, rather than the caller's own
+   * @param ours whether the thread belongs to the node and not to the caller, so that it may be interrupted
    */
   Running begin(boolean concurrent, boolean ours) {
     Running call = new Running(concurrent, ours);
@@ -106,7 +106,7 @@ final class RunningCalls {
     beside().forEach(consumer);
   }
 
-  /** Whether one has taken so long at least. */
+  /** Whether a call has been running for at least the given time. */
   boolean isOneOf(long nanos) {
     Running call = alone;
     return (call != null && call.nanos() >= nanos)
@@ -117,7 +117,7 @@ final class RunningCalls {
     return alone != null || !beside().isEmpty();
   }
 
-  /** Interrupts those that do not run in a caller's own thread. */
+  /** Interrupts the calls that do not run on their caller's thread. */
   void interrupt() {
     forEach(Running::interrupt);
   }

@@ -2,7 +2,7 @@ package io.supervised.engine.child;
 
 import org.jspecify.annotations.Nullable;
 
-/** A thread's stack as something a log message can show. */
+/** A thread's stack trace as a throwable, for log messages. */
 final class StackOf extends Throwable {
 
   private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ final class StackOf extends Throwable {
     return new StackOf(thread);
   }
 
-  /** The method of an object of that class by which the thread has come into it; a question mark if it is not there now. */
+  /** The outermost method of the class on the thread's stack; a question mark if there is none. */
   static String method(Thread thread, Class<?> type) {
     String method = "?";
     for (StackTraceElement frame : thread.getStackTrace()) { // the innermost first

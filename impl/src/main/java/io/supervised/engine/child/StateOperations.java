@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What the node asks of the state of a running child. Each operation takes its turn among the calls. */
+/** The node's operations on the state of a running child. Each operation takes its turn among the calls. */
 public record StateOperations(LiveChild child, StateKeeper keeper) {
   /** A restart is the cure for a child that hangs, so the check before it must not wait for long. */
   private static final long CHECK_MILLIS = 1_000;
@@ -27,7 +27,7 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
     return checked.thenApply(done -> snapshotFailure());
   }
 
-  /** Why the last snapshot failed, if it did. */
+  /** The reason why the last snapshot failed, if it did. */
   public Optional<String> snapshotFailure() {
     return keeper.failure().map(failure -> Thrown.text(failure.cause()));
   }

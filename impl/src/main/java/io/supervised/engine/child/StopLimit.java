@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time that an activation has for its end. When it is over, what still runs is interrupted, and soon after that left to itself.
+ * The stop timeout of an activation. When it expires, the threads that still run are interrupted, and soon afterwards abandoned.
  * Thread-safe.
  */
 final class StopLimit {
@@ -25,7 +25,7 @@ final class StopLimit {
     this.abandon = abandon;
   }
 
-  /** The time begins to run. */
+  /** Starts the timeout. */
   synchronized void begin(Duration limit) {
     next = threads.later(this::expire, limit.toMillis());
   }

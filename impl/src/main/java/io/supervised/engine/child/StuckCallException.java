@@ -3,7 +3,7 @@ package io.supervised.engine.child;
 import io.supervised.engine.text.Durations;
 import java.time.Duration;
 
-/** Why a child was replaced; its cause shows where the call is. */
+/** Reports that a child was replaced because of a stuck call; its cause shows the stack trace of the call. */
 final class StuckCallException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -16,7 +16,7 @@ public record StuckCallLimits(Optional<Duration> stuckAfter, Optional<Duration> 
   private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
   private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(5);
 
-  /** How often to look, so that a call is found within about a quarter of its time more; empty for never. */
+  /** The scan interval, which detects a call at most about a quarter of its limit late; empty if there is no limit. */
   public Optional<Duration> interval() {
     return Stream.of(stuckAfter, abandonAfter)
         .flatMap(Optional::stream)

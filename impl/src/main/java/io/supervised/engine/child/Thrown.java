@@ -3,15 +3,15 @@ package io.supervised.engine.child;
 import java.io.PrintWriter;
 import java.io.Writer;
 
-/** What children throw, for readers: an exception may itself throw when it is asked what it is. */
+/** Formats the exceptions of children defensively, because the methods of an exception may themselves throw. */
 public final class Thrown {
 
   private static final int LONGEST = 500;
-  private static final int MOST_CAUSES = 100; // they may go round in circles
+  private static final int MOST_CAUSES = 100; // causes may form a cycle
 
   private Thrown() {}
 
-  /** Class and message of its innermost cause, at most 500 characters: what is around that is often the container's. */
+  /** Class and message of its innermost cause, at most 500 characters: the outer exceptions are often wrappers of the container. */
   public static String text(Throwable thrown) {
     String text = whole(innermost(thrown));
     return text.length() > LONGEST ? text.substring(0, LONGEST - 1) + "…" : text;
@@ -41,7 +41,7 @@ public final class Thrown {
     }
   }
 
-  /** The same, or something to log in its stead if it can't be printed. */
+  /** Returns the exception, or a substitute for the log if it cannot be printed. */
   static Throwable printable(Throwable thrown) {
     try {
       thrown.printStackTrace(new PrintWriter(Writer.nullWriter()));
@@ -51,7 +51,7 @@ public final class Thrown {
     }
   }
 
-  /** Stands for what can't say what it is. */
+  /** Replaces an exception that cannot be printed. */
   private static final class Unprintable extends Exception {
 
     private static final long serialVersionUID = 1L;

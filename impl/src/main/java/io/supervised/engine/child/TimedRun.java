@@ -6,10 +6,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 
-/** How what is due by the clock runs: as a call that nobody has made. */
+/** Runs scheduled work as a call without a caller. */
 record TimedRun(LiveChild child, ChildHost host) {
 
-  /** What runs at its time. */
+  /** A piece of scheduled work. */
   interface Work {
     void on(Instance instance) throws InvocationTargetException, IllegalAccessException;
   }
@@ -48,7 +48,7 @@ record TimedRun(LiveChild child, ChildHost host) {
     }
   }
 
-  /** A crash is told of by the child. */
+  /** Logs a failure unless the child is inactive: a crash is logged when the activation ends. */
   void failed(Throwable thrown) {
     if (child.isActive()) {
       ChildLog.LOG.timerFailed(

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls to a child between two activations, in the order in which they came. A call has ended the one before; the others wait in line
- * for the next one, so that a caller who ends one after the other does not keep them out.
+ * Queues the calls to a child between two activations, in arrival order. After a call has crashed one activation, the others keep their
+ * place for the next, so that a caller that crashes the child repeatedly cannot starve them.
  *
- * <p>Thread-safe. It refuses nothing under its lock, since who is refused may hold one of its own.
+ * <p>Thread-safe. It refuses no call under its lock, because the refused caller may hold a lock of its own.
  */
 final class WaitingCalls implements Callee {
 
@@ -52,7 +52,7 @@ final class WaitingCalls implements Callee {
     return false;
   }
 
-  /** The next activation is there, and takes over what waits; false if it ends already. */
+  /** Passes the queued calls to the next activation; false if that is already stopping. */
   boolean goOn(LiveChild live) {
     List<Delivery> beside;
     synchronized (this) {
@@ -70,7 +70,7 @@ final class WaitingCalls implements Callee {
     return true;
   }
 
-  /** There will be no next activation here, or not soon. */
+  /** Refuses the queued calls, because no activation will follow here soon. */
   void end() {
     List<Delivery> refused;
     synchronized (this) {

@@ -1,7 +1,7 @@
 /**
- * A live instance: how it is created, called one call at a time, run and ended, on threads of the supervisor's own.
+ * Creates, calls (one call at a time), runs and stops the instance of a child, on the supervisor's threads.
  *
- * <p>Nothing here decides whether a child should run; it does as it is told and reports what became of it.
+ * <p>This package does not decide whether a child should run; it executes start and stop requests and reports the outcome.
  */
 @NullMarked
 package io.supervised.engine.child;

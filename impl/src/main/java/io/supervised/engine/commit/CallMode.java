@@ -8,7 +8,7 @@ import io.supervised.engine.stub.Declarations;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** How a call treats the kept state, according to the annotations of its method. */
+/** Describes how a call treats the kept state, according to the annotations of its method. */
 public record CallMode(boolean atomic, boolean readOnly, boolean concurrent, boolean pipelined) {
   public static CallMode of(Class<?> bean, Method method) {
     Declarations declared = Declarations.of(bean, method);

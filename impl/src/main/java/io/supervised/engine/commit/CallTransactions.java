@@ -21,7 +21,7 @@ public final class CallTransactions {
   private @Nullable Snapshot lastCommitted;
   private boolean reentered;
 
-  /** What the open transaction has written to the state row. */
+  /** The state that the open transaction has written to the state row. */
   private @Nullable Snapshot prepared;
 
   CallTransactions(CommitContext child, CallChanges call, boolean atomic) {
@@ -30,7 +30,7 @@ public final class CallTransactions {
     this.atomic = atomic;
   }
 
-  /** Those of the call that runs on this thread; null if there is none, or it is read-only. */
+  /** The transactions of the call that runs on this thread; null if there is none, or it is read-only. */
   public static @Nullable CallTransactions current() {
     CallTransactions current = CURRENT.get();
     return current == null || current.reentered ? null : current;

@@ -7,7 +7,7 @@ import io.supervised.engine.state.WriteOutcome;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** What the commit of a call needs from the activation that runs it. Thread-safe. */
+/** The services that the commit of a call needs from the activation that runs it. Thread-safe. */
 public interface CommitContext {
   String childName();
 
@@ -77,6 +77,6 @@ public interface CommitContext {
   /** Blocks until the state of earlier pipelined calls is replicated, and throws if that fails. */
   void awaitOutput();
 
-  /** Runs the completion of a call between other calls, or beside them; also while the activation stops. */
+  /** Runs the completion of a call between other calls, or concurrently with them; also while the activation stops. */
   void complete(Runnable completion, boolean concurrent);
 }

@@ -58,7 +58,7 @@ public final class StateKeeper {
   private volatile @Nullable SnapshotFailure failure;
   private boolean failureLogged;
 
-  /** Why the state cannot be saved, and since when. */
+  /** The reason why the state cannot be saved, and the time of the first failure. */
   public record SnapshotFailure(Throwable cause, Instant since) {}
 
   public StateKeeper(CommitContext child, StateRules rules, Codec codec, StateWriter writer) {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** A transaction that a child's method runs in. The kept state follows its outcome. */
 @FunctionalInterface
 public interface Transaction {
-  /** How a transaction has ended. */
+  /** The status of a transaction. */
   enum Outcome {
     ACTIVE,
     COMMITTED,

@@ -7,13 +7,13 @@ import java.util.Locale;
 /**
  * A child that ran on another node before has become active on this one.
  *
- * @param event what observers are told
- * @param reason why it is here now
- * @param begun when it began to start here
+ * @param event the event for observers
+ * @param reason the reason for the move
+ * @param begun when its start on this node began
  */
 public record Arrival(MoveEvent event, Reason reason, Instant begun) {
 
-  /** Why a child comes from another node. Users search for these names, so none is renamed. */
+  /** The reason why a child arrives from another node. Users search for these names, so they must not change. */
   public enum Reason {
 
     /** A user has moved it. */
@@ -22,13 +22,13 @@ public record Arrival(MoveEvent event, Reason reason, Instant begun) {
     /** The other node is drained, or leaves. */
     DRAIN,
 
-    /** It is this node's share. */
+    /** Rebalancing has assigned it to this node. */
     REBALANCE,
 
-    /** The other node has died, or was left out. */
+    /** The other node has died, or was evicted. */
     FAILOVER;
 
-    /** As it is told of in traces and recordings. */
+    /** Returns the name that appears in traces and recordings. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

@@ -19,18 +19,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells the listener of the children of all nodes, if it wants to hear of them. What is seen is put in order by its thread. */
+/** Notifies the listener of the children of all nodes, if it watches the cluster. Changes are ordered on the listener's thread. */
 public final class ClusterWatch {
 
   private final EventDispatcher events;
-  private final ChildWatch watch = new ChildWatch(); // for the thread of the listener alone
+  private final ChildWatch watch = new ChildWatch(); // confined to the listener's thread
   private volatile boolean wanted;
 
   public ClusterWatch(EventDispatcher events) {
     this.events = events;
   }
 
-  /** Begins to listen; what runs already on other nodes is no news. */
+  /** Starts watching. Children that already run on other nodes are not reported as started. */
   public void begin(SupervisorListener listener, ChildRegistry registry, ClusterNode self) {
     if (!listener.watchesCluster()) {
       return;

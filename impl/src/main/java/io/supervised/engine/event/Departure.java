@@ -1,12 +1,12 @@
 package io.supervised.engine.event;
 
-/** How a node went, as far as another one could see. */
+/** The way in which a node departed, as far as another node could observe. */
 public enum Departure {
-  /** In order: it had said so. */
+  /** It announced a graceful shutdown. */
   LEFT("has left"),
-  /** Its process has ended: nobody listens at its address, or somebody else. */
+  /** Its process has ended: its address refuses connections, or another process listens there. */
   DIED("has died"),
-  /** Nobody had heard it for longer than a lease. */
+  /** It did not respond for longer than a lease. */
   SILENT(
       "was left out, for nobody heard it: it stood still, was cut off, or its machine went down");
 
@@ -16,7 +16,7 @@ public enum Departure {
     this.text = text;
   }
 
-  /** What is said of the node behind its name. */
+  /** The description that follows the node's name. */
   public String text() {
     return text;
   }

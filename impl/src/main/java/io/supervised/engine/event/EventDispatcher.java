@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries events to the listener in order, on one thread of its own. When the listener is too far behind, events of children are
- * dropped, and much later those of nodes, so that a blocked observer can't fill the heap; it is told of in the log.
+ * Delivers events to the listener in order, on a dedicated thread. If the listener falls too far behind, child events are dropped, and much
+ * later node events, so that a blocked observer cannot fill the heap. The loss is logged.
  */
 public final class EventDispatcher implements AutoCloseable {
 
@@ -37,11 +37,11 @@ public final class EventDispatcher implements AutoCloseable {
   private volatile @Nullable Delivery current;
   private @Nullable List<Consumer<SupervisorListener>> held;
 
-  /** An event that the listener is hearing of. */
+  /** The event that the listener is processing. */
   private record Delivery(Thread on, long since, AtomicBoolean reported) {}
 
   /**
-   * A dispatcher.
+   * Creates a dispatcher.
    *
    * @param clock monotonic, in nanoseconds
    */
@@ -58,12 +58,12 @@ public final class EventDispatcher implements AutoCloseable {
         DaemonThreads.factory(threadName, loader));
   }
 
-  /** Keeps events of nodes back until {@link #release}. If that never comes, nobody hears of them: the start has failed. */
+  /** Holds node events until {@link #release}. If the start fails before that, they are never delivered. */
   public synchronized void hold() {
     held = new ArrayList<>();
   }
 
-  /** Delivers the events that were kept back, and each one from now on. */
+  /** Delivers the held events, and stops holding later ones. */
   public synchronized void release() {
     if (held != null) {
       held.forEach(this::enqueue);
@@ -99,7 +99,7 @@ public final class EventDispatcher implements AutoCloseable {
     }
   }
 
-  /** Tells, once for each event, of an observer that does not return; called now and then. */
+  /** Logs an observer that does not return, once for each event. To be called periodically. */
   public void look() {
     Delivery now = current;
     if (now == null) {
@@ -129,7 +129,7 @@ public final class EventDispatcher implements AutoCloseable {
     }
   }
 
-  /** Delivers what waits, for a bounded time. */
+  /** Delivers the queued events, for a bounded time. */
   @Override
   public void close() {
     thread.shutdown();

@@ -3,12 +3,12 @@ package io.supervised.engine.event;
 import java.util.List;
 
 /**
- * What a node remembers of the past, in lines that other nodes can read. Nodes tell each other, so that it is not forgotten with one of
- * them. Thread-safe.
+ * The event history of a node, as lines that other nodes can read. Nodes exchange it, so that it survives the loss of one of them.
+ * Thread-safe.
  */
 public interface EventMemory {
 
-  /** Remembers nothing. */
+  /** Keeps no history. */
   EventMemory NONE = new EventMemory() {
     @Override
     public List<String> all() {
@@ -24,12 +24,12 @@ public interface EventMemory {
     public void learn(List<String> lines) {}
   };
 
-  /** All that it remembers. */
+  /** Returns the whole history. */
   List<String> all();
 
-  /** What only this node could see: how it was itself. */
+  /** Returns the events about this node that only it could observe. */
   List<String> own();
 
-  /** Takes note of what another node remembers; lines that it can't read are left out. */
+  /** Merges the history of another node, and skips unreadable lines. */
   void learn(List<String> lines);
 }

@@ -10,10 +10,10 @@ import io.supervised.event.QuorumEvent;
 import io.supervised.event.StateEvent;
 import java.time.Duration;
 
-/** A listener in front of another one, which hears all that it wants to. */
+/** A listener that decorates another one, and forwards all events that the delegate wants. */
 public interface ForwardingListener extends SupervisorListener {
 
-  /** The one that it is in front of. */
+  /** The delegate. */
   SupervisorListener next();
 
   @Override

@@ -12,55 +12,55 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Hears of nodes and children. Called in order, on one thread of the supervisor's own; what it throws is logged, and
- * while it blocks it holds up later events but nothing else.
+ * Receives node and child events. Called in order, on one thread of the supervisor. Its exceptions are logged, and while it blocks, it
+ * delays later events but nothing else.
  */
 public interface SupervisorListener {
 
-  /** Hears nothing. */
+  /** Ignores all events. */
   SupervisorListener NONE = new SupervisorListener() {};
 
-  /** A node has become a member; a joining node hears of itself and of everyone it finds. */
+  /** A node has become a member; a joining node is notified of itself and of all existing members. */
   default void nodeUp(ClusterNode node) {}
 
-  /** A node is a member no more. */
+  /** A node has ceased to be a member. */
   default void nodeDown(ClusterNode node) {}
 
-  /** The same, told instead of it to who wants to know how the node went. */
+  /** A node has ceased to be a member. Called instead of the simpler overload, for listeners that need the kind of departure. */
   default void nodeDown(ClusterNode node, Departure how) {
     nodeDown(node);
   }
 
-  /** A member begins to give away all that it runs, since it leaves or is drained. */
+  /** A member starts to hand off all its children, because it is leaving or being drained. */
   default void nodeLeaves(ClusterNode node) {}
 
-  /** The process of this node did not run for so long, and does again. */
+  /** The process of this node has resumed after a pause of the given length. */
   default void stoodStill(ClusterNode self, Duration time) {}
 
   /** A scheduled run of a local child has thrown. Only a node with an admin endpoint reports this. */
   default void runFailed(ClusterNode self, String child, String method, String cause) {}
 
-  /** This node has no lease any more: its children are being stopped. */
+  /** This node has lost its lease: its children are being stopped. */
   default void quorumLost(QuorumEvent event) {}
 
   /** This node has a lease again: its children start. */
   default void quorumRegained(QuorumEvent event) {}
 
-  /** This node leads the cluster from now on: it tells the members which children to run. */
+  /** This node has become the leader, which assigns the children to the members. */
   default void leads() {}
 
   /**
-   * This node may run children until then, unless it is told of a later end.
+   * This node may run children until {@code end}, unless a later event extends the lease.
    *
    * @param since when the lease came into force, by {@link System#nanoTime}; the listener may be called much later
-   * @param end in milliseconds of {@link System#nanoTime}; the greatest number if it needs no lease
+   * @param end in milliseconds of {@link System#nanoTime}; the maximum value if it needs no lease
    */
   default void leased(long since, long end) {}
 
   /** A child of this node also ran elsewhere, and stays there. */
   default void duplicateResolved(DuplicateEvent event) {}
 
-  /** A state of a child is discarded for a newer one that was begun without knowing it. */
+  /** A state of a child is discarded in favor of a newer one that was not derived from it. */
   default void stateDiscarded(StateEvent event) {}
 
   /** A child has become active on this node. */
@@ -72,26 +72,29 @@ public interface SupervisorListener {
   /** A child of this node has crashed. */
   default void childCrashed(CrashEvent event) {}
 
-  /** A child of this node has ended by itself too often. */
+  /** A child of this node was given up, because it ended by itself too often. */
   default void childGivenUp(GivenUpEvent event) {}
 
   /** A child that ran on another node before has become active on this one. */
   default void childMoved(Arrival arrival) {}
 
-  /** What it remembers of all this. */
+  /** The event history that this listener keeps. */
   default EventMemory memory() {
     return EventMemory.NONE;
   }
 
-  /** Whether it wants to hear of children on other nodes too; asked once, when the node has joined. */
+  /** Whether the listener also wants events of children on other nodes; called once, when the node has joined. */
   default boolean watchesCluster() {
     return false;
   }
 
-  /** A child has become active somewhere in the cluster, here too. */
+  /** A child has become active on any node, including this one. */
   default void childStartedAnywhere(ChildEvent event) {}
 
-  /** The same, told instead of it to who wants to know since when, by the clock of its node: while nodes are apart it is heard late. */
+  /**
+   * A child has become active on any node. Called instead of the simpler overload, for listeners that need the start time by the clock of
+   * the child's node, because a network partition delays the event.
+   */
   default void childStartedAnywhere(ChildEvent event, Instant since) {
     childStartedAnywhere(event);
   }

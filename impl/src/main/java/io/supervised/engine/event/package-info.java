@@ -1,7 +1,7 @@
 /**
- * Tells a listener what happens to nodes and children, in order, on a thread of its own.
+ * Delivers node and child events to a listener, in order, on a dedicated thread.
  *
- * <p>{@link io.supervised.engine.event.SupervisorListener} is what it hears.
+ * <p>{@link io.supervised.engine.event.SupervisorListener} defines the events.
  */
 @NullMarked
 package io.supervised.engine.event;

@@ -9,7 +9,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks on lent threads, or on our own instead, so many at once that the server is not flooded. Thread-safe. */
+/**
+ * Runs tasks on managed threads, or on the node's own as a fallback, and limits their concurrency so that the server is not flooded.
+ * Thread-safe.
+ */
 final class BoundedExecutor implements Executor, AutoCloseable {
 
   private final ServerThreads threads;
@@ -21,10 +24,10 @@ final class BoundedExecutor implements Executor, AutoCloseable {
   private int running;
 
   /**
-   * An empty lane.
+   * Creates an idle executor.
    *
-   * @param own runs what the lent threads don't, and throws if it can't
-   * @param waiting takes in what is beyond the limit, or refuses to, and is guarded by this lane
+   * @param own runs the tasks that the managed threads do not, and throws if it cannot
+   * @param waiting queues or rejects the tasks beyond the limit; guarded by this executor
    */
   BoundedExecutor(
       ServerThreads threads, Executor own, ClassLoader loader, int most, Queue<Runnable> waiting) {
@@ -35,7 +38,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
     this.waiting = waiting;
   }
 
-  /** Throws a {@link RejectedExecutionException} if the lane is full. */
+  /** Throws a {@link RejectedExecutionException} if the limit is reached and the queue rejects the task. */
   @Override
   public void execute(Runnable task) {
     if (enters(task)) {
@@ -43,7 +46,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
     }
   }
 
-  /** False if it has to wait. */
+  /** Returns false if the task was queued. */
   private synchronized boolean enters(Runnable task) {
     if (running < most) {
       running++;
@@ -90,7 +93,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
     }
   }
 
-  /** What waits takes the place of what has ended. */
+  /** Returns the queued task that takes over the slot of a finished one, or frees the slot. */
   private synchronized @Nullable Runnable next() {
     Runnable next = waiting.poll();
     if (next == null) {
@@ -117,7 +120,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
     }
   }
 
-  /** Waits until nothing runs, but no longer than that. */
+  /** Waits until no task is running, for at most the given time. */
   synchronized void awaitIdle(long millis) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     for (long left = millis; running > 0 && left > 0; ) {
@@ -126,7 +129,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
     }
   }
 
-  /** Forgets what waits, and interrupts what runs. */
+  /** Discards the queued tasks and interrupts the running ones. */
   @Override
   public void close() {
     synchronized (this) {

@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 
-/** The ways of the code of children to lent threads: each kind of task has one, with the limit that it has on threads of our own. */
+/** The executors that run the code of children on managed threads: one for each kind of task, each with a concurrency limit. */
 final class ChildExecutors implements AutoCloseable {
 
   private final ServerThreads threads;
@@ -14,7 +14,7 @@ final class ChildExecutors implements AutoCloseable {
   private final BoundedExecutor callbacks;
   private final Executor ownCallbacks;
 
-  /** Lanes that are empty, with what runs their tasks instead. */
+  /** Creates idle executors; the given ones run their tasks as a fallback. */
   ChildExecutors(
       ServerThreads threads,
       ClassLoader loader,
@@ -53,7 +53,7 @@ final class ChildExecutors implements AutoCloseable {
     threads.runLoop(loop, own);
   }
 
-  /** What still runs is interrupted, callbacks only after they had time. Nothing begins on lent threads any more. */
+  /** Interrupts the running tasks, callbacks only after a grace period. No further task starts on a managed thread. */
   @Override
   public void close() {
     threads.close();

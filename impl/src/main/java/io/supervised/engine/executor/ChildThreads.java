@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The threads of children and calls: a bounded pool that starts and stops children, one for calls, one for what users do at their
- * ends, one for what the node does then, a thread for each process that is behind, and one for each work loop. Where a server lends
- * threads, code of users runs on those.
+ * The threads of children and calls: a bounded pool that starts and stops children, pools for calls, for user callbacks and for internal
+ * callbacks, a sender thread for each lagging process, and a thread for each work loop. If the server provides managed threads, user code
+ * runs on those.
  */
 public final class ChildThreads implements AutoCloseable {
 
@@ -42,10 +42,10 @@ public final class ChildThreads implements AutoCloseable {
   private final AtomicLong numbers = new AtomicLong();
 
   /**
-   * Threads that begin when they are needed.
+   * Creates pools that start their threads on demand.
    *
-   * @param serverExecutor whose threads run code of users while they can; what there is beside it runs on our own
-   * @param loader the application's
+   * @param serverExecutor runs user code while it is usable; all other work runs on the node's own threads
+   * @param loader the application's class loader
    */
   public ChildThreads(
       String prefix,
@@ -122,7 +122,7 @@ public final class ChildThreads implements AutoCloseable {
     return calls;
   }
 
-  /** For what users do at the ends of calls, which may wait for other calls: never rejects, nor waits. */
+  /** Runs user callbacks on the completion of calls, which may wait for other calls. Never rejects or blocks. */
   public Executor callbacks() {
     return this::callBack;
   }
@@ -131,12 +131,12 @@ public final class ChildThreads implements AutoCloseable {
     try {
       callbacks.executeLater(task);
     } catch (RejectedExecutionException ended) {
-      // whoever waits must hear of it, and the thread that tells may be one that must not wait
+      // the waiting caller must be notified, and this thread may be one that must not block
       runLast(task);
     }
   }
 
-  /** For what the node itself does at the ends of calls: it never waits for other calls. Never rejects, nor waits. */
+  /** Runs the node's internal callbacks on the completion of calls, which never wait for other calls. Never rejects or blocks. */
   public Executor endings() {
     return task -> {
       try {
@@ -147,7 +147,7 @@ public final class ChildThreads implements AutoCloseable {
     };
   }
 
-  /** For what waits for other processes: a thread for each task, of which there is one for each process. */
+  /** Runs tasks that block on other processes, each on its own thread. There is one such task for each process. */
   public Executor waiting() {
     return task -> {
       try {
@@ -167,7 +167,7 @@ public final class ChildThreads implements AutoCloseable {
     return new InterruptibleTask(task, loader, over -> {});
   }
 
-  /** On a thread for as long as it runs. */
+  /** Runs a work loop on a thread that it keeps until it ends. */
   public void executeLoop(String name, InterruptibleTask loop) {
     Executor own = task -> thread(name, task).start();
     lanes.ifPresentOrElse(lent -> lent.executeLoop(loop, own), () -> own.execute(loop));
@@ -178,7 +178,7 @@ public final class ChildThreads implements AutoCloseable {
     return maker.make(prefix + name, task);
   }
 
-  /** Ends the pools; what still runs in them is interrupted, callbacks only after they had time to hear how their calls ended. */
+  /** Shuts down the pools and interrupts the running tasks, callbacks only after a grace period to receive the outcome of their calls. */
   @Override
   public void close() {
     lanes.ifPresent(ChildExecutors::close);

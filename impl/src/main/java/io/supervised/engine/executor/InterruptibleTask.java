@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task on a thread that may be somebody else's. It runs once, on whichever thread is the first to run it; it is interrupted only while
- * it runs; and it leaves the thread without an interrupt, and with the class loader that it found. Thread-safe.
+ * A task that may run on a thread that the node does not own. It runs once, on the first thread that runs it, and is interrupted only while
+ * it runs. Afterwards it clears the thread's interrupt flag and restores its context class loader. Thread-safe.
  */
 public final class InterruptibleTask implements Runnable {
 
@@ -19,10 +19,10 @@ public final class InterruptibleTask implements Runnable {
   private boolean over;
 
   /**
-   * A task that has not begun.
+   * Creates a task that has not started.
    *
    * @param loader the application's class loader
-   * @param atEnd is told on the same thread, which it is free to use
+   * @param atEnd called afterwards on the same thread, which it may use for further work
    */
   InterruptibleTask(Runnable task, ClassLoader loader, Consumer<InterruptibleTask> atEnd) {
     this.task = task;
@@ -68,7 +68,7 @@ public final class InterruptibleTask implements Runnable {
     notifyAll();
   }
 
-  /** Does nothing once it is over; what has not begun is interrupted when it does. */
+  /** Interrupts the task. A task that has not started is interrupted when it starts; a finished one is not affected. */
   public synchronized void interrupt() {
     interrupted = true;
     if (thread != null) {
@@ -90,7 +90,7 @@ public final class InterruptibleTask implements Runnable {
     }
   }
 
-  /** Where it runs; null if it does not. */
+  /** The thread that runs the task; null if it is not running. */
   public synchronized @Nullable Thread thread() {
     return thread;
   }

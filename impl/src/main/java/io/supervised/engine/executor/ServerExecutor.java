@@ -3,10 +3,10 @@ package io.supervised.engine.executor;
 import java.util.concurrent.Executor;
 
 /**
- * Whoever lends threads for the code of children: an application server.
+ * The managed executors of an application server, which run the code of children.
  *
- * @param name what it is called in the configuration
- * @param tasks runs what ends by itself
- * @param loops runs what may go on as long as its child lives
+ * @param name its name in the configuration
+ * @param tasks runs finite tasks
+ * @param loops runs work loops, which may last as long as their child
  */
 public record ServerExecutor(String name, Executor tasks, Executor loops) {}

@@ -13,11 +13,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads of a server, which may hold tasks back until the application has started, have none free, or be shut down.
+ * Submits tasks to the managed threads of a server, which may hold tasks back until the application has started, be exhausted, or be shut
+ * down.
  *
- * <p>They are used while they are known to run something: from when a probe has run on one of them, until a task is rejected or has
- * waited for too long. Then what waits runs on threads of our own, as does all else, until another probe has run. So a task is never lost,
- * and one that waits for another never waits for the server. No thread but {@code handing} ever runs code of the server. Thread-safe.
+ * <p>They are used only while they are known to work: from the time a probe has run on one of them until a task is rejected or has waited
+ * too long. The waiting tasks and all later ones then run on the node's own threads, until another probe has run. A task is therefore never
+ * lost, and a task that waits for another never waits for the server. Only the {@code handing} thread ever runs code of the server.
+ * Thread-safe.
  */
 final class ServerThreads implements AutoCloseable {
 
@@ -37,9 +39,9 @@ final class ServerThreads implements AutoCloseable {
   private long quietUntil = System.nanoTime();
 
   /**
-   * Begins to look whether they can be used.
+   * Starts probing the managed executor.
    *
-   * @param handing a thread of our own that gives tasks to the server, which may keep it for as long as it likes
+   * @param handing a thread of the node that submits tasks to the server, which may block it indefinitely
    */
   ServerThreads(
       ServerExecutor serverExecutor,
@@ -68,12 +70,12 @@ final class ServerThreads implements AutoCloseable {
     }
   }
 
-  /** Runs a task that ends by itself; throws what {@code own} throws if that is needed at once, and has no thread. */
+  /** Runs a finite task. If {@code own} is needed immediately and has no thread, its exception propagates. */
   void run(InterruptibleTask interruptible, Executor own) {
     run(interruptible, serverExecutor.tasks(), own);
   }
 
-  /** Runs a task that may go on for as long as a child lives. */
+  /** Runs a task that may last as long as its child. */
   void runLoop(InterruptibleTask interruptible, Executor own) {
     run(interruptible, serverExecutor.loops(), own);
   }
@@ -157,7 +159,9 @@ final class ServerThreads implements AutoCloseable {
     return oldest;
   }
 
-  /** What finds no thread of our own either is kept, for then any thread will do. */
+  /**
+   * Moves the waiting tasks to the node's own threads. A task that gets none stays queued, and runs on whichever thread is available first.
+   */
   private void takeBack() {
     List<TaskHandOff> kept = new ArrayList<>();
     for (TaskHandOff offer = offers.poll(); offer != null; offer = offers.poll()) {
@@ -181,7 +185,7 @@ final class ServerThreads implements AutoCloseable {
     }
   }
 
-  /** They are used no more. What has not begun runs on threads of our own, if there still are some. */
+  /** Stops using the managed threads. Tasks that have not started run on the node's own threads, if any remain. */
   @Override
   public void close() {
     closed = true;

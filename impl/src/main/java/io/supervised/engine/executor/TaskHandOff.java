@@ -5,8 +5,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task as it is offered to somebody else's threads. The thread that offers it does not run it, although some executors would have it
- * do so when they are full: it may be one that must not wait.
+ * A task that is submitted to a managed executor. It never runs on the submitting thread, which may be one that must not block, although
+ * some saturated executors try to run it there.
  */
 final class TaskHandOff implements Runnable {
 
@@ -17,9 +17,9 @@ final class TaskHandOff implements Runnable {
   private boolean sentBack;
 
   /**
-   * Not offered yet.
+   * Creates a handoff that has not been submitted.
    *
-   * @param own runs the task if nobody else does
+   * @param own runs the task if the managed executor does not
    */
   TaskHandOff(InterruptibleTask interruptible, Executor own) {
     this.interruptible = interruptible;
@@ -27,9 +27,9 @@ final class TaskHandOff implements Runnable {
   }
 
   /**
-   * Offers it, and returns before it is known whether it runs.
+   * Submits the task, and returns before it is known whether it runs.
    *
-   * @throws RejectedExecutionException if it won't; the executor may also throw something else
+   * @throws RejectedExecutionException if it will not run; the executor may also throw other exceptions
    */
   void to(Executor lent) {
     offering = Thread.currentThread();
@@ -46,7 +46,7 @@ final class TaskHandOff implements Runnable {
 
   @Override
   public void run() {
-    if (Thread.currentThread() == offering) { // what other threads see of it is never themselves
+    if (Thread.currentThread() == offering) { // a stale value never equals another thread
       sentBack = true;
     } else {
       interruptible.run();
@@ -57,12 +57,12 @@ final class TaskHandOff implements Runnable {
     return interruptible.hasBegun();
   }
 
-  /** How long it has been waiting. */
+  /** The time for which the task has been waiting. */
   long nanos() {
     return System.nanoTime() - since;
   }
 
-  /** Runs it on a thread of our own, unless it has begun. */
+  /** Runs the task on one of the node's own threads, unless it has started. */
   void takeBack() {
     if (!isTaken()) {
       own.execute(interruptible);

@@ -5,10 +5,10 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
-/** Which threads the code of children runs on. */
+/** The kind of threads on which the code of children runs. */
 public enum ThreadKind {
 
-  /** Virtual ones where a monitor does not pin them to their carrier, which is from Java 24 on; else those of the platform. */
+  /** Virtual threads from Java 24 on, where a monitor does not pin them to their carrier; otherwise platform threads. */
   AUTO,
 
   PLATFORM,
@@ -29,14 +29,14 @@ public enum ThreadKind {
   }
 
   /**
-   * That of the threads on which children start and end. Many do so at once when a node joins, and virtual threads only take turns when they
-   * wait: calls would be held up.
+   * The kind of threads that start and stop children. Many children do so at once when a node joins, and virtual threads yield only when
+   * they block, so calls would be delayed.
    */
   ThreadKind ofStarts() {
     return this == AUTO ? PLATFORM : this;
   }
 
-  /** Makes threads that are not started yet, with the application's class loader. */
+  /** Returns a factory of unstarted threads with the application's class loader. */
   ThreadMaker maker(ClassLoader loader) {
     Optional<ThreadFactory> virtual = isVirtual() ? virtual() : Optional.empty();
     return (name, task) -> {
@@ -49,14 +49,14 @@ public enum ThreadKind {
     };
   }
 
-  /** Makes a thread that is not started yet. */
+  /** Creates an unstarted thread. */
   @FunctionalInterface
   public interface ThreadMaker {
 
     Thread make(String name, Runnable task);
   }
 
-  /** By reflection, since the byte code is for Java 17. */
+  /** Uses reflection, because the byte code is for Java 17. */
   private static Optional<ThreadFactory> virtual() {
     try {
       Object builder = Thread.class.getMethod("ofVirtual").invoke(null);

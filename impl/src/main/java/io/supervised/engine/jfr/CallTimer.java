@@ -12,7 +12,7 @@ public final class CallTimer {
     this.event = event;
   }
 
-  /** The call begins. */
+  /** Starts timing a call. */
   public static CallTimer begin() {
     if (!FlightRecorder.PRESENT) {
       return new CallTimer(null);
@@ -22,7 +22,7 @@ public final class CallTimer {
     return new CallTimer(event);
   }
 
-  /** The call has ended; whether it took long enough for {@link #record}. */
+  /** Stops timing, and returns whether the call took long enough for {@link #record}. */
   public boolean isSlow() {
     if (event == null) {
       return false;
@@ -32,9 +32,9 @@ public final class CallTimer {
   }
 
   /**
-   * Records it.
+   * Records the call.
    *
-   * @param host the node of the child, or nothing if that is not known
+   * @param host the node of the child, or empty if it is unknown
    */
   public void record(String child, Method method, String host, @Nullable Throwable failure) {
     if (event != null) {

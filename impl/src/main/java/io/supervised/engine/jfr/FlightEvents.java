@@ -15,7 +15,7 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a recording. Users search for their names and fields, so none is renamed. */
+/** The events of a recording. Users search for their names and fields, so these must not change. */
 final class FlightEvents {
 
   private FlightEvents() {}
@@ -68,7 +68,7 @@ final class FlightEvents {
     }
   }
 
-  /** What happens to a child on this node. */
+  /** An event of a child on this node. */
   abstract static class OfChild extends OfNode {
 
     @Label("Child")

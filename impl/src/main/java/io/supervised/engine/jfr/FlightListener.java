@@ -9,7 +9,7 @@ import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
 import io.supervised.event.QuorumEvent;
 
-/** Records what happens to nodes, the quorum, and the children of this node. */
+/** Records the events of nodes, the quorum, and this node's children. */
 record FlightListener(SupervisorListener next) implements ForwardingListener {
 
   @Override

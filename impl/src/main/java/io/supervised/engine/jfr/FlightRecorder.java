@@ -2,7 +2,7 @@ package io.supervised.engine.jfr;
 
 import io.supervised.engine.event.SupervisorListener;
 
-/** Whether there is a Flight Recorder: runtimes can be built without its module, and servers can hide it from applications. */
+/** Detects whether Flight Recorder is available: runtimes can be built without its module, and servers can hide it from applications. */
 public final class FlightRecorder {
 
   static final boolean PRESENT = isPresent();
@@ -17,7 +17,7 @@ public final class FlightRecorder {
     }
   }
 
-  /** The listener, with all that it hears of this node recorded before. */
+  /** Wraps the listener so that this node's events are recorded before it receives them, if Flight Recorder is available. */
   public static SupervisorListener recorded(SupervisorListener listener) {
     return PRESENT ? new FlightListener(listener) : listener;
   }

@@ -1,7 +1,7 @@
 /**
- * What the JDK's Flight Recorder is told, if it records.
+ * Emits events to the JDK's Flight Recorder while it records.
  *
- * <p>{@link io.supervised.engine.jfr.FlightEvents} has all events, as a recording shows them.
+ * <p>{@link io.supervised.engine.jfr.FlightEvents} defines all events, as a recording shows them.
  */
 @NullMarked
 package io.supervised.engine.jfr;

@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Passes on what becomes of children and segments: to the segments, the core, the listener, and the calls that wait. */
+/** Forwards the lifecycle events of children and segments to the segments, the core, the listener and waiting calls. */
 final class ChildReporter implements ChildReports, SegmentEvents {
 
   private final NodeWiring node;
   private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
 
-  /** Asks the parts of the node only when there is something to report. */
+  /** Accesses the parts of the node only when an event is reported. */
   ChildReporter(NodeWiring node) {
     this.node = node;
   }
@@ -81,7 +81,7 @@ final class ChildReporter implements ChildReports, SegmentEvents {
   public void givenUp(GivenUpEvent event) {
     node.events.ofChild(listener -> listener.childGivenUp(event));
     node.callTimer.after(
-        0, () -> node.calls.started(event.child().name())); // who waits for it shall hear
+        0, () -> node.calls.started(event.child().name())); // notifies waiting callers
   }
 
   @Override

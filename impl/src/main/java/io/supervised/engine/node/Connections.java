@@ -27,10 +27,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * What connects a node with others: its place, the network of the protocol with the life socket, and the data grid.
+ * The connections of a node to the others: its ports, the protocol's network with the life socket, and the data grid.
  *
- * @param self how this node presents itself
- * @param departures what the network tells of how others go
+ * @param self the member record that this node announces
+ * @param departures the network's evidence of how other nodes depart
  * @param registration present with database discovery
  */
 record Connections(
@@ -42,13 +42,13 @@ record Connections(
     Optional<NodeRegistration> registration,
     DatabaseProof proof) {
 
-  /** Opens all of it; when it throws, nothing is left open. */
+  /** Opens all connections; if it throws, nothing is left open. */
   static Connections open(NodePlan plan, EventLoop loop, Supplier<Time> clock) {
     ClusterOptions options = plan.configuration().cluster();
     Discovery discovery = options.discovery();
     List<SharedDatabase> databases = ProtocolSetup.databases(plan.configuration());
     SchemaCheck.run(databases, "supervised-schema");
-    // before a place is taken: nodes that start together must find each other at once
+    // before the ports are bound: nodes that start together must find each other at once
     Cluster cluster = new Cluster(options, plan.loader(), plan.applicationLoaders());
     try {
       return discovery.settle(
@@ -118,7 +118,7 @@ record Connections(
     return new Connections(place, network, cluster, self, departures, registration, proof);
   }
 
-  /** Data grids that know different parts of each other would begin as several, and take long to become one. */
+  /** Looks for peers first: data grids that know different subsets of the nodes would form separate clusters, and take long to merge. */
   private static List<NodePorts> places(Discovery discovery, PeerNetwork network) {
     return discovery.changes()
         ? network.lookAbout().stream().map(NodePorts::of).toList()

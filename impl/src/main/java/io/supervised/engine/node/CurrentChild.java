@@ -11,7 +11,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which child's own code runs on the current thread: its methods, its work loop, and what begins and ends it. */
+/** Tracks the child whose own code runs on the current thread: its methods, its work loop, and its creation and destruction. */
 final class CurrentChild {
 
   // not static: nodes in one JVM have children of the same names
@@ -26,7 +26,7 @@ final class CurrentChild {
     return Optional.ofNullable(current.get());
   }
 
-  /** The bean, with instances whose code is known by their child's name. */
+  /** Wraps the bean so that its instances register their child as the current one while their code runs. */
   SupervisedBean known(SupervisedBean bean) {
     InstanceFactory factory = bean.factory();
     return bean.made(context -> create(factory, context));
@@ -49,7 +49,7 @@ final class CurrentChild {
   }
 
   private void leave(@Nullable LiveChild before) {
-    current.set(before); // null too: were it removed, each call would make the entry anew
+    current.set(before); // even null: after a removal, each call would recreate the entry
   }
 
   private record Known(CurrentChild current, LiveChild child, Instance instance)

@@ -26,7 +26,7 @@ final class DepartureTracker {
     refusing.add(address);
   }
 
-  /** Those who have begun to leave, or to be drained, since it last looked. */
+  /** Returns the members that have started to leave or drain since the last call. */
   List<Member> begun(State state) {
     leaving.removeIf(node -> state.member(node).isPresent() && !givesUpAll(state, node));
     return state.members().stream()
@@ -38,18 +38,18 @@ final class DepartureTracker {
     return state.isLeaving(node) || state.isDraining(node);
   }
 
-  /** How a member went that is one no more. */
+  /** Classifies the departure of a former member. */
   Departure of(Member gone) {
     if (leaving.remove(gone.id())) {
       return Departure.LEFT;
     }
     NodeId there = met.get(gone.address());
     boolean replaced = there != null && !isSameProcess(there, gone.id());
-    met.remove(gone.address(), gone.id()); // where nodes come and go, addresses do, too
+    met.remove(gone.address(), gone.id()); // addresses change along with the nodes
     return replaced || refusing.contains(gone.address()) ? Departure.DIED : Departure.SILENT;
   }
 
-  /** The lives of a process differ in the last part of their number alone. */
+  /** The incarnation ids of one process differ only in their least significant bits. */
   private static boolean isSameProcess(NodeId one, NodeId other) {
     return one.incarnation().getMostSignificantBits()
         == other.incarnation().getMostSignificantBits();

@@ -44,9 +44,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Does what the core decided: sends, starts, stops, tells. Runs on the event loop, so it never waits.
- */
+/** Performs the effects that the core has decided: sends, starts, stops and notifications. Runs on the event loop, so it never blocks. */
 final class EffectPerformer implements Consumer<Effect> {
 
   private final String nodeName;
@@ -57,9 +55,9 @@ final class EffectPerformer implements Consumer<Effect> {
   private String lossCause = "";
 
   /**
-   * What it works with.
+   * The components that the effects act on.
    *
-   * @param members is told who has come and gone; must not wait
+   * @param members is notified of membership changes; must not block
    */
   record Instruments(
       PeerNetwork network,
@@ -77,9 +75,9 @@ final class EffectPerformer implements Consumer<Effect> {
       Consumer<MembersChanged> members) {}
 
   /**
-   * A performer.
+   * Creates a performer.
    *
-   * @param joined completed when the node is taken in for the first time, or refused
+   * @param joined completed when the node is admitted for the first time, or refused
    */
   EffectPerformer(
       String nodeName, EventLoop loop, Instruments with, CompletableFuture<Void> joined) {
@@ -192,7 +190,7 @@ final class EffectPerformer implements Consumer<Effect> {
             .collect(Collectors.toSet());
   }
 
-  /** The first quorum of a node is nothing to tell of: it has just joined. */
+  /** Does not report the first quorum of a node, which is part of its join. */
   private void tell(boolean quorum) {
     QuorumEvent event =
         new QuorumEvent(loop.state().self().asNode(), nodes(loop.state().members()));

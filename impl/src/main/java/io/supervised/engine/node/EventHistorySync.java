@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventHistorySync {
 
-  /** Several are asked, since one may be gone or remember nothing. */
+  /** Several nodes are asked, because one may be gone or have no history. */
   private static final int ASKED = 3;
 
-  /** The data grid, by which others are reached, may take a while to find together: so they are asked again, each time after twice as long. */
+  /** The data grid, which carries the requests, may take a while to merge, so they are repeated with exponential backoff. */
   private static final long FIRST_PAUSE_MILLIS = 1_000;
 
   private static final long LAST_PAUSE_MILLIS = 32_000;
@@ -36,8 +36,8 @@ final class EventHistorySync {
   private final CallExchange calls;
   private final Supplier<State> state;
   private final Timer timer;
-  private final Set<NodeId> answered = new HashSet<>(); // for the thread of the listener alone
-  private @Nullable NodeId life; // that they have answered
+  private final Set<NodeId> answered = new HashSet<>(); // confined to the listener's thread
+  private @Nullable NodeId life; // the incarnation that they have answered
   private boolean quorum;
 
   EventHistorySync(
@@ -75,7 +75,7 @@ final class EventHistorySync {
     events.ofNode(listener -> tell(listener.memory(), 0));
   }
 
-  /** Sees each state of the protocol, on its thread. */
+  /** Observes each state of the protocol, on the event loop. */
   void see(State now) {
     for (Member member : departures.begun(now)) {
       events.ofNode(listener -> listener.nodeLeaves(member.asNode()));
@@ -86,11 +86,11 @@ final class EventHistorySync {
     quorum = now.hasQuorum();
   }
 
-  /** At once, for neither this node nor those that know more may live long. */
+  /** Exchanges events immediately, because this node or those with more history may stop soon. */
   private void exchange() {
     events.ofNode(listener -> {
       NodeId present = state.get().self().id();
-      if (!present.equals(life)) { // it was left out, and others went on without it
+      if (!present.equals(life)) { // it was evicted, and the others continued without it
         answered.clear();
         life = present;
       }
@@ -110,10 +110,10 @@ final class EventHistorySync {
   }
 
   /**
-   * Tells others how this node was.
+   * Sends this node's own events to the other members.
    *
-   * @param asked how many of them, the oldest, are to tell what they remember, unless they have
-   * @return whether somebody was asked
+   * @param asked how many of the oldest members are asked for their history, unless they have already answered
+   * @return whether any member was asked
    */
   private boolean tell(EventMemory memory, int asked) {
     NodeId self = state.get().self().id();

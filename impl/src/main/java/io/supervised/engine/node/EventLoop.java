@@ -34,15 +34,15 @@ final class EventLoop implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Sets the state that the first input will meet. */
+  /** Sets the initial state. */
   void begin(State initial) {
     state = initial;
   }
 
   /**
-   * Begins to work.
+   * Starts the thread.
    *
-   * @param observer sees each state that follows another one; must not wait
+   * @param observer receives the state after each step; must not block
    */
   void start(Consumer<Effect> performer, Consumer<State> observer, String threadName) {
     Thread starting = DaemonThreads.create(() -> run(performer, observer), threadName);
@@ -50,7 +50,7 @@ final class EventLoop implements AutoCloseable {
     thread = starting;
   }
 
-  /** Whether anything that is posted is dealt with. */
+  /** Whether posted inputs are being processed. */
   boolean hasStarted() {
     return thread != null;
   }
@@ -63,12 +63,12 @@ final class EventLoop implements AutoCloseable {
     return requireNonNull(state, "the loop has not started");
   }
 
-  /** The state as it would be if something happened now: a thread that wakes after a pause finds that the lease is over. */
+  /** The state advanced to the current time, so that a thread that resumes after a pause sees that the lease has expired. */
   State stateNow() {
     return state().at(clock.get());
   }
 
-  /** Waits until the state is as wanted; false if it is not in time. */
+  /** Waits until the state matches; false on timeout. */
   synchronized boolean await(Predicate<State> wanted, Duration patience)
       throws InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
@@ -82,7 +82,7 @@ final class EventLoop implements AutoCloseable {
     return true;
   }
 
-  /** The same, also when the thread is interrupted: it hears of that afterwards. */
+  /** As {@code await}, but uninterruptibly: the interrupt flag is restored afterwards. */
   boolean awaitInSpite(Predicate<State> wanted, Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
     boolean interrupted = false;
@@ -101,7 +101,7 @@ final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** Something that is awaited, and is no part of the state, may have changed. */
+  /** Wakes waiting threads, because an awaited condition outside the state may have changed. */
   synchronized void wake() {
     notifyAll();
   }
@@ -116,7 +116,7 @@ final class EventLoop implements AutoCloseable {
     }
   }
 
-  /** The state is advanced first: what can't be performed counts as done, like a message that gets lost. */
+  /** Advances the state first: an effect that fails counts as performed, like a lost message. */
   private void take(Event event, Consumer<Effect> performer, Consumer<State> observer) {
     Step step;
     try {

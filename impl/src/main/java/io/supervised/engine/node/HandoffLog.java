@@ -21,27 +21,27 @@ final class HandoffLog implements AutoCloseable {
   private boolean beganByLoss;
   private long changes;
 
-  /** Where the children of a segment come from and go to, in words. */
+  /** Describes the source and destination of a segment's children for the log. */
   interface Origins {
 
-    /** Behind a number of children that begin here now. */
+    /** The text after the number of children that are starting here. */
     String from(int segment);
 
-    /** Why those of a segment have to stop at this moment. */
+    /** The reason why the children of a segment are stopping at this moment. */
     String whyGone();
 
-    /** Behind a number of children that stopped here a while ago. */
+    /** The text after the number of children that stopped here a while ago. */
     String to(int segment);
   }
 
-  /** Nothing has changed yet; {@code timer} runs something after a number of milliseconds. */
+  /** Creates a log without changes; {@code timer} runs a task after a number of milliseconds. */
   HandoffLog(String node, Origins origins, BiConsumer<Long, Runnable> timer) {
     this.node = node;
     this.origins = origins;
     this.timer = timer;
   }
 
-  /** So many children begin here; {@code again} if they did before, and had to stop for a while only. */
+  /** Records children that start here; {@code again} if they ran here before and were stopped only temporarily. */
   synchronized void come(int segment, int children, boolean again) {
     if (counts(segment, children)) {
       come.merge(again ? "that it had stopped" : origins.from(segment), children, Integer::sum);
@@ -49,7 +49,7 @@ final class HandoffLog implements AutoCloseable {
     }
   }
 
-  /** So many children are about to stop here. */
+  /** Records children that are about to stop here. */
   synchronized void go(int segment, int children) {
     if (counts(segment, children)) {
       gone.put(segment, children);
@@ -58,7 +58,7 @@ final class HandoffLog implements AutoCloseable {
     }
   }
 
-  /** What each node has of its own comes from nobody. */
+  /** The node's local segment is never handed off. */
   private static boolean counts(int segment, int children) {
     return children > 0 && segment != Holdings.LOCAL;
   }
@@ -114,7 +114,7 @@ final class HandoffLog implements AutoCloseable {
         .collect(Collectors.joining("; "));
   }
 
-  /** Tells what is left to tell. */
+  /** Logs the remaining changes. */
   @Override
   public synchronized void close() {
     tell();

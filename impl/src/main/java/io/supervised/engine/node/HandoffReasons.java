@@ -32,7 +32,7 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
     };
   }
 
-  /** Why children come from that node, unless a user has moved them. */
+  /** The reason why children arrive from that node, unless a user has moved them. */
   Reason of(ClusterNode other) {
     State now = state.get();
     return now.members().stream()

@@ -13,7 +13,7 @@ import io.supervised.engine.core.Time;
 import io.supervised.engine.peer.PeerEvents;
 import java.util.List;
 
-/** Turns what the network tells into inputs of the core; the data grid is told who can be reached. */
+/** Converts network events into inputs of the core, and notifies the data grid of reachable nodes. */
 record InputFeed(EventLoop loop, Cluster cluster, DepartureTracker departures)
     implements PeerEvents {
 

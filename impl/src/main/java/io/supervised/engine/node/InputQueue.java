@@ -13,8 +13,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What waits for the event loop. News of segments wait behind everything else, so that a lease is renewed in time however many
- * of them open. Messages of other nodes that find no room are dropped: whatever matters is said again.
+ * The input queue of the event loop. Segment events have the lowest priority, so that the lease is renewed in time however many segments
+ * open. Messages from other nodes are dropped when the queue is full, because senders repeat the essential ones.
  */
 final class InputQueue {
 

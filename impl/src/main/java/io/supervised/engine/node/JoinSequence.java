@@ -22,10 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** How a node waits to become a member, each step for as long as a start may take. */
+/** The steps in which a node waits to become a member, each limited by the start timeout. */
 record JoinSequence(String name, Configuration configuration, EventLoop loop, Cluster grid) {
 
-  /** After this time a user wants to know what the start waits for. */
+  /** The time after which the node logs what its start is waiting for. */
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
   /** Refuses a node with another database before it can import its stored entries. */
@@ -51,7 +51,7 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
         .toList();
   }
 
-  /** Waits until the members have taken this node in, or it has begun a cluster. */
+  /** Waits until the members have admitted this node, or it has bootstrapped a cluster. */
   void await(CompletableFuture<Void> joined) {
     try {
       Duration first = timeout().compareTo(SILENCE) < 0 ? timeout() : SILENCE;
@@ -113,7 +113,10 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     return NodePorts.of(address).toString();
   }
 
-  /** In data grids that don't meet each node would have data of its own, and no way for calls. */
+  /**
+   * If the application provides the data grid, waits until it reaches all members. Separate grids would have separate data and could not
+   * carry calls.
+   */
   void meetMembers() {
     try {
       if (grid.isGiven() && !loop.await(state -> missing(state).isEmpty(), timeout())) {

@@ -5,8 +5,8 @@ import io.supervised.engine.core.Time;
 import java.util.function.Supplier;
 
 /**
- * The lease as user code meets it: one volatile read and a look at both clocks, so that a thread that wakes after a pause, or
- * on a machine that was suspended, is stopped before anything else is decided.
+ * Checks the lease before user code runs, with one volatile read and both clocks, so that a thread that resumes after a pause or a
+ * suspension of the machine is stopped before anything else is decided.
  */
 final class LeaseGate implements RunPermit {
 
@@ -22,7 +22,7 @@ final class LeaseGate implements RunPermit {
     until = closed ? Time.NEVER : end;
   }
 
-  /** Permits nothing any more, whatever lease may come. */
+  /** Denies permission permanently, regardless of later leases. */
   synchronized void close() {
     closed = true;
     until = Time.NEVER;
@@ -30,7 +30,7 @@ final class LeaseGate implements RunPermit {
 
   @Override
   public boolean isValid() {
-    Time end = until; // first: a thread that pauses here sees by the clocks how late it is
+    Time end = until; // read first, so that the clocks reveal a pause at this point
     return clock.get().isBefore(end);
   }
 }

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How a node leaves in order: its children, to others if there are any, then the calls to it, then the membership. Each step has an end,
- * whatever happens. An interrupt ends the hand-over alone: a node that left its children running would have others run them as well.
+ * Shuts a node down gracefully: hands its children off to other nodes, if any, then ends the calls to it, then leaves the membership. Each
+ * step has a time limit. An interrupt ends only the handoff: children that were left running would also be started on other nodes.
  */
 record LeaveSequence(
     String node,
@@ -30,7 +30,10 @@ record LeaveSequence(
   private static final Duration ONE_WAY_HANDOVER = Duration.ofSeconds(5);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
-  /** Has others take over what runs here, for as long as is configured and nobody interrupts it, if there are others and this node has a say. */
+  /**
+   * Hands the children off to other nodes, if there are any and this node has quorum. Waits until the drain timeout or an interrupt at
+   * most.
+   */
   void handOver() {
     Duration timeout = configuration.rebalance().drainTimeout();
     long deadline = System.nanoTime() + timeout.toNanos();
@@ -51,7 +54,7 @@ record LeaveSequence(
     }
   }
 
-  /** Stops the children and gives up their segments, for as long as the slowest of them may take. */
+  /** Stops the children and releases their segments, waiting as long as the slowest child may take. */
   void stopChildren() {
     Duration stop = configuration.childStopTimeout();
     Duration patience =
@@ -62,7 +65,7 @@ record LeaveSequence(
     }
   }
 
-  /** Nobody's call to this node shall be called unknown because the node left before an answer came. */
+  /** Completes the calls in flight, so that none has an unknown outcome because this node left before it was answered. */
   void endCalls() {
     // The stopped children have returned the one-way calls of this node, which must reach their
     // successors.
@@ -76,7 +79,7 @@ record LeaveSequence(
     }
   }
 
-  /** Waits for an epoch without this node for as long as a lease may last; then it says farewell to whoever hears it. */
+  /** Waits up to one lease for an epoch without this node, then sends a farewell to the nodes that it can reach. */
   void depart() {
     Duration patience = configuration.ownership().lease();
     if (!loop.awaitInSpite(state -> state.standing() == Standing.GONE, patience)) {

@@ -39,10 +39,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Everything a node has open between joining and leaving.
+ * Owns all resources of a node from its join until it leaves.
  *
- * <p>Start: its place with the life socket, then the data grid, then the proof of shared databases, then to be taken in by the members, then the data, so that a
- * node the cluster refuses never touches it. End: the children, then the membership, then the data, and the life socket last.
+ * <p>Start order: its ports with the life socket, the data grid, the proof of shared databases, admission by the members, and then the
+ * data, so that a refused node never touches it. Stop order: the children, the membership, the data, and the life socket last.
  */
 public final class Node {
 
@@ -68,7 +68,7 @@ public final class Node {
     this.leaseTimer = new Timer("supervised-" + parts.name + "-lease");
   }
 
-  /** Takes a place among the nodes, as a stranger to them; when it throws, nothing is left open. */
+  /** Binds the node's ports and connects to the other nodes, without becoming a member. If it throws, nothing is left open. */
   public static Node connect(NodePlan plan) {
     NodeClock clock = new NodeClock();
     EventLoop loop = new EventLoop(clock);
@@ -115,14 +115,14 @@ public final class Node {
     return monitor;
   }
 
-  /** What moves now, also to those who have just joined. */
+  /** Starts rebalancing immediately, also to nodes that have just joined, and returns the planned moves. */
   public List<PlannedMove> rebalance() {
     List<PlannedMove> plan = parts.planner.plan();
     parts.loop.post(new Rebalance());
     return plan;
   }
 
-  /** What can be done with children, within that time or the one that is configured. */
+  /** Returns the operations on children, with the given deadline or else the configured one. */
   public ChildOperations operations(
       Function<ChildSpec<?>, Child<?>> children, Optional<Duration> deadline) {
     RegistrarClient registrars = parts.registrars;
@@ -131,16 +131,16 @@ public final class Node {
   }
 
   /**
-   * The way to a child.
+   * Returns the router for calls to a child.
    *
-   * @throws io.supervised.NoSuchChildException if it is that of a node that there is not
+   * @throws io.supervised.NoSuchChildException if the child belongs to an unknown node
    */
   public CallRouter calls(String child) {
     parts.membership.check(child);
     return parts.calls.router();
   }
 
-  /** Becomes a member; when it throws, {@link #giveUp} is to be called. */
+  /** Joins the cluster. If this throws, the caller must call {@link #giveUp}. */
   public void join() {
     JoinSequence joining =
         new JoinSequence(parts.name, parts.configuration, parts.loop, parts.open.cluster());
@@ -166,7 +166,7 @@ public final class Node {
       parts.segments.maintenance().watchGroups();
       parts.timer.every(LOOK_AT_CHILD_GROUPS, parts.segments.maintenance()::lookAtGroups);
       parts.timer.every(LOOK_AT_GROUPS, this::lookAtGroups);
-      if (!parts.configuration.ownership().available()) { // two parts know different names
+      if (!parts.configuration.ownership().available()) { // partitions know different names
         parts.timer.every(LOOK_AT_ENDED, parts.segments.maintenance()::compact);
       }
       parts.timer.every(LOOK_AT_BEANS, this::lookAtBeans);
@@ -201,7 +201,7 @@ public final class Node {
     parts.segments.maintenance().gridChanged(grid);
   }
 
-  /** Where children belong, and who has them, is known before anybody can ask. */
+  /** Waits for the placement and the routing table, so that they are known before the first query. */
   private void knowPlaces() {
     parts.registry.entry(RegistryKey.GROUPS).ifPresent(this::groups);
     try {
@@ -213,7 +213,7 @@ public final class Node {
     }
   }
 
-  /** Which groups there are is read again and again, for no change of data is told of for sure where parts of a grid meet. */
+  /** Polls the placement groups, because change notifications are unreliable when partitions of the data grid merge. */
   private void lookAtGroups() {
     parts.segments.poll(RegistryKey.GROUPS, this::groups);
   }
@@ -262,7 +262,7 @@ public final class Node {
     parts.loop.post(new Tick());
   }
 
-  /** Stops the children and gives up their segments, lets the members go on without this node, then closes the rest. */
+  /** Stops the children, releases their segments, leaves the membership, and then closes the remaining resources. */
   public void leave() {
     ClusterNode self = parts.directory.localNode();
     LeaveSequence leaving = leaving();
@@ -276,7 +276,7 @@ public final class Node {
     EngineLog.LOG.left(self, parts.configuration.cluster().name());
   }
 
-  /** Undoes what a join has begun. */
+  /** Cleans up after a failed join. */
   public void giveUp() {
     if (parts.loop.hasStarted()) {
       LeaveSequence leaving = leaving();
@@ -292,7 +292,7 @@ public final class Node {
   }
 
   void close() {
-    boolean interrupted = Thread.interrupted(); // or threads and data grid stop in disorder
+    boolean interrupted = Thread.interrupted(); // an interrupt would disrupt the shutdown
     try {
       closeAll();
     } finally {
@@ -303,7 +303,7 @@ public final class Node {
   }
 
   private void closeAll() {
-    parts.gate.close(); // what did not stop in time must not go on with the next call
+    parts.gate.close(); // a child that did not stop in time must not start its next call
     parts.drain.close();
     parts.calls.close();
     parts.callTimer.close();

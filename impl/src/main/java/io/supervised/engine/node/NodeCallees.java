@@ -13,7 +13,7 @@ import io.supervised.engine.segment.RegistrarNames;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What can be called on a node: the children that run there, and the registrars of its segments. */
+/** The call targets of a node: its running children, and the registrars of its segments. */
 record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalOperator operator)
     implements Callees {
 

@@ -10,7 +10,7 @@ final class NodeClock implements Supplier<Time> {
 
   private volatile @Nullable Time stopped;
 
-  /** From now on it is always now. */
+  /** Freezes the clock, to simulate a pause. */
   void stop() {
     stopped = get();
   }

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the others take over what they may have of this node, and looks whether they have; or takes that back. If nobody is left who may
- * take anything, the node goes on as before. Thread-safe.
+ * Drains this node of all children that other nodes can run, polls for completion, and can cancel the drain. If no node remains that can
+ * take children, the node resumes normal operation. Thread-safe.
  */
 public final class NodeDrain {
 
@@ -60,11 +60,14 @@ public final class NodeDrain {
         : CompletableFuture.failedFuture(EngineLog.LOG.drainEnded(node, "it was cancelled"));
   }
 
-  /** Completed once nothing that others may have runs here; the same while it is under way or done. */
+  /**
+   * Starts a drain, which completes once no child that other nodes can run remains here. Returns the same future while the drain is in
+   * progress or complete.
+   */
   public synchronized CompletableFuture<Void> begin() {
     CompletableFuture<Void> present = drained;
     State state = loop.state();
-    boolean refilled = !state.isDrained(); // if nobody else was left for a time
+    boolean refilled = !state.isDrained(); // if it was the only node for a time
     if (present != null && !(present.isDone() && refilled)) {
       return present;
     }
@@ -78,13 +81,13 @@ public final class NodeDrain {
     return begun;
   }
 
-  /** The node takes its share again. */
+  /** Cancels the drain, so that the node takes its share of the children again. */
   public synchronized void resume() {
     end("the node was resumed");
     loop.post(new Drain(false));
   }
 
-  /** The node has left. */
+  /** Fails a pending drain, because the node has left. */
   synchronized void close() {
     end("the node has left");
   }
@@ -120,7 +123,7 @@ public final class NodeDrain {
         node, state.members().stream().map(member -> member.asNode()).toList());
   }
 
-  /** Whether there is somebody else who may have anything at all. */
+  /** Whether any other node can take children. */
   private static boolean hasHeirs(State state) {
     NodeId self = state.self().id();
     return state.destinations().values().stream().anyMatch(other -> !other.equals(self));

@@ -1,29 +1,29 @@
 package io.supervised.engine.node;
 
-/** What can happen to a process or its network, for a node that shares its JVM with others. */
+/** Simulates process and network failures for a node that shares its JVM with others. */
 public final class NodeFaults {
 
   private NodeFaults() {}
 
-  /** The node goes on, but its sockets are closed: nothing of it reaches the others any more, and nothing of theirs this node. */
+  /** Closes the node's sockets while it keeps running, so that no traffic passes in either direction. */
   public static void cutOff(Node node) {
     node.parts.open.network().close();
     node.parts.open.cluster().cut();
   }
 
-  /** The same as behind a pulled cable: its sockets stay open, so that nothing says that it is dead. */
+  /** Simulates a pulled cable: no traffic passes, but the sockets stay open, so the others cannot prove that the node is dead. */
   public static void silence(Node node) {
     node.parts.open.network().silence();
     node.parts.open.cluster().cut();
   }
 
-  /** The node is silent, and no time passes there: what runs on it goes on as a thread does that was stopped right before it acts. */
+  /** Silences the node and freezes its clock. Its code continues like a thread that was paused just before it acts. */
   public static void pause(Node node) {
     node.parts.clock.stop();
     silence(node);
   }
 
-  /** The node ends as a killed process would, as far as the others can see: nothing begins any more; here the children are stopped afterwards. */
+  /** Makes the node look like a killed process to the others. No new work starts, and its children are stopped afterwards. */
   public static void crash(Node node) {
     node.parts.gate.close();
     cutOff(node);

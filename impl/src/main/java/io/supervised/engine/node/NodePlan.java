@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a node is to be, in every life of it.
+ * The definition of a node, shared by all its incarnations.
  *
- * @param references what stands for children in arguments and results
+ * @param references the references that represent children in arguments and results
  * @param loader the context class loader of all threads that run user code
  */
 public record NodePlan(
@@ -37,12 +37,12 @@ public record NodePlan(
     beans = List.copyOf(beans);
   }
 
-  /** On which nodes children may run, with the beans that this one has. */
+  /** The placement options, extended to announce the beans of this node. */
   PlacementOptions placement() {
     return ClusterRollout.announce(configuration.placement(), beans);
   }
 
-  /** The class loaders of the application: a server may give its threads another one than its classes. */
+  /** The class loaders of the application: a server may use different ones for its threads and its classes. */
   Set<ClassLoader> applicationLoaders() {
     Set<ClassLoader> loaders = new HashSet<>(Set.of(loader));
     beans.stream()
@@ -52,12 +52,12 @@ public record NodePlan(
     return loaders;
   }
 
-  /** Reads and writes what the beans' methods take and return, and what registrars do. */
+  /** The codec for the arguments and results of bean methods and registrars. */
   Codec codec(FormatGate formats) {
     return codec(configuration.calls().maxBytes(), formats);
   }
 
-  /** The same for other sizes. */
+  /** The same codec with another size limit. */
   Codec codec(int maxBytes, FormatGate formats) {
     CallOptions options = configuration.calls();
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();

@@ -16,13 +16,13 @@ public record NodeTimerProbe(Node node) {
     node.parts.host.timerClock().follow(clock);
   }
 
-  /** Begins what is due after a step of the clock. */
+  /** Starts the work that is due after a step of the clock. */
   public void clockChanged() {
     new TimerControl(node.parts.host).clockChanged();
     node.parts.onDemand.endUnused();
   }
 
-  /** How long it takes until each child has something to do; zero or less while it is at work, or a one-way call to it is pending. */
+  /** The time until each child has something to do; zero or less while it is busy, or a one-way call to it is pending. */
   public Map<String, Duration> waits() {
     Map<String, Duration> waits = new HashMap<>();
     new TimerControl(node.parts.host).collectWaits(waits);

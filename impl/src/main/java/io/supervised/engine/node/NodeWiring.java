@@ -65,9 +65,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The parts of a node, made and connected with each other. None of them works yet, and each may only be asked once all are there.
- */
+/** Creates and connects the components of a node. They are not started yet, and none may be used before all exist. */
 final class NodeWiring {
 
   final NodePlan plan;
@@ -125,7 +123,7 @@ final class NodeWiring {
     this.timer = new Timer(prefix + "timer");
     this.events =
         new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
-    events.hold(); // if the data does not come, the node joins anew: members would be told of twice
+    events.hold(); // a rejoin after late data would otherwise report the members twice
     SupervisionOptions supervision = configuration.supervision();
     this.threads = new ChildThreads(
         prefix,
@@ -220,10 +218,10 @@ final class NodeWiring {
     this.beans = new BeanComparison(configuration.cluster().name());
     this.past = configuration.admin().isOpen()
         ? Optional.of(new EventHistorySync(events, open.departures(), calls, loop::state, timer))
-        : Optional.empty(); // nobody remembers anything
+        : Optional.empty(); // no event history is kept
   }
 
-  /** What the node itself orders has no result for a user. */
+  /** The node's internal operations return no child to a user. */
   private static Child<?> noChild(ChildSpec<?> spec) {
     throw new IllegalStateException("nobody has asked for child '" + spec.name() + "'");
   }
@@ -304,7 +302,7 @@ final class NodeWiring {
         System::nanoTime);
   }
 
-  /** Not on the thread of the segments, on which the order may be carried out. */
+  /** Submits a registrar operation off the segment thread, on which the operation may be executed. */
   private CompletionStage<Reply> order(
       int segment, Function<Registrar, CompletionStage<Reply>> question) {
     RegistrarClient.Order<Reply> order = new RegistrarClient.Order<>(
@@ -316,7 +314,7 @@ final class NodeWiring {
         .thenComposeAsync(registrars::give, threads.endings());
   }
 
-  /** What this node knows of its segments is true as long as its lease is valid, so that is looked at last. */
+  /** Checks the lease last, because this node's view of its segments is accurate only while the lease is valid. */
   private boolean lacks(String child) {
     return segments.lacks(child) && gate.isValid();
   }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The segments whose children are being started. One of them runs as soon as each child that was begun when it was opened has started
- * or failed: until then the calls that moved with it wait. Thread-safe.
+ * Tracks the segments whose children are starting. A segment counts as running once every child that its opening launched has started or
+ * failed. Until then, the calls that moved with it wait. Thread-safe.
  */
 final class OpeningSegments {
 
@@ -18,7 +18,7 @@ final class OpeningSegments {
   private final Map<Integer, Set<LiveChild>> starting = new HashMap<>();
   private final Map<Integer, Token> opened = new HashMap<>();
 
-  /** Told of segments that run; {@code running} must not wait. */
+  /** Creates a tracker that notifies {@code running} of each segment that runs. The callback must not block. */
   OpeningSegments(BiConsumer<Integer, Token> running) {
     this.running = running;
   }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the configuration means to the protocol. */
+/** Derives the protocol's settings from the configuration. */
 final class ProtocolSetup {
 
   private ProtocolSetup() {}
@@ -44,7 +44,7 @@ final class ProtocolSetup {
         limits(configuration.rebalance()));
   }
 
-  /** Nodes of one machine share a directory, and those that come and go have no list by which to wait for them. */
+  /** Requires a host list: nodes on one machine share a directory, and dynamically discovered nodes cannot be waited for. */
   private static boolean haveDisks(ClusterOptions cluster) {
     return cluster.store().filter(store -> !store.isShared()).isPresent()
         && cluster.discovery() instanceof HostsDiscovery;
@@ -56,7 +56,7 @@ final class ProtocolSetup {
   }
 
   /**
-   * What all members must agree on.
+   * The settings on which all members must agree.
    *
    * @param registry how children's states are kept
    */
@@ -75,7 +75,7 @@ final class ProtocolSetup {
         configuration.placement().describe());
   }
 
-  /** Only credentials can tell an unlisted node from a stranger. */
+  /** Only credentials can distinguish an unlisted node from an intruder. */
   static boolean hasElasticList(Configuration configuration) {
     return configuration.cluster().discovery() instanceof HostsDiscovery
         && configuration.cluster().credentials().isPresent()

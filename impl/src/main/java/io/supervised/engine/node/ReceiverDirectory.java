@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Tells the senders of reliable messages what this node knows of their receivers.
+ * Gives the senders of reliable messages this node's view of their receivers.
  *
- * @param shown what users of its supervisor call a child
+ * @param shown maps a child's full name to its name within its supervisor
  */
 record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> shown)
     implements NodeDeliveries.Directory {

@@ -33,7 +33,7 @@ final class RegistryStartup {
     this.events = events;
   }
 
-  /** To be called before the others hear of this node. */
+  /** To be called before this node contacts the members. */
   void restore() {
     trackReplicas();
     Optional<Store> store = parts.configuration.cluster().store();
@@ -96,7 +96,7 @@ final class RegistryStartup {
   private ReplicatedMap start() {
     try {
       ReplicatedMap data = parts.open.cluster().startData(events, parts.formats);
-      parts.events.release(); // before a child can start, so that its node is heard of first
+      parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;
     } catch (StartupException clear) {

@@ -22,12 +22,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells from the state of the protocol where calls go.
+ * Routes calls according to the state of the protocol.
  *
- * @param lacks whether there surely is no child of a name
+ * @param lacks whether a child is known not to exist
  * @param demand starts children that are called
- * @param why a child was given up, if it was
- * @param certificates by which names nodes have proved themselves
+ * @param why the reason why a child was given up, if it was
+ * @param certificates the certificate names with which nodes have authenticated
  */
 record RoutingTable(
     Supplier<State> state,

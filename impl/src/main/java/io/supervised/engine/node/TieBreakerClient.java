@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Asks the tie-breaker on a thread of its own, and posts what it answers. While it is slow only the newest question waits: a
- * question that is still of interest is asked again. So its silence is logged when it begins, and not at each question.
+ * Queries the tie-breaker on a dedicated thread and posts its answers. While it is slow, only the newest request is queued, because a
+ * request that still matters is repeated. An outage is therefore logged when it begins, and not for each request.
  */
 final class TieBreakerClient implements AutoCloseable {
 

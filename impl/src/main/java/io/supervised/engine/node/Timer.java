@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Does small things later, on one thread; they never wait. */
+/** Runs scheduled tasks on one thread, so a task that blocks delays all others. */
 final class Timer implements AutoCloseable {
 
   private final ScheduledThreadPoolExecutor thread;
@@ -17,7 +17,7 @@ final class Timer implements AutoCloseable {
   Timer(String threadName) {
     this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory(threadName));
     thread.setRemoveOnCancelPolicy(
-        true); // what children have scheduled for next year must not outlive them
+        true); // cancelled long-term timers must not outlive their children
   }
 
   ScheduledExecutorService executor() {
@@ -33,7 +33,7 @@ final class Timer implements AutoCloseable {
     }
   }
 
-  /** Goes on also after the task has thrown, as for lack of memory: the clock of the protocol must not stop. */
+  /** Repeats the task even after it has thrown, for example an {@code OutOfMemoryError}, because the protocol's tick must not stop. */
   void every(Duration period, Runnable task) {
     long millis = period.toMillis();
     Future<?> unused =

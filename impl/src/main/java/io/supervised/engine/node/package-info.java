@@ -1,9 +1,9 @@
 /**
- * A node between joining and leaving: all that it has open, and the thread that feeds the core.
+ * A node from its join until it leaves: its resources, and the thread that feeds the core.
  *
- * <p>An input enters at {@link io.supervised.engine.node.InputFeed}, the {@link io.supervised.engine.node.EventLoop} has the core decide, and
- * {@link io.supervised.engine.node.EffectPerformer} does what was decided. {@link io.supervised.engine.node.Node} wires the rooms to each
- * other.
+ * <p>An input enters at {@link io.supervised.engine.node.InputFeed}, the {@link io.supervised.engine.node.EventLoop} passes it to the core,
+ * and {@link io.supervised.engine.node.EffectPerformer} performs the resulting effects. {@link io.supervised.engine.node.Node} connects the
+ * engine's packages.
  */
 @NullMarked
 package io.supervised.engine.node;
