@@ -15,8 +15,8 @@ import org.infinispan.functional.impl.ReadWriteMapImpl;
 import org.infinispan.util.function.SerializableBiFunction;
 
 /**
- * Writes many entries with one message to each member, which keeps the newer one of each. None of them waits for one that somebody else is about to write.
- * Thread-safe.
+ * Writes a batch of entries with one message to each member, which keeps the newer version of each. No entry waits for the lock of a
+ * concurrent write. Thread-safe.
  */
 final class BatchedWrites {
 
@@ -29,7 +29,7 @@ final class BatchedWrites {
         ReadWriteMapImpl.create(FunctionalMapImpl.create(cache)).withParams(LockingMode.TRY_LOCK);
   }
 
-  /** Waits until the members have the entries; answers with the keys of those that they have for sure. */
+  /** Blocks until the members have the entries, and returns the keys whose write is confirmed. */
   Set<String> write(Map<String, byte[]> entries) {
     Map<String, byte[]> small = new HashMap<>(entries);
     small.values().removeIf(entry -> entry.length >= PartialWrites.LEAST);
@@ -47,8 +47,8 @@ final class BatchedWrites {
   }
 
   /**
-   * What each member runs: answers with the key if it has a newer entry. It travels as the names of this class and of what the compiler makes of this
-   * method, so none of them changes: members of another build would refuse it.
+   * The function that each member runs; it returns the key if the member has a newer entry. It is serialized by the names of this class and
+   * of the lambda that the compiler generates for this method. These must not change, or members of another version would refuse it.
    */
   static SerializableBiFunction<byte[], ReadWriteEntryView<String, byte[]>, String>
       keepingTheNewer() {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BinaryDelta {
 
-  /** So many bytes that are the same again are no chance. */
+  /** The length from which a run of matching bytes is not considered a coincidence. */
   private static final int ANCHOR = 16;
 
-  /** How far from a change the same is looked for. */
+  /** The maximum distance from a change at which a match is searched for. */
   private static final int NEAR = 128;
 
   private static final int MOST_CHANGES = 64;
@@ -37,7 +37,7 @@ final class BinaryDelta {
     this.to = to;
   }
 
-  /** What makes one from the other; empty if that is not much shorter than the whole. */
+  /** Computes the delta between two arrays; empty unless it is much shorter than the target. */
   static Optional<byte[]> between(byte[] from, byte[] to) {
     try {
       return new BinaryDelta(from, to).found();
@@ -47,10 +47,10 @@ final class BinaryDelta {
   }
 
   /**
-   * What the difference makes.
+   * Applies a delta.
    *
-   * @param from may be what the difference makes
-   * @throws IllegalStateException if it was made from something else
+   * @param from the base, or the result if the delta is already applied
+   * @throws IllegalStateException if the delta was computed from another base
    */
   static byte[] apply(byte[] difference, byte[] from) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(difference))) {
@@ -77,7 +77,7 @@ final class BinaryDelta {
     }
   }
 
-  /** Two sums of 32 bits, since what one of them takes for the same would be written into a state. */
+  /** Combines two 32-bit checksums, because a collision would corrupt a state. */
   private static long checksum(byte[] whole) {
     return sum(new CRC32C(), whole) << Integer.SIZE | sum(new CRC32(), whole);
   }
@@ -107,13 +107,13 @@ final class BinaryDelta {
     return bytes.size() < to.length / 2 ? Optional.of(bytes.toByteArray()) : Optional.empty();
   }
 
-  /** How many bytes are the same from there on. */
+  /** The number of matching bytes from these offsets. */
   private int same(int start, int next) {
     int differs = Arrays.mismatch(from, start, from.length, to, next, to.length);
     return differs < 0 ? to.length - next : differs;
   }
 
-  /** How much of both is to be left out until they go on alike; null if they don't soon. */
+  /** The numbers of bytes to skip in both arrays until they match again; null if there is no match nearby. */
   private int @Nullable [] gap(int start, int next) {
     if (next == to.length) {
       return new int[] {0, 0};
@@ -135,7 +135,7 @@ final class BinaryDelta {
         && Arrays.equals(from, start, start + ANCHOR, to, next, next + ANCHOR);
   }
 
-  /** All that is left is one change, but for what both end with. */
+  /** Encodes the remainder as one change, except for the common suffix. */
   private void end(int start, int next, int same) throws IOException {
     int oldest = start + same;
     int newest = next + same;

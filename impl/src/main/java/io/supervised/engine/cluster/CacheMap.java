@@ -26,7 +26,7 @@ import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.remoting.transport.Address;
 import org.jspecify.annotations.Nullable;
 
-/** The children's states in a cache. */
+/** Implements the registry's map on an Infinispan cache. */
 final class CacheMap implements ReplicatedMap {
 
   private final Cache<String, byte[]> cache;
@@ -39,11 +39,11 @@ final class CacheMap implements ReplicatedMap {
   private final FormatGate formats;
   private volatile @Nullable Seen seen;
 
-  /** A topology and who can be heard, and what it means to the core: it is looked at with each write, and seldom another one. */
+  /** Caches the view for a topology and the reachable members: every write reads it, and it seldom changes. */
   private record Seen(LocalizedCacheTopology topology, List<Address> heard, GridView view) {}
 
   /**
-   * A map.
+   * Creates the map.
    *
    * @param replicated whether every member has every entry
    */
@@ -61,7 +61,7 @@ final class CacheMap implements ReplicatedMap {
         Duration.ofMillis(cache.getCacheConfiguration().clustering().remoteTimeout()));
   }
 
-  /** The owner of the key compares. What it has is not always what this node has: a write can miss a copy while parts of a grid meet. */
+  /** Compares on the owner of the key, whose entry can differ from this node's: a write can miss a copy while partitions merge. */
   @Override
   public CompletionStage<Optional<byte[]>> replace(
       String key, byte @Nullable [] expected, byte[] next) {
@@ -241,14 +241,14 @@ final class CacheMap implements ReplicatedMap {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // cheap, and never says the same of two that differ
+  @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
   public GridView view() {
     LocalizedCacheTopology topology = topology();
     List<Address> heard = cache.getCacheManager().getMembers();
     Seen last = seen;
     if (last == null || last.topology() != topology || !last.heard().equals(heard)) {
       last = new Seen(topology, heard, GridViews.of(topology, heard));
-      seen = last; // whoever else does so sees the same
+      seen = last; // a racing thread computes the same value
     }
     return last.view();
   }

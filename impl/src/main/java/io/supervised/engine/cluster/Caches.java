@@ -40,7 +40,7 @@ import org.jgroups.conf.ProtocolConfiguration;
 import org.jgroups.util.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A cache manager of our own over a channel of our own, with the one cache that holds the children's states. */
+/** The node's own cache manager on its own channel, with the single cache that holds the children's states. */
 final class Caches {
 
   static final String CHILDREN = "supervised.children";
@@ -61,7 +61,7 @@ final class Caches {
     this.resolution = MergeStrategy.install(GlobalComponentRegistry.of(manager));
   }
 
-  /** Connects the channel; no cache of ours runs yet. */
+  /** Connects the channel without starting the node's cache. */
   void connect(JChannel channel) {
     manager.start();
     GridEventLogger.install(GlobalComponentRegistry.of(manager));
@@ -100,7 +100,7 @@ final class Caches {
     }
   }
 
-  /** Who has the children's data, as far as this node knows: nobody while it has none itself. */
+  /** The nodes that hold the children's data, as far as this node knows; empty while this node has none itself. */
   Set<UUID> holders() {
     Cache<String, byte[]> cache = started;
     return cache == null
@@ -123,8 +123,10 @@ final class Caches {
     return new UUID(address.getMostSignificantBits(), address.getLeastSignificantBits());
   }
 
-  /** A join moves exactly the newcomer's share, and a leave nothing but the leaver's: the default factories move more. */
-  @SuppressWarnings("unchecked") // the hash of the cache is of the kind that its factory makes
+  /**
+   * Selects a factory with which a join moves exactly the joiner's share, and a leave only the leaver's. The default factories move more.
+   */
+  @SuppressWarnings("unchecked") // the cache's hash has the type that its factory creates
   static ConsistentHashFactory<ConsistentHash> factory(ClusterOptions options) {
     ConsistentHashFactory<?> factory = options.distributed()
         ? new TopologyAwareConsistentHashFactory()
@@ -164,7 +166,7 @@ final class Caches {
     cache
         .clustering()
         .remoteTimeout(ANSWER_MILLIS)
-        .stateTransfer() // Infinispan refuses to wait less for it than for an answer
+        .stateTransfer() // Infinispan rejects a value below the remote timeout
         .timeout(Math.max(ANSWER_MILLIS, options.startTimeout().toMillis()));
     cache.addModule(PrivateCacheConfigurationBuilder.class).consistentHashFactory(factory(options));
     options.store().ifPresent(store -> addStore(store, cache));
@@ -189,7 +191,7 @@ final class Caches {
         .awaitInitialTransfer(false); // see InitialTransfer
   }
 
-  /** Hands Infinispan the channel; every other way to do so is ignored by it, and ends in a multicast cluster. */
+  /** Passes the channel to Infinispan, which ignores every other way to supply one and then forms a multicast cluster. */
   private record Given(JChannel channel) implements JGroupsChannelConfigurator {
 
     @Override

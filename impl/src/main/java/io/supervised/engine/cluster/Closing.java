@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.log.ClusterLog;
 
-/** Closes one thing after the other, whatever each of them throws. */
+/** Logs a failure to close a resource, so that the remaining resources are still closed. */
 final class Closing {
 
   private Closing() {}

@@ -36,8 +36,8 @@ import org.infinispan.distribution.ch.impl.ReplicatedConsistentHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's part of the data grid. Life: {@link #connect}, then {@link #startData} once the members have agreed to take the
- * node in, then {@link #close}. Not thread-safe, except for the queries and the methods that return at once.
+ * This node's part of the data grid. Lifecycle: {@link #connect}, then {@link #startData} once the members have admitted the node, then
+ * {@link #close}. Not thread-safe, except for the queries and the methods that return at once.
  */
 public final class Cluster {
 
@@ -56,10 +56,10 @@ public final class Cluster {
   private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
 
   /**
-   * Not connected yet.
+   * Creates an unconnected instance.
    *
    * @param loader the context class loader of Infinispan's threads
-   * @param application the loaders of classes that end with the application
+   * @param application the class loaders that are discarded with the application
    */
   public Cluster(ClusterOptions options, ClassLoader loader, Set<ClassLoader> application) {
     this.options = options;
@@ -79,10 +79,10 @@ public final class Cluster {
   }
 
   /**
-   * Connects to the other nodes' grid. When a member dies in the middle of that it can hang, and is then tried again.
+   * Connects to the other nodes' grid. An attempt can hang if a member dies meanwhile, and is then retried.
    *
-   * @param places where nodes can be
-   * @param sockets by which nodes speak to each other; a data grid that was given has its own
+   * @param places the addresses at which nodes may run
+   * @param sockets for connections between nodes; the application's data grid has its own
    * @throws StartupException if the others can't be reached; nothing is left open
    */
   public void connect(NodePorts place, List<NodePorts> places, String name, Sockets sockets) {
@@ -141,9 +141,9 @@ public final class Cluster {
   }
 
   /**
-   * Opens the way for frames between nodes; from then on they arrive.
+   * Opens the frame channel between nodes, and starts delivering frames.
    *
-   * @param receiving makes whoever takes them
+   * @param receiving creates the receiver of the frames
    */
   public <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiving) {
     return grid().channel().openFrames(receiving);
@@ -180,9 +180,9 @@ public final class Cluster {
   }
 
   /**
-   * Starts the replicated data and begins to tell of the consistent hash.
+   * Starts the replicated data, and begins to report changes of the consistent hash.
    *
-   * @throws StartupException if the others keep it in another way
+   * @throws StartupException if the other nodes use different registry settings
    */
   public ReplicatedMap startData(ClusterEvents events, FormatGate formats) {
     Cache<String, byte[]> cache = grid().start();
@@ -219,12 +219,12 @@ public final class Cluster {
     }
   }
 
-  /** How children's states are kept: what all nodes of a cluster must agree on. */
+  /** Describes the registry mode, on which all nodes of a cluster must agree. */
   public String registry() {
     return grid().registry();
   }
 
-  /** Whether the node was given its data grid, and can't be sure to find the others in it. */
+  /** Whether the application supplies the data grid, in which case the node may not find the others in it. */
   public boolean isGiven() {
     return given != null;
   }
@@ -239,7 +239,7 @@ public final class Cluster {
     return grid().channel().members().contains(node);
   }
 
-  /** A control connection to a node was just made: after a cut, the grids need not wait longer to be one again. Returns at once. */
+  /** Reports a new control connection to a node, so that the grids merge without delay after a network partition. Returns at once. */
   public void reached(Address life) {
     Connection open = connection;
     if (open != null) {
@@ -281,7 +281,7 @@ public final class Cluster {
     return Optional.ofNullable(connection).flatMap(open -> open.grid().channel().ownTransport());
   }
 
-  /** What to say when it has not. */
+  /** The startup error for a data grid that has not discovered these members. */
   public StartupException apart(Set<String> members) {
     return ClusterLog.LOG.gridsApart(
         members,
@@ -291,15 +291,15 @@ public final class Cluster {
   }
 
   /**
-   * Looks to the others as if the process had been killed; {@link #close} is still to be called. From a data grid that was given
-   * only what is ours is taken away; that grid sees an orderly end of it.
+   * Simulates a killed process; {@link #close} must still be called. From the application's data grid, only this node's cache and channel
+   * forks are removed, which that grid sees as a graceful shutdown.
    */
   public void cut() {
     replicas.ifPresent(Replicas::close);
     grid().cut();
   }
 
-  /** Leaves the grid and closes whatever is open and ours: the caches, then the channel, then the threads behind them. */
+  /** Leaves the grid and closes the open resources that the node owns: the caches, then the channel, then their threads. */
   public void close() {
     Connection open = connection;
     if (open != null) {
@@ -307,7 +307,7 @@ public final class Cluster {
       catchUp.ifPresent(CatchUpGuard::close);
       open.close();
     }
-    if (given == null) { // else the application's Infinispan goes on
+    if (given == null) { // else the application's Infinispan keeps running
       Closing.quietly("threads", () -> LoaderRelease.release(application));
     }
     connection = null;

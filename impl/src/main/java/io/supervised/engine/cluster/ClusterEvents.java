@@ -3,9 +3,9 @@ package io.supervised.engine.cluster;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Placement;
 
-/** What the cluster tells its node; called on threads of Infinispan, so an implementation only hands over. */
+/** Notifies the node of changes in the data grid. Called on Infinispan threads, so an implementation only passes them to another thread. */
 public interface ClusterEvents {
 
-  /** The grid has other members now, or another consistent hash. */
+  /** The members of the grid or its consistent hash have changed. */
   void gridChanged(Placement placement, GridView grid);
 }

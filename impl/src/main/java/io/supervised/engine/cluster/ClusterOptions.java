@@ -9,17 +9,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node finds and joins its cluster.
+ * Settings for finding and joining a cluster.
  *
- * @param name of the cluster; nodes of other names are not seen
- * @param discovery where its nodes can be
+ * @param name of the cluster; nodes with another cluster name are ignored
+ * @param discovery finds the addresses of its nodes
  * @param segments how many segments names hash to
  * @param distributed whether the registry is partitioned, instead of replicated to all nodes
  * @param startTimeout how long joining may take
- * @param dataGrid gives the cache manager that the application has for the node, the same each time, or null if the node is to
- *     start one of its own; asked when the node connects
- * @param credentials by which connections are encrypted and authenticated, if they are
- * @param store where children outlive the cluster, if they do
+ * @param dataGrid supplies the application's cache manager, the same one each time, or null if the node starts its own; called when the
+ *     node connects
+ * @param credentials encrypt and authenticate connections, if present
+ * @param store persists children across cluster restarts, if present
  * @param replicas used if the registry is partitioned
  */
 public record ClusterOptions(
@@ -48,7 +48,7 @@ public record ClusterOptions(
         ReplicaOptions.DEFAULT);
   }
 
-  /** These options for a node that asks for a cache manager. */
+  /** These options with a supplier of the application's cache manager. */
   public ClusterOptions over(Supplier<? extends @Nullable Object> given) {
     return new ClusterOptions(
         name, discovery, segments, distributed, startTimeout, given, credentials, store, replicas);
@@ -68,7 +68,7 @@ public record ClusterOptions(
         replicas);
   }
 
-  /** These options for a node whose children outlive the cluster. */
+  /** These options with a store. */
   public ClusterOptions with(Store keeping) {
     return new ClusterOptions(
         name,
@@ -88,14 +88,14 @@ public record ClusterOptions(
         name, discovery, segments, true, startTimeout, dataGrid, credentials, store, copies);
   }
 
-  /** Who is trusted, in words for the log. */
+  /** Describes for the log which peers are trusted. */
   public String trust() {
     return credentials.isPresent()
         ? "Messages are encrypted, and nodes authenticate with mutual TLS"
         : discovery.trust();
   }
 
-  /** What the setting {@code supervised.registry} calls the way child states are kept. */
+  /** The registry mode, in the terms of {@code supervised.registry}. */
   public String registry() {
     return registry(distributed, replicas.copies());
   }

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A data grid that is connected. It is opened on a thread of its own, since Infinispan can wait for minutes for the answer
- * of a member that has died, and can't be told to wait for less.
+ * A connected data grid. It connects on a separate thread, because Infinispan can wait minutes for the reply of a dead member, and that
+ * wait is not configurable.
  */
 final class Connection {
 
@@ -21,10 +21,10 @@ final class Connection {
   }
 
   /**
-   * Opens one.
+   * Connects to a data grid.
    *
-   * @throws TimeoutException if that takes too long; nothing is left open then, at the latest when Infinispan gives up
-   * @throws ExecutionException if it fails; nothing is left open then
+   * @throws TimeoutException if that takes too long; all resources are then closed, at the latest when Infinispan gives up
+   * @throws ExecutionException if it fails; all resources are then closed
    */
   static Connection open(Grid grid, String name, long millis)
       throws TimeoutException, InterruptedException, ExecutionException {
@@ -41,12 +41,12 @@ final class Connection {
     }
   }
 
-  /** Its port must be free before the next attempt. It may also have come to an end in the last moment. */
+  /** Frees the port before the next attempt. The abandoned attempt may also have completed at the last moment. */
   private void abandon(Thread opening) throws InterruptedException {
     try {
       opening.join(MILLIS_TO_END);
     } finally {
-      if (!opening.isAlive()) { // else this would wait for it
+      if (!opening.isAlive()) { // else this would block on the attempt
         Closing.quietly("caches", grid::stop);
       }
       Closing.quietly("channel", grid::close);

@@ -13,7 +13,7 @@ import org.infinispan.notifications.cachelistener.event.CacheEntryCreatedEvent;
 import org.infinispan.notifications.cachelistener.event.CacheEntryModifiedEvent;
 import org.infinispan.notifications.cachelistener.filter.CacheEventFilter;
 
-/** Hands on the entries that are written anywhere in the cluster. */
+/** Forwards the entries that are written anywhere in the cluster to an observer. */
 @Listener(clustered = true, observation = Observation.POST)
 public final class EntryListener {
 

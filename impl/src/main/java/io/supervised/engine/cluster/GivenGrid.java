@@ -15,8 +15,8 @@ import org.jgroups.fork.ForkChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's cache manager. Ours is one cache in it and a fork of its channel, both named after the cluster, and both
- * end with the node; the manager, its channel and its other caches go on.
+ * A data grid in the application's cache manager. The node owns one cache and a fork of the channel, which are named after the cluster and
+ * stop with the node. The manager, its channel and its other caches keep running.
  */
 final class GivenGrid implements Grid {
 
@@ -26,7 +26,7 @@ final class GivenGrid implements Grid {
   private @Nullable GroupChannel channel;
   private boolean defined;
 
-  /** Takes what was given, which need not run yet. */
+  /** Wraps the application's cache manager, which need not be running yet. */
   GivenGrid(ClusterOptions options, Object given) {
     this.options = options;
     this.manager = usable(given);
@@ -82,7 +82,7 @@ final class GivenGrid implements Grid {
     return InitialTransfer.complete(manager.getCache(cacheName));
   }
 
-  /** Nothing is left to stop if the application was faster. */
+  /** Stops the cache, unless the application has already stopped the manager. */
   @Override
   public void stop() {
     if (defined && manager.getStatus() == ComponentStatus.RUNNING) {
@@ -102,7 +102,7 @@ final class GivenGrid implements Grid {
     }
   }
 
-  /** The manager is not ours to be silenced: what is ours leaves it, calls first. */
+  /** Closes the fork for calls first, and then the cache. The manager belongs to the application and must stay connected. */
   @Override
   public void cut() {
     close();

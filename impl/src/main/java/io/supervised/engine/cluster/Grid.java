@@ -3,17 +3,17 @@ package io.supervised.engine.cluster;
 import io.supervised.StartupException;
 import org.infinispan.Cache;
 
-/** The data grid that a node takes part in: one of its own, or one that it was given. */
+/** The data grid of a node: either its own or the application's. */
 public interface Grid {
 
   /**
-   * Connects to the others; no cache of ours runs yet. May wait for long.
+   * Connects to the other nodes without starting the node's cache. May block for a long time.
    *
-   * @throws StartupException if it can't be used
+   * @throws StartupException if the grid cannot be used
    */
   void connect();
 
-  /** The channel between the nodes; there is one after {@link #connect}. */
+  /** The channel between the nodes; available after {@link #connect}. */
   GroupChannel channel();
 
   /** Starts the cache of the children's states. */
@@ -25,9 +25,9 @@ public interface Grid {
   /** Leaves the channel, after {@link #stop}. */
   void close();
 
-  /** Looks to the others as if the process had been killed, as far as that can be; the rest is still to be stopped and closed. */
+  /** Simulates a killed process as far as possible. The grid must still be stopped and closed. */
   void cut();
 
-  /** How children's states are kept, in words that are the same for all nodes of one data grid. */
+  /** Describes the registry mode, in a text that is equal on all nodes of one data grid. */
   String registry();
 }

@@ -11,11 +11,11 @@ import java.util.Properties;
 import org.infinispan.commons.util.Version;
 
 /**
- * The Infinispan that this class loader gives us, which may not be the one we were built with: an application may bring its own.
+ * The Infinispan on the class path. An application may bring its own, which can differ from the one that Supervised was built with.
  *
  * @param found its version
- * @param built the version we were built and tested with
- * @param copies where its classes are
+ * @param built the version that Supervised was built and tested with
+ * @param copies the locations of its classes
  */
 record GridLibrary(String found, String built, List<String> copies) {
 
@@ -36,7 +36,7 @@ record GridLibrary(String found, String built, List<String> copies) {
     }
   }
 
-  /** Says what is wrong, in one message. */
+  /** Logs at most one warning, about duplicate copies or a different minor version. */
   void warn() {
     if (copies.size() > 1) {
       ClusterLog.LOG.severalGridLibraries(found, copies);

@@ -10,14 +10,14 @@ import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.remoting.transport.Address;
 import org.infinispan.topology.CacheTopology.Phase;
 
-/** What the core and the registry are told of a topology. */
+/** Converts cache topologies to the views that the core and the registry use. */
 final class GridViews {
 
   private GridViews() {}
 
   /**
-   * A topology as far as its members can be heard. Whoever can't be does not hold up a write, and stays in the topology a while longer: the
-   * topology alone would say that it has got what it has not.
+   * The view of a topology, restricted to reachable members. An unreachable member does not delay writes but stays in the topology for a
+   * while, so the topology alone would imply that it has writes that it lacks.
    *
    * @param heard the members of the cluster
    */
@@ -28,7 +28,7 @@ final class GridViews {
     return new GridView(all.topology(), members);
   }
 
-  /** While two parts that have met still compare what they know, nobody can say what a member has: there are no members then. */
+  /** The view of a topology. It has no members during conflict resolution after a merge, when it is unknown which entries a member has. */
   static GridView of(LocalizedCacheTopology topology) {
     Set<UUID> members = topology.getPhase() == Phase.CONFLICT_RESOLUTION
         ? Set.of()

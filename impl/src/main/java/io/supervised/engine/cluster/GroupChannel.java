@@ -28,7 +28,7 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.MembershipChangePolicy;
 import org.jspecify.annotations.Nullable;
 
-/** The JGroups channel of this node's Infinispan, and the way for frames over it. */
+/** The JGroups channel of this node's Infinispan, and the forks that carry frames over it. */
 public final class GroupChannel {
 
   private static final String FORK = "supervised";
@@ -37,7 +37,7 @@ public final class GroupChannel {
   private final String fork;
   private final List<ForkedFrames> frames = new CopyOnWriteArrayList<>();
 
-  /** A channel of our own. */
+  /** Creates the node's own channel. */
   public GroupChannel(String stack, String name, Sockets sockets) throws Exception {
     this(new JChannel(protocols(stack, sockets)), FORK);
     this.channel.setName(name);
@@ -49,13 +49,16 @@ public final class GroupChannel {
     }
   }
 
-  /** Connections of the detector can't be encrypted; without it, the end of any other connection tells of a death. */
+  /**
+   * Omits the socket failure detector under TLS, because its connections cannot be encrypted. Any other closed connection then signals a
+   * failure.
+   */
   private static FixedStack protocols(String stack, Sockets sockets) throws IOException {
     FixedStack all = FixedStack.of(stack);
     return sockets.areSecure() ? all.without(FD_SOCK2.class.getSimpleName()) : all;
   }
 
-  /** One that others use too, and that is not to be closed. */
+  /** Wraps a shared channel, which must not be closed. */
   GroupChannel(JChannel channel, String fork) {
     this.channel = channel;
     this.fork = fork;
@@ -69,20 +72,20 @@ public final class GroupChannel {
     return ForkedFrames.uuid(channel.getAddress());
   }
 
-  /** Who leads where parts of the grid meet is for this order to say. */
+  /** Sets the policy that selects the merge coordinator. */
   void order(MembershipChangePolicy order) {
     GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
     membership.setMembershipChangePolicy(order);
   }
 
-  /** Who is in the view of this node. */
+  /** The members of this node's view. */
   public Set<UUID> members() {
     return channel.getView().getMembers().stream()
         .map(ForkedFrames::uuid)
         .collect(Collectors.toSet());
   }
 
-  /** The control network has just connected to a node. A channel that was given looks after itself. */
+  /** The control network has just connected to a node. Has no effect on the application's channel. */
   public void reached(NodePorts place) {
     ownTransport().ifPresent(transport -> new MergeTrigger(channel, transport).reached(place));
   }
@@ -94,19 +97,19 @@ public final class GroupChannel {
         : Optional.empty();
   }
 
-  /** The control network has given up an address. A channel that was given has its own discovery. */
+  /** The control network has given up an address. The application's channel has its own discovery. */
   public void forget(NodePorts place) {
     if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
       new MergeTrigger(channel, transport).forget(place);
     }
   }
 
-  /** Opens the way for frames beside the data grid. */
+  /** Opens a frame channel alongside the data grid. */
   <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiving) {
     return openFrames("", receiving);
   }
 
-  /** The same in a separate fork. */
+  /** Opens a frame channel in a separate fork. */
   <R extends FrameChannel.Receiver> R openFrames(
       String suffix, Function<FrameChannel, R> receiving) {
     ForkedFrames forked = ForkedFrames.over(channel, fork + suffix);
@@ -127,7 +130,7 @@ public final class GroupChannel {
     }
   }
 
-  /** Silences this node the way a kill does: its sockets close, nobody is told, and it sees itself alone. */
+  /** Simulates a kill: the sockets close, no member is notified, and this node installs a view of itself alone. */
   void cut() {
     @Nullable FD_SOCK2 detector = channel.getProtocolStack().findProtocol(FD_SOCK2.class);
     GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
@@ -139,7 +142,7 @@ public final class GroupChannel {
     membership.installView(new View(next, List.of(channel.getAddress())));
   }
 
-  /** Closes the way for frames, and nothing else. */
+  /** Closes only the frame channels. */
   void closeFrames() {
     frames.forEach(open -> Closing.quietly("frames", open::close));
   }

@@ -8,7 +8,7 @@ import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
 
-/** Tells the hash of the newest topology, whatever phase it is in: to the core it is a wish. */
+/** Reports the hash of the newest topology in any phase, since the core treats it only as the desired placement. */
 @Listener
 public final class HashListener {
 
@@ -32,7 +32,7 @@ public final class HashListener {
     }
   }
 
-  /** Reads and tells under one lock, so that an older topology is never told after a newer one. */
+  /** Reads and reports under one lock, so that an older topology is never reported after a newer one. */
   synchronized void tell() {
     LocalizedCacheTopology topology =
         cache.getAdvancedCache().getDistributionManager().getCacheTopology();

@@ -16,8 +16,8 @@ import org.infinispan.distribution.ch.impl.ConsistentHashFactory;
 import org.infinispan.remoting.transport.Address;
 
 /**
- * A consistent hash of Infinispan at one moment. For nodes that are fewer than those it was made for, it says what Infinispan
- * will say once it has noticed: so nothing moves twice when a node dies.
+ * A snapshot of Infinispan's consistent hash. For a subset of its members, it predicts the hash that Infinispan will compute once it
+ * detects the change, so that no segment moves twice when a node dies.
  */
 final class HashPlacement<H extends ConsistentHash> implements Placement {
 

@@ -7,8 +7,8 @@ import org.infinispan.distribution.ch.KeyPartitioner;
 import org.infinispan.distribution.ch.impl.HashFunctionPartitioner;
 
 /**
- * Keeps what is known of a name that was placed in some segment beside all else of that segment, the state of a child beside the child,
- * and any other key where it hashes to. Infinispan makes and initialises it.
+ * Maps keys to segments: a placed name to its target segment, a state to the segment of its child, and any other key by its hash.
+ * Infinispan creates and initializes it.
  */
 public final class KeySegments implements KeyPartitioner {
 

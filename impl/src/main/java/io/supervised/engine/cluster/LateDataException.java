@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
 /**
- * The others have not sent their data in time. Where several data grids meet while nodes start, Infinispan can forget to do so; a node that connects anew
- * gets them.
+ * The initial state transfer has timed out. Infinispan can omit it when several data grids merge while nodes start; a node that reconnects
+ * receives the data.
  */
 public final class LateDataException extends RuntimeException {
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lets go of what outlives a stopped Infinispan and would keep an application's class loader alive after its undeploy:
- * RxJava's threads, and up to JDK 18 the thread groups that the JVM's root group refers to.
+ * Releases the resources that outlive a stopped Infinispan and would retain an application's class loader after undeployment: RxJava's
+ * threads, and up to JDK 18 the thread groups that the JVM's root group refers to.
  *
- * <p>No node can start in that loader afterwards. So nothing is released unless the loader is the application's own and
- * thus on its way out: not the system class loader, and not one that the server shares among applications.
+ * <p>No node can start in that loader afterwards. So nothing is released unless the loader is the application's own and thus about to be
+ * discarded: not the system class loader, and not one that the server shares among applications.
  */
 final class LoaderRelease {
 

@@ -6,7 +6,7 @@ import io.supervised.engine.tls.Sockets;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 
-/** A cache manager and a channel that begin and end with the node. */
+/** A cache manager and a channel that start and stop with the node. */
 final class OwnGrid implements Grid {
 
   private final ClusterOptions options;

@@ -15,23 +15,24 @@ import org.infinispan.functional.impl.ReadWriteMapImpl;
 import org.infinispan.util.function.SerializableFunction;
 
 /**
- * Replaces large entries by sending what differs. Each member applies that to the entry that it has, and refuses if it has another one. Thread-safe.
+ * Replaces large entries by sending a delta. Each member applies it to its own copy, and refuses it if that copy differs from the base.
+ * Thread-safe.
  */
 final class PartialWrites {
 
-  /** In bytes; a shorter entry travels as quickly as any message. */
+  /** The minimum entry size in bytes; a smaller entry is sent as quickly as any message. */
   static final int LEAST = 4_096;
 
   private final ReadWriteMap<String, byte[]> map;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
-  /** Replaces an entry by sending the whole of the next one; answered with what stands in its way. */
+  /** Replaces an entry by sending the new one in full; completes with the conflicting entry, if any. */
   @FunctionalInterface
   interface WholeWrite {
     CompletionStage<Optional<byte[]>> replace(String key, byte[] expected, byte[] next);
   }
 
-  /** Of a cache that every member has as a whole. */
+  /** Requires a cache that is fully replicated to every member. */
   PartialWrites(AdvancedCache<String, byte[]> cache) {
     this.map = ReadWriteMapImpl.create(FunctionalMapImpl.create(cache));
   }
@@ -39,12 +40,12 @@ final class PartialWrites {
   /**
    * Replaces an entry, if the present one is as expected.
    *
-   * @param whole does so where the other way is no good
+   * @param whole the fallback if a delta cannot be used
    */
   CompletionStage<Optional<byte[]>> replace(
       String key, byte[] expected, byte[] next, WholeWrite whole) {
     if (next.length < LEAST
-        || !underWay.add(key)) { // or it would be compared with one that is about to change
+        || !underWay.add(key)) { // a second delta would have a base that is about to change
       return whole.replace(key, expected, next);
     }
     return change(key, expected, next)
@@ -54,7 +55,7 @@ final class PartialWrites {
         .whenComplete((done, failure) -> underWay.remove(key));
   }
 
-  /** Whether all members have the next entry; if not, some may. */
+  /** Sends a delta, and completes with whether all members have the new entry. If not, some may still have it. */
   private CompletionStage<Boolean> change(String key, byte[] expected, byte[] next) {
     Optional<byte[]> difference =
         Arrays.equals(expected, next) ? Optional.empty() : BinaryDelta.between(expected, next);
@@ -69,8 +70,8 @@ final class PartialWrites {
   }
 
   /**
-   * What each member runs. It travels as the names of this class and of what the compiler makes of this method, so none of them changes:
-   * members of another build would refuse it.
+   * The function that each member runs. It is serialized by the names of this class and of the lambda that the compiler generates for this
+   * method. These must not change, or members of another version would refuse it.
    */
   static SerializableFunction<ReadWriteEntryView<String, byte[]>, Boolean> applying(
       byte[] difference) {

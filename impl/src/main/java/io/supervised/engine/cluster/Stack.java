@@ -21,9 +21,9 @@ public final class Stack {
   private Stack() {}
 
   /**
-   * The stack as XML. Joining waits for a coordinator's answer only if something listens somewhere: the first node has
-   * nobody to wait for, and a busy neighbour is given the time it needs. Where a node may know a part of the others alone, these tell it of
-   * all: among those that it knows there may be no coordinator.
+   * The stack as XML. A join waits for a coordinator's reply only if another node is listening: the first node need not wait, and a busy
+   * peer gets the time it needs. If discovery may know only some of the nodes, these return all members, because the known ones may not
+   * include the coordinator.
    */
   public static String xml(Discovery discovery, NodePorts self, List<NodePorts> places) {
     return xml(discovery, self, places, false);

@@ -34,7 +34,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   private volatile @Nullable Executor executor;
   private volatile @Nullable DataContainer<?, ?> memory;
 
-  /** That of a cache that was configured to have one. */
+  /** Returns the store of a cache that is configured with one. */
   static WriteThroughStore of(Cache<?, ?> cache) {
     return ComponentRegistry.componentOf(cache, PersistenceManager.class)
         .getStores(WriteThroughStore.class)
@@ -46,7 +46,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
     return evicting;
   }
 
-  /** From now on entries are handed on. */
+  /** Starts forwarding entries to the store. */
   void goTo(Store target, DataContainer<?, ?> entries) {
     memory = entries;
     store = target;
@@ -83,7 +83,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
 
     return target
         .write(String.valueOf(entry.getKey()), frame(entry.getValue()))
-        .thenRunAsync(() -> {}, next); // the thread of the store has others to write
+        .thenRunAsync(() -> {}, next); // frees the store's thread for other writes
   }
 
   @Override

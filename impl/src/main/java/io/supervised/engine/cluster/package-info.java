@@ -1,7 +1,7 @@
 /**
  * The adapter to JGroups and Infinispan: members, messages, the consistent hash and replicated data, in terms of the core.
  *
- * <p>No type of either library leaves this package, and nothing is decided in it.
+ * <p>This package exposes no type of either library, and makes no decisions.
  */
 @NullMarked
 package io.supervised.engine.cluster;

@@ -53,7 +53,7 @@ final class Cancellation {
     try {
       connection.abort(Runnable::run);
     } catch (SQLException | RuntimeException | AbstractMethodError unsupported) {
-      // then it ends when the driver finds out by itself
+      // the work then ends when the driver detects the failure
     }
   }
 }

@@ -28,7 +28,7 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
         + "\n);\n";
   }
 
-  /** Whether a row is refused since there is one with its key. */
+  /** Whether a row was rejected because its key already exists. */
   public static boolean isTaken(SQLException failed) {
     String state = failed.getSQLState();
     return state != null && state.startsWith(CONSTRAINT);
@@ -56,7 +56,7 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
     }
   }
 
-  /** Another node may do the same at this moment: then the table is there. */
+  /** Creates the table. Tolerates another node creating it concurrently. */
   private void make(Connection connection, SQLException missing) throws SQLException {
     Dialect dialect = Dialect.of(connection);
     try (Statement statement = connection.createStatement()) {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits for a database no longer than its answer is of use. Drivers may hang for minutes in a network that is cut off, and not every one
- * can be told how long; so the work has a thread of its own, which is left to itself if it is late. Thread-safe.
+ * Limits the time spent waiting for a database. Drivers can hang for minutes in a network partition, and not all of them support a timeout.
+ * The work therefore runs on a separate thread, which is abandoned if it is late. Thread-safe.
  */
 final class TimeLimit {
 
@@ -27,11 +27,11 @@ final class TimeLimit {
   private volatile long lastGivenUp;
 
   /**
-   * Does the work, or gives up.
+   * Runs the work within a time limit.
    *
-   * @param giveUp ends the work if it can
-   * @throws SQLTimeoutException if it takes longer, or too much is late already
-   * @throws Exception what the work throws
+   * @param giveUp aborts the work if possible
+   * @throws SQLTimeoutException if the work exceeds the limit, or too many earlier attempts are still running
+   * @throws Exception if the work throws it
    */
   <V> V within(Duration limit, Callable<V> work, Runnable giveUp) throws Exception {
     late.removeIf(thread -> !thread.isAlive());

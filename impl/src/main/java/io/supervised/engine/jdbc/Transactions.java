@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/** Transactions of our own in one table, which is made if it is missing and the database allows it. Thread-safe. */
+/** Runs the node's own transactions on one table, which is created if it is missing and the database allows it. Thread-safe. */
 public final class Transactions {
 
   private static final String NO_CONNECTION =
@@ -24,28 +24,28 @@ public final class Transactions {
   private final TimeLimit time = new TimeLimit();
 
   /**
-   * None has begun yet.
+   * Creates an instance without connecting.
    *
-   * @param dataSource is asked for each connection
+   * @param dataSource called for each connection
    */
   public Transactions(Supplier<DataSource> dataSource, TableDefinition table) {
     this.dataSource = dataSource;
     this.table = table;
   }
 
-  /** What is done with a connection; what it does not commit is undone. */
+  /** Work on a connection. Changes that it does not commit are rolled back. */
   @FunctionalInterface
   public interface Work<V> {
     V on(Connection connection) throws SQLException, IOException;
   }
 
   /**
-   * Does the work, or gives up. What is late may still be committed, as if the answer to it were lost. On PostgreSQL and MariaDB, the server
-   * releases the locks of a node that freezes after the same time.
+   * Runs the work within a time limit. Late work may still commit, as if its reply were lost. On PostgreSQL and MariaDB, the server
+   * releases the locks of a frozen node after the same time.
    *
-   * @param longest how long that may take, from the connection on
-   * @throws java.sql.SQLTimeoutException if it takes longer
-   * @throws Exception what the work throws, or the database
+   * @param longest the time limit, which includes obtaining the connection
+   * @throws java.sql.SQLTimeoutException if the work exceeds the limit
+   * @throws Exception if the work or the database fails
    */
   public <V> V within(Duration longest, Work<V> work) throws Exception {
     return withoutSetup(longest, connection -> {
@@ -105,7 +105,7 @@ public final class Transactions {
       }
       connection.setAutoCommit(autoCommit);
     } catch (SQLException broken) {
-      // what was committed is committed; and what was not ends with the connection
+      // commits are durable, and uncommitted changes end with the connection
     }
   }
 }

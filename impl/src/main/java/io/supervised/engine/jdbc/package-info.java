@@ -1,4 +1,4 @@
-/** Databases that the application has, for the little that a node keeps in them. */
+/** Access to the application's databases, for the few tables that a node keeps in them. */
 @NullMarked
 package io.supervised.engine.jdbc;
 

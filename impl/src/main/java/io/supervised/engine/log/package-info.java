@@ -1,7 +1,7 @@
 /**
  * Messages of the node as a whole: joining, leaving, members, and operations on children.
  *
- * <p>Rooms with a log of their own have it beside their classes; {@code message-ranges.txt} lists all ids.
+ * <p>Packages with their own messages define them next to their classes; {@code message-ranges.txt} lists all ids.
  */
 @NullMarked
 package io.supervised.engine.log;

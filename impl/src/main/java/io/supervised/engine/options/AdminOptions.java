@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node is seen and steered from outside.
+ * Settings of the admin endpoint.
  *
- * @param port of the admin endpoint, or the first of {@link #PORTS} of which it takes one that is free; 0 for no endpoint
- * @param address at which it listens
- * @param token that whoever wants to change something shows, and whoever reads from another machine
- * @param readyWithQuorum whether a node counts as ready only while it is with the quorum
- * @param given all that was configured, to be shown
+ * @param port the port of the endpoint, or the first of {@link #PORTS} ports from which it takes a free one; 0 for no endpoint
+ * @param address the address at which it listens
+ * @param token required for write requests, and for read requests from another machine
+ * @param readyWithQuorum whether a node counts as ready only while it has quorum
+ * @param given all configured settings, for display
  * @param tls the endpoint's certificate; empty for plain HTTP
  * @param certificateWarning how long before its expiry a certificate counts as a problem
  */
@@ -25,13 +25,13 @@ public record AdminOptions(
     Optional<ServerCertificate> tls,
     Duration certificateWarning) {
 
-  /** So that several nodes of one machine can have the same configuration. */
+  /** The size of the port range, which lets several nodes on one machine share a configuration. */
   public static final int PORTS = 20;
 
   /** Less than 30 days, at which 90-day certificates are commonly renewed automatically. */
   private static final Duration CERTIFICATE_WARNING = Duration.ofDays(21);
 
-  /** Of a node that was configured by its program alone. */
+  /** Creates the options of a node that is configured only programmatically. */
   public AdminOptions(int port, String address, Optional<String> token, boolean readyWithQuorum) {
     this(port, address, token, readyWithQuorum, List.of(), Optional.empty(), CERTIFICATE_WARNING);
   }

@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of one node. Values are taken as they are; whoever reads them from outside checks them first.
+ * The settings of one node. Values are not validated here; the code that reads external configuration validates them first.
  *
  * @param cluster how the node finds its cluster
- * @param ownership how safe and how fast take-over is
+ * @param ownership the safety and speed of failover
  * @param calls how calls are made
  * @param placement which nodes may run which children
- * @param rebalance how children move while all goes well
- * @param supervision what it does about children that crash or hang
+ * @param rebalance how children move when no node has failed
+ * @param supervision how the node handles children that crash or hang
  * @param supervisors the named supervisors, each with the deadline of its calls and operations if it has one of its own
- * @param nodeName the node's name, unique in the cluster; by default after the place where it listens
+ * @param nodeName the node's name, unique in the cluster; by default derived from its listen address
  * @param childStopTimeout how long a child may take to stop
- * @param admin how the node is seen and steered from outside
+ * @param admin the settings of the admin endpoint
  */
 public record Configuration(
     ClusterOptions cluster,
@@ -44,7 +44,7 @@ public record Configuration(
   /** How many ports the default range has. */
   public static final int DEFAULT_RANGE = 20;
 
-  /** One cluster on this machine, as a node with no configuration at all has it. */
+  /** The settings of a node without any configuration: one cluster on this machine. */
   public static Configuration defaults() {
     ClusterOptions cluster = new ClusterOptions(
         "supervised",
@@ -80,7 +80,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with another way to find the cluster. */
+  /** These settings with other cluster options. */
   public Configuration in(ClusterOptions other) {
     return new Configuration(
         other,
@@ -95,7 +95,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with another care. */
+  /** These settings with other ownership options. */
   public Configuration with(OwnershipOptions other) {
     return new Configuration(
         cluster,
@@ -110,7 +110,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with other calls. */
+  /** These settings with other call options. */
   public Configuration with(CallOptions other) {
     return new Configuration(
         cluster,
@@ -125,7 +125,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with another placement. */
+  /** These settings with other placement options. */
   public Configuration with(PlacementOptions other) {
     return new Configuration(
         cluster,
@@ -140,7 +140,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with other moves. */
+  /** These settings with other rebalancing options. */
   public Configuration with(RebalanceOptions other) {
     return new Configuration(
         cluster,
@@ -155,7 +155,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with another supervision. */
+  /** These settings with other supervision options. */
   public Configuration with(SupervisionOptions other) {
     return new Configuration(
         cluster,
@@ -185,7 +185,7 @@ public record Configuration(
         admin);
   }
 
-  /** These settings with another way to see and steer the node. */
+  /** These settings with other admin options. */
   public Configuration with(AdminOptions other) {
     return new Configuration(
         cluster,

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * How safe and how fast take-over is.
+ * Settings for the safety and speed of failover.
  *
- * @param lease for how long a node may run children without an answer from the others; the same on all nodes
- * @param quorum how many of the places at which nodes can be a new cluster needs; by default all on one machine, else a majority
+ * @param lease how long a node may run children without a reply from the others; the same on all nodes
+ * @param quorum how many of the possible node addresses a new cluster needs; by default all on one machine, otherwise a majority
  * @param trustsRefusals whether a refused connection proves that a node has died
- * @param available whether each part of a divided cluster runs everything, instead of the part with the quorum alone
- * @param tieBreaker who decides between two equal halves
- * @param patience how long a new cluster waits for listed hosts that are silent, and may know what it would forget
+ * @param available whether each side of a network partition runs all children, instead of only the side with quorum
+ * @param tieBreaker decides between two equal halves
+ * @param patience how long a new cluster waits for unresponsive listed hosts, which may hold data that it would lose
  * @param formatLevel the highest {@linkplain FormatGate format level} that this node announces
  */
 public record OwnershipOptions(
@@ -28,7 +28,7 @@ public record OwnershipOptions(
 
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  /** With the usual patience. */
+  /** Creates options with the default wait for unresponsive hosts. */
   public OwnershipOptions(
       Duration lease,
       OptionalInt quorum,
@@ -38,7 +38,7 @@ public record OwnershipOptions(
     this(lease, quorum, trustsRefusals, available, tieBreaker, PATIENCE, FormatGate.CURRENT);
   }
 
-  /** As a node with no configuration at all has it. */
+  /** The options of a node without any configuration. */
   public static OwnershipOptions defaults() {
     return new OwnershipOptions(
         Duration.ofSeconds(3), OptionalInt.empty(), true, false, Optional.empty());

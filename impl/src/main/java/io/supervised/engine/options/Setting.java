@@ -1,9 +1,9 @@
 package io.supervised.engine.options;
 
 /**
- * Something that was configured.
+ * A configured setting.
  *
- * @param value as it was given; nothing of a secret
- * @param source the file, or whatever else it is, that has it
+ * @param value the value as given; never reveals a secret
+ * @param source the file or other source that defines it
  */
 public record Setting(String key, String value, String source) {}

@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a node runs children, and what it does about those that crash or hang.
+ * Settings for running children, and for handling those that crash or hang.
  *
- * @param backoff how long they wait for their restarts
- * @param patience how long their calls may run
- * @param threads on which their code runs, unless it runs on others
- * @param serverExecutor whose threads their code runs on if it can
- * @param maxState how many bytes the state of a child may have
- * @param rememberEnded how long the name of a child that is over is remembered at least
+ * @param backoff the delay before a restart
+ * @param patience how long a call may run
+ * @param threads the kind of thread that runs their code, unless the server's executor does
+ * @param serverExecutor the executor that runs their code if it can
+ * @param maxState the maximum size of a child's state in bytes
+ * @param rememberEnded the minimum time for which the name of an ended child is retained
  * @param memoryLimit the percentage of the heap above which new children are refused
  */
 public record SupervisionOptions(
@@ -33,13 +33,13 @@ public record SupervisionOptions(
   /** The {@link #memoryLimit} that switches the memory guard off. */
   public static final int NO_MEMORY_LIMIT = 0;
 
-  /** How many bytes the state of a child may have unless somebody says otherwise. */
+  /** The default maximum size of a child's state in bytes. */
   public static final int USUAL_STATE = 1 << 20;
 
-  /** How long names are remembered unless somebody says otherwise. */
+  /** The default retention time for the names of ended children. */
   public static final Duration USUAL_MEMORY = Duration.ofMinutes(10);
 
-  /** Threads of the node alone, and states of the usual size. */
+  /** Creates options with the node's own threads and the default limits. */
   public SupervisionOptions(Backoff backoff, StuckCallLimits patience, ThreadKind threads) {
     this(
         backoff,
@@ -51,13 +51,13 @@ public record SupervisionOptions(
         USUAL_MEMORY_LIMIT);
   }
 
-  /** These options for a node that remembers names of children that are over for so long. */
+  /** These options with another retention time for the names of ended children. */
   public SupervisionOptions remembering(Duration ended) {
     return new SupervisionOptions(
         backoff, patience, threads, serverExecutor, maxState, ended, memoryLimit);
   }
 
-  /** The usual: a call that has been running for 30 s is reported, and goes on. */
+  /** The defaults: a call that has been running for 30 s is reported, and continues. */
   public static SupervisionOptions defaults() {
     return new SupervisionOptions(
         Backoff.DEFAULT,

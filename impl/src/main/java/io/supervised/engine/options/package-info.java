@@ -1,7 +1,7 @@
 /**
  * The settings of a node.
  *
- * <p>{@link io.supervised.engine.options.Configuration} holds them all; each part belongs to the room that it is for.
+ * <p>{@link io.supervised.engine.options.Configuration} holds them all; each part belongs to the package that it configures.
  */
 @NullMarked
 package io.supervised.engine.options;

@@ -23,11 +23,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the states that the cluster discards since it began anew while this node, which has them, was cut off; and hands them to the
- * application, which may know how to join them with those that stay.
+ * Finds the states that the cluster discards because it was bootstrapped again while this node, which holds them, was partitioned. Passes
+ * them to the application, which may be able to merge them with the surviving states.
  *
- * <p>It looks at each state that the node brings back, again and again, until the cluster has a newer one: that goes on from this one, or was
- * begun without it. Thread-safe; waits for the data grid.
+ * <p>Each state that the node brings back is checked repeatedly until the cluster has a newer one, which either descends from it or was
+ * started without it. Thread-safe; blocks on the data grid.
  */
 public final class DiscardedStates {
 
@@ -45,19 +45,19 @@ public final class DiscardedStates {
   private final Map<String, byte[]> lost = new HashMap<>();
   private boolean looking;
 
-  /** What is known of children. May wait for the data grid. */
+  /** Read access to the registry. May block on the data grid. */
   interface Grid {
 
-    /** The state that is kept under a {@link RegistryKey}; null if none is. */
+    /** The state under a {@link RegistryKey}; null if there is none. */
     byte @Nullable [] state(String key);
 
     Optional<ChildInfo> child(String name);
   }
 
   /**
-   * Nothing is discarded yet.
+   * Creates an instance that watches no states yet.
    *
-   * @param timer runs something after a number of milliseconds, where it may wait
+   * @param timer runs a task after a delay in milliseconds, on a thread that may block
    */
   public DiscardedStates(
       Grid grid,
@@ -72,7 +72,7 @@ public final class DiscardedStates {
     this.timer = timer;
   }
 
-  /** The node is back with these states, by their {@link RegistryKey}s. */
+  /** Starts watching the states with which the node has rejoined, given by their {@link RegistryKey}s. */
   public synchronized void lookFor(Map<String, byte[]> states) {
     if (states instanceof StateSnapshot) {
       watchSome(states.entrySet().iterator());
@@ -154,7 +154,7 @@ public final class DiscardedStates {
     }
   }
 
-  /** Whether the cluster has another state by now; if that was begun without this one, the child is added to the discarded. */
+  /** Whether the cluster has replaced the state. If the replacement was started without it, adds the child to {@code discarded}. */
   private boolean isOver(Map.Entry<String, byte[]> doubted, List<String> discarded) {
     String key = doubted.getKey();
     if (RegistryKey.isInternal(key)) {
@@ -166,7 +166,7 @@ public final class DiscardedStates {
       return false;
     }
     if (EntryCodec.areOfOneGrant(key, present, state)) {
-      doubted.setValue(present); // what this node still wrote while it was being cut off
+      doubted.setValue(present); // a write by this node as the partition began
       return false;
     }
     EntryCodec.discardedBy(present, key, state).ifPresent(older -> discarded.add(fire(key, older)));
@@ -176,13 +176,13 @@ public final class DiscardedStates {
   private byte @Nullable [] present(String key) {
     try {
       return grid.state(key);
-    } catch (RuntimeException unreachable) { // until the next look
+    } catch (RuntimeException unreachable) { // retried at the next check
       OperationLog.LOG.debugf(unreachable, "state of '%s' not read", key);
       return null;
     }
   }
 
-  /** Reads the state; on the thread of the events, since it makes objects of the application. */
+  /** Deserializes the state. Runs on the event thread, because it creates application objects. */
   private Optional<StateEvent> event(String child, Snapshot state) {
     String bean = grid.child(child).map(ChildInfo::bean).orElse("");
     SupervisedBean known = beans.get(bean);

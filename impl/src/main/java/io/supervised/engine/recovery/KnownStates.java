@@ -6,7 +6,7 @@ import io.supervised.engine.registry.ChildRegistry;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The registry, for those who look for discarded states. */
+/** Gives {@code DiscardedStates} read access to the registry. */
 public record KnownStates(ChildRegistry registry) implements DiscardedStates.Grid {
 
   @Override

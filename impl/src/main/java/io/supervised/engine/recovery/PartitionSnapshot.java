@@ -29,12 +29,12 @@ public final class PartitionSnapshot {
   private boolean leftOut;
 
   /**
-   * The node is not cut off.
+   * Creates an instance for a node that has quorum.
    *
-   * @param known the states of children in the data grid; may wait for it, and fail
-   * @param knownToAll whether each member knows them all
-   * @param back gets those of a node that comes back to others who may not know them; may wait
-   * @param timer runs something after a number of milliseconds, where it may wait
+   * @param known reads the states of children from the data grid; may block or fail
+   * @param knownToAll whether each member holds all states
+   * @param back receives the recorded states when the node rejoins members that may lack them; may block
+   * @param timer runs a task after a delay in milliseconds, on a thread that may block
    */
   public PartitionSnapshot(
       Supplier<Map<String, byte[]>> known,
@@ -67,7 +67,7 @@ public final class PartitionSnapshot {
           states = present;
         }
       }
-    } catch (RuntimeException unreadable) { // a grid that falls apart can be read again soon
+    } catch (RuntimeException unreadable) { // a splitting grid is soon readable again
       OperationLog.LOG.debug("states not read", unreadable);
       timer.accept(RETRY_MILLIS, () -> remember(loss));
     }
@@ -77,7 +77,7 @@ public final class PartitionSnapshot {
     return loss == losses && !withQuorum;
   }
 
-  /** The others went on without this node. */
+  /** Records that the other nodes have continued without this node. */
   public synchronized void leftOut() {
     leftOut = true;
   }

@@ -77,7 +77,7 @@ final class StoreImport {
     return restoration.discarded();
   }
 
-  /** Tells the other nodes that this one is busy, until the returned executor is shut down. */
+  /** Signals to the other nodes that this one is importing, until the returned executor is shut down. */
   ExecutorService announce(int size) {
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
         DaemonThreads.factory("supervised-" + node + "-import"));

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Children that outlive the cluster: what a store has of them comes back when a node starts. */
+/** Restores the children in a store when a node starts, so that they survive a restart of the cluster. */
 public record StoredChildren(
     Store store,
     String node,
@@ -30,17 +30,17 @@ public record StoredChildren(
     Optional<ReplicaJournal> replicas) {
 
   /**
-   * What has come back.
+   * The result of a restore.
    *
-   * @param lastRound the last one in which anything was written; 0 if nothing was
-   * @param discarded states that the cluster has gone on without, by {@link RegistryKey}
+   * @param lastRound the last round in which an entry was written; 0 if there is none
+   * @param discarded the states without which the cluster has continued, by {@link RegistryKey}
    * @param marks to be published once the node is a member; empty for a shared store
    */
   public record Restored(
       long lastRound, Map<String, byte[]> discarded, Optional<RestartMarks> marks) {}
 
   /**
-   * Opens the store, brings what it has into the data grid, and has it keep what is there from now on.
+   * Opens the store, imports its entries into the data grid, and starts persisting the grid's entries.
    *
    * @param data opens the data grid
    */

@@ -11,14 +11,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the cluster keeps of a name. The newer decision counts first, and then the newer write: a cluster that was begun while
- * the only node that knew of a decision hung has reports of its own by the time that node is back, and they must undo nothing.
+ * The registry entry of a name. Entries are ordered by decision first, then by write: a cluster that was bootstrapped while the only node
+ * that knew of a decision was hanging has its own reports by the time that node returns, and they must not undo the decision.
  *
- * @param desired what was decided last
- * @param decided when that was decided
- * @param written when this entry was written
- * @param report what the holder last told of the child; null if it was never told of since it was decided
- * @param history what its holders remember of it
+ * @param desired the latest decision
+ * @param decided the version of that decision
+ * @param written the version of this write
+ * @param report the holder's latest report on the child; null if there has been none since the decision
+ * @param history the history that the holder passes on to its successor
  */
 public record ChildEntry(
     DesiredState desired,
@@ -27,13 +27,13 @@ public record ChildEntry(
     @Nullable ChildInfo report,
     History history) {
 
-  /** Of a child of which nothing is to be remembered, if it is one at all. */
+  /** Creates an entry without a history. */
   public ChildEntry(
       DesiredState desired, Version decided, Version written, @Nullable ChildInfo report) {
     this(desired, decided, written, report, History.NONE);
   }
 
-  /** Of a child that its bean declares, of which nothing else is known. */
+  /** The entry of a child that its bean declares, and of which nothing else is known. */
   public static ChildEntry declared() {
     return new ChildEntry(new DesiredState.AsDeclared(), Version.NONE, Version.NONE, null);
   }
@@ -43,7 +43,7 @@ public record ChildEntry(
         .isNewerThan(new EntryVersions(other.decided, other.written));
   }
 
-  /** What a newer build has written, in a way that this one can't read. */
+  /** The placeholder for an entry that a newer version has written in a format that this one cannot read. */
   public static ChildEntry unread() {
     Version latest = new Version(new Token(Long.MAX_VALUE, "", 0, 0), Long.MAX_VALUE);
     return new ChildEntry(new DesiredState.Unread(), latest, latest, null);
@@ -59,8 +59,8 @@ public record ChildEntry(
   }
 
   /**
-   * Whether the name is one that comes and goes: an operation has started it, and nothing does so by itself. Nobody needs to know of it once it is over
-   * and has been for a while.
+   * Whether the name is temporary: only an operation starts it, and it never starts automatically. Its entry can be purged some time after
+   * it has ended.
    */
   public boolean isPassing() {
     if (isPassivated()) {
@@ -72,7 +72,7 @@ public record ChildEntry(
             && !desired.life().equals(DesiredState.NO_OPERATION);
   }
 
-  /** Whether it is over, and nothing needs to be known of it. */
+  /** Whether the entry is the tombstone of a temporary name without a history, and can therefore be purged. */
   public boolean isForgettable() {
     return desired instanceof DesiredState.Ended ended
         && ended.passing()
@@ -100,34 +100,34 @@ public record ChildEntry(
         : Optional.empty();
   }
 
-  /** The same, written anew. */
+  /** Returns a copy with a new write version. */
   public ChildEntry writtenAgain(Version now) {
     return new ChildEntry(desired, decided, now, report, history);
   }
 
-  /** Whether it has ended by itself too often, and no user has started it again. */
+  /** Whether the child has been given up after ending too often, and no user has restarted it. */
   public boolean isGivenUp() {
     return runs() && report != null && report.state() == ChildState.GIVEN_UP;
   }
 
-  /** Whether it is of a child that each node has of its own, as far as somebody can tell who does not have its bean. */
+  /** Whether the entry belongs to an {@code everyNode} child, as far as a node without its bean can determine. */
   public boolean isOfItsNode() {
     return report != null
         && desired instanceof DesiredState.AsDeclared
         && report.name().equals(report.bean() + '@' + report.node().name());
   }
 
-  /** After how many moves of the name it was written. */
+  /** The number of times that the name had moved when this entry was written. */
   public long moves() {
     return history.course().moves();
   }
 
-  /** Whether it is of a child, rather than of where children belong. */
+  /** Whether the entry describes a child, rather than a placement. */
   public boolean isOfChild() {
     return runs() || isPassivated() || desired instanceof DesiredState.Ended;
   }
 
-  /** The child as its holder told of it; empty if it is over or never started. */
+  /** The child as its holder reported it; empty if it has ended or never started. */
   public Optional<ChildInfo> child() {
     return desired instanceof DesiredState.Ended ? Optional.empty() : Optional.ofNullable(report);
   }

@@ -3,18 +3,18 @@ package io.supervised.engine.registry;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Follows a name from the segment that it hashes to, to where it is. */
+/** Follows a name from the segment that it hashes to, to its current segment. */
 record ChildLocator(ChildRegistry registry, String child) {
 
   /**
-   * Where a name is.
+   * The location of a name.
    *
-   * @param segment empty for that of its hash
-   * @param entry empty if nothing is known of it there yet
+   * @param segment empty for the segment that the name hashes to
+   * @param entry empty if that segment has no entry for the name yet
    */
   record End(OptionalInt segment, Optional<ChildEntry> entry) {}
 
-  /** Empty if nothing is known of the name. */
+  /** Returns the location; empty if the name has no entry. */
   Optional<End> end() {
     return registry.entry(child).map(entry -> from(OptionalInt.empty(), entry));
   }
@@ -24,7 +24,7 @@ record ChildLocator(ChildRegistry registry, String child) {
       Optional<ChildEntry> there = in(placed.segment());
       OptionalInt next = OptionalInt.of(placed.segment());
       return there
-          .filter(later -> later.moves() > entry.moves()) // so that it ends, whatever was read when
+          .filter(later -> later.moves() > entry.moves()) // terminates even with stale reads
           .map(later -> from(next, later))
           .orElseGet(() -> new End(next, there));
     } else if (entry.desired() instanceof DesiredState.Moved moved) {

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what is known of children in the data grid, and answers from it. Thread-safe. */
+/** Stores the entries of children in the data grid, and answers queries from them. Thread-safe. */
 public final class ChildRegistry implements AutoCloseable {
 
   private static final long ENTRY_OVERHEAD = 150;
@@ -28,9 +28,9 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /**
-   * From now on there is somewhere to write to and to read from.
+   * Attaches the map that serves reads and writes.
    *
-   * @param hearing is told what becomes of writes
+   * @param hearing receives the outcome of each write
    */
   public void open(ReplicatedMap replicated, WriteListener hearing) {
     map = replicated;
@@ -50,21 +50,21 @@ public final class ChildRegistry implements AutoCloseable {
     return map != null;
   }
 
-  /** Has an entry written, unless a newer one of the child waits for that, or a newer build has written it. */
+  /** Queues an entry for writing, unless a newer entry of the child is queued or the entry is a placeholder for an unreadable one. */
   public void put(String child, ChildEntry entry) {
     if (!entry.isUnread()) {
       writer.put(child, entry);
     }
   }
 
-  /** What is kept under a {@link RegistryKey}; empty if nothing is, or a newer build has written it. */
+  /** The entry under a {@link RegistryKey}; empty if there is none, or if it is in the format of a newer version. */
   public Optional<ChildEntry> entry(String key) {
     ReplicatedMap replicated = map;
     byte[] frame = replicated == null ? null : replicated.get(key);
     return frame == null ? Optional.empty() : EntryCodec.read(key, frame);
   }
 
-  /** The same, also if a newer build has written it. */
+  /** As {@code entry}, but returns a placeholder for an entry in the format of a newer version. */
   public Optional<ChildEntry> entryOrUnread(String key) {
     return currentFrame(key).map(frame -> EntryCodec.readOrUnread(key, frame));
   }
@@ -78,7 +78,7 @@ public final class ChildRegistry implements AutoCloseable {
     return guard.read(segment, () -> in(segment));
   }
 
-  /** What is known of a name, wherever it was placed. */
+  /** The entry of a name, in whichever segment it was placed. */
   public Optional<ChildEntry> of(String child) {
     return new ChildLocator(this, child).end().flatMap(ChildLocator.End::entry);
   }
@@ -92,9 +92,9 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /**
-   * What the child that is kept under a key has left, if anything is.
+   * The saved state of the child with the given key, if any.
    *
-   * @throws NewerStateException if a newer build has written it
+   * @throws NewerStateException if it is in the format of a newer version
    */
   public Optional<DesiredState.Kept> state(String key) {
     return stateEntry(key)
@@ -110,15 +110,18 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /**
-   * What the segment of a name has forgotten.
+   * The tombstone horizon of a segment.
    *
-   * @param key of {@link TombstoneHorizon#NAME} in that segment
+   * @param key the key of {@link TombstoneHorizon#NAME} in that segment
    */
   public TombstoneHorizon horizon(String key) {
     return entry(RegistryKey.stateOf(key)).map(TombstoneHorizon::of).orElse(TombstoneHorizon.NONE);
   }
 
-  /** Removes names that a horizon hides, with their states. May wait for a short while; what fails stays hidden, and is removed another time. */
+  /**
+   * Removes names that a horizon hides, with their states. May block briefly. An entry that cannot be removed stays hidden, and is removed
+   * later.
+   */
   public void forget(Collection<String> keys, TombstoneHorizon horizon)
       throws InterruptedException {
     ReplicatedMap replicated = map;
@@ -149,12 +152,12 @@ public final class ChildRegistry implements AutoCloseable {
     return replicated == null ? null : replicated.get(key);
   }
 
-  /** Tells all that is known of names, with their {@link RegistryKey}s. */
+  /** Visits the entries of all names, with their {@link RegistryKey}s. */
   public void forEach(BiConsumer<String, ChildEntry> action) {
     listAll(true, action);
   }
 
-  /** The same without evicted children, all of which are passivated. Returns their number. */
+  /** As {@code forEach}, without evicted children, all of which are passivated. Returns their number. */
   public long forEachResident(BiConsumer<String, ChildEntry> action) {
     return listAll(false, action);
   }
@@ -169,7 +172,7 @@ public final class ChildRegistry implements AutoCloseable {
                 EntryCodec.read(key, frame).ifPresent(entry -> action.accept(key, entry)));
   }
 
-  /** All that is kept in a segment, by {@link RegistryKey}; also what a newer build has written in a way that can't be read. */
+  /** All entries of a segment except states, by {@link RegistryKey}, with placeholders for those in the format of a newer version. */
   public Map<String, ChildEntry> in(int segment) {
     return list(segment, true).decoded();
   }
@@ -209,10 +212,10 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /**
-   * Tells what becomes of children anywhere, from now on.
+   * Registers a watcher for subsequent changes to children on any node.
    *
-   * @param which of what names
-   * @param watcher gets a name and what is known of it; on a thread of the data grid
+   * @param which selects the names to watch
+   * @param watcher receives a name and its entry, on a thread of the data grid
    */
   public void watch(Predicate<String> which, BiConsumer<String, ChildEntry> watcher) {
     requireNonNull(map, "not open").observe((key, frame) -> {
@@ -225,7 +228,7 @@ public final class ChildRegistry implements AutoCloseable {
     });
   }
 
-  /** What is not written yet is dropped, as this node is about to leave. */
+  /** Drops the pending writes, because this node is about to leave. */
   @Override
   public void close() {
     writer.close();

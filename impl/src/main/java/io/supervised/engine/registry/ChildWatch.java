@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what becomes of children from the entries that follow each other: who takes a child over says so, and nobody else says that it
- * stopped before. Not thread-safe.
+ * Derives the lifecycle changes of children from successive entries. After a failover, the new holder reports the start, but no node
+ * reports the preceding stop. Not thread-safe.
  */
 public final class ChildWatch {
 
@@ -20,31 +20,31 @@ public final class ChildWatch {
 
   private record Seen(ChildInfo child, boolean running) {}
 
-  /** What has become of a child. */
+  /** A lifecycle change of a child. */
   public sealed interface Change {
 
     record Started(ChildInfo child) implements Change {}
 
     record Stopped(ChildInfo child) implements Change {}
 
-    /** It has started where it did not run before. */
+    /** The child has started on a different node. */
     record Moved(ChildInfo child, ClusterNode from) implements Change {}
 
-    /** It will be started again. */
+    /** The child has crashed and will be restarted. */
     record Crashed(ChildInfo child) implements Change {}
 
     record GivenUp(ChildInfo child) implements Change {}
   }
 
-  /** Takes note of a child that runs already. */
+  /** Records a child that is already running. */
   public void begin(ChildInfo child) {
     children.put(child.name(), new Seen(child, true));
   }
 
   /**
-   * A child's entry has changed.
+   * Returns the changes that an update of a child's entry implies.
    *
-   * @param now empty if there is no such child any more
+   * @param now empty if the child has ceased to exist
    */
   public List<Change> changed(String name, Optional<ChildInfo> now) {
     Seen before = children.get(name);
@@ -98,7 +98,7 @@ public final class ChildWatch {
         && before.child().token().equals(child.token());
   }
 
-  /** A user has started it anew. */
+  /** Handles a new start of the child by a user. */
   private List<Change> begins(@Nullable Seen before, ChildInfo child) {
     if (before != null && isLater(before.child(), child)) {
       return List.of();
@@ -119,7 +119,7 @@ public final class ChildWatch {
     return one.token().compareTo(other.token()) > 0;
   }
 
-  /** A life of a node is over. */
+  /** Handles the end of a node's incarnation, which stops its children. */
   public List<Change> gone(ClusterNode node) {
     List<Change> changes = new ArrayList<>();
     children.replaceAll((name, seen) -> {

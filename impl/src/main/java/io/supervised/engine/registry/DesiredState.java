@@ -7,24 +7,24 @@ import io.supervised.engine.state.Snapshot;
 import java.util.List;
 import java.util.UUID;
 
-/** What is to become of a name, by whoever decided last. */
+/** The desired state of a name, according to the latest decision. */
 public sealed interface DesiredState {
 
-  /** Stands for whatever happens without an operation of a user. */
+  /** The operation id of changes that no user has requested. */
   UUID NO_OPERATION = new UUID(0, 0);
 
-  /** Operation by which the child was started; zero if its bean declares it, or there is none. */
+  /** The operation that started the child; zero if its bean declares it, or if there is no child. */
   default UUID life() {
     return NO_OPERATION;
   }
 
-  /** Nobody has said anything: it runs if a bean declares it. */
+  /** No operation has affected the child: it runs if a bean declares it. */
   record AsDeclared() implements DesiredState {}
 
   /**
-   * It is to run.
+   * The child is to run.
    *
-   * @param operation by which it was started; known to whoever asked for it
+   * @param operation the id of the start operation, which the requester knows
    */
   record Started(UUID operation, StoredSpec spec) implements DesiredState {
 
@@ -35,19 +35,19 @@ public sealed interface DesiredState {
   }
 
   /**
-   * It is over: a tombstone.
+   * The tombstone of a child that has ended.
    *
-   * @param operation by which it was terminated; known to whoever asked for it
-   * @param passing whether nobody starts it by itself, so that the name can be {@link TombstoneHorizon forgotten}
+   * @param operation the id of the terminate operation, which the requester knows
+   * @param passing whether the child never starts automatically, so that the name can be {@link TombstoneHorizon purged}
    */
   record Ended(UUID operation, boolean passing) implements DesiredState {
 
-    /** One that has to be remembered. */
+    /** Creates a tombstone that is never purged. */
     public Ended(UUID operation) {
       this(operation, false);
     }
 
-    /** Whether this is a passivated child whose life and specification were not recorded; see {@link Passivated#marker}. */
+    /** Whether this is a passivated child whose start operation and specification were not recorded; see {@link Passivated#marker}. */
     public boolean isLegacyPassivation() {
       return Passivated.isMarker(operation);
     }
@@ -74,37 +74,37 @@ public sealed interface DesiredState {
   }
 
   /**
-   * It belongs to another segment than this one, or has gone on to it; what becomes of it is decided there.
+   * The name was placed in another segment or has moved to it; that segment decides its desired state.
    *
-   * @param segment that other one
+   * @param segment the other segment
    */
   record Placed(int segment) implements DesiredState {}
 
   /**
-   * It is to go on in another segment, and nowhere else, but the holder of that one has not confirmed it yet.
+   * The child must continue in another segment and nowhere else, but the holder of that segment has not confirmed the move yet.
    *
-   * @param life operation by which it was started, zero if its bean declares it
-   * @param spec what it is to be there
-   * @param segment that other one
+   * @param life the operation that started the child; zero if its bean declares it
+   * @param spec its specification in the target segment
+   * @param segment the target segment
    */
   record Moved(UUID life, StoredSpec spec, int segment) implements DesiredState {}
 
-  /** Only a newer build knows: whoever can't read it leaves the name alone. Never written. */
+  /** The placeholder for an entry that only a newer version can read. A node that cannot read it leaves the name alone. Never written. */
   record Unread() implements DesiredState {}
 
   /**
-   * Not what is to become of a child, but the state that it has left.
+   * The saved state of a child, rather than a desired state.
    *
-   * @param life operation by which the child was started, zero if its bean declares it: what is later started under its name does not
-   *     get its state
-   * @param state empty if there is none any more
+   * @param life the operation that started the child, or zero if its bean declares it; a later child of the same name does not inherit the
+   *     state
+   * @param state empty if the state was cleared
    */
   record Kept(UUID life, Snapshot state) implements DesiredState {}
 
   /**
-   * Not of a child, but of all placement groups: the constraint of each, in the order in which they were made.
+   * The constraints of all placement groups, in order of creation. Belongs to no child.
    *
-   * @param constraints as text
+   * @param constraints the constraints as text
    */
   record Groups(List<String> constraints) implements DesiredState {
 

@@ -23,8 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ChildEntry} as bytes, behind the number of the format; what says how new it is comes first, so that builds which can't read the
- * rest can tell. What follows the fields that a build knows is ignored.
+ * Encodes a {@link ChildEntry} after a format number. The version fields come first, so that releases which cannot read the rest can still
+ * compare entries. Unknown trailing fields are ignored.
  */
 public final class EntryCodec {
 
@@ -40,7 +40,7 @@ public final class EntryCodec {
 
   private EntryCodec() {}
 
-  /** An entry as bytes. */
+  /** Encodes an entry. */
   public static byte[] of(ChildEntry entry) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(192);
     DataOutputStream out = new DataOutputStream(bytes);
@@ -77,7 +77,7 @@ public final class EntryCodec {
     return bytes.toByteArray();
   }
 
-  /** What is kept under a key, or empty if a newer build wrote it, in a way that this one does not know. */
+  /** Decodes the entry of a key; empty if a newer version wrote it in a format that this one does not know. */
   public static Optional<ChildEntry> read(String key, byte[] frame) {
     try (DataInputStream in = open(frame)) {
       if (in.readUnsignedByte() != FORMAT) {
@@ -97,14 +97,13 @@ public final class EntryCodec {
     }
   }
 
-  /** The same, or {@link ChildEntry#unread}. */
+  /** As {@code read}, but returns {@link ChildEntry#unread} instead of an empty result. */
   static ChildEntry readOrUnread(String key, byte[] frame) {
     return read(key, frame).orElseGet(ChildEntry::unread);
   }
 
   /**
-   * Whether one entry is newer than another. One that can't be read, because a newer build wrote it, counts as the newest: it is
-   * left as it is.
+   * Whether one entry is newer than another. An entry in the format of a newer version counts as the newest, so it is never replaced.
    *
    * @param other null if there is none
    */
@@ -118,9 +117,10 @@ public final class EntryCodec {
   }
 
   /**
-   * The older of two states, if the newer one was begun without it; empty if both are of one line, as usual, or there is none.
+   * Returns the older of two states if the newer one was started without it; empty in the usual case that the newer one descends from it,
+   * or if there is no state.
    *
-   * @param key of both
+   * @param key the key of both states
    */
   public static Optional<Snapshot> discardedBy(byte[] newer, String key, byte[] older) {
     Optional<ChildEntry> before = read(key, older);
@@ -133,14 +133,14 @@ public final class EntryCodec {
             .isPresent());
   }
 
-  /** The round of the epoch in which an entry was written; 0 if a newer build did, in a way that this one can't read. */
+  /** The round of the epoch in which an entry was written; 0 if the entry is in the format of a newer version. */
   public static long round(byte[] entry) {
     return EntryVersions.of(entry).map(read -> read.written().grant().round()).orElse(0L);
   }
 
   /**
-   * How new an entry is, in digits and letters up to f: of two entries the newer one has the greater text, wherever digits come before letters. One
-   * that this build can't read has the greatest.
+   * The versions of an entry as hexadecimal text. The newer of two entries has the greater text in any collation that sorts digits before
+   * letters. An entry that this version cannot read has the greatest text.
    */
   public static String newness(byte[] entry) {
     return EntryVersions.of(entry)
@@ -189,7 +189,7 @@ public final class EntryCodec {
       out.writeByte(ENDED);
       write(ended.operation(), out);
     } else if (desired instanceof DesiredState.Passivated passivated) {
-      // Release d8b219a reads this much, and ignores the life and specification at the end.
+      // Release d8b219a reads this much, and ignores the trailing operation and specification.
       out.writeByte(ENDED);
       write(DesiredState.Passivated.marker(passivated.life()), out);
     } else if (desired instanceof DesiredState.Placed placed) {
@@ -244,7 +244,7 @@ public final class EntryCodec {
     return new Snapshot(version, in.readNBytes(length));
   }
 
-  /** Former builds did not say when the line of a state began, nor which names can be forgotten. */
+  /** Reads the trailing fields. Previous versions recorded neither the round in which a state originated, nor which names can be purged. */
   private static DesiredState withTheRest(DesiredState desired, DataInputStream in)
       throws IOException {
     if (desired instanceof DesiredState.Ended ended) {

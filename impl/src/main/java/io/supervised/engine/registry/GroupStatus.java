@@ -3,31 +3,31 @@ package io.supervised.engine.registry;
 import io.supervised.Token;
 
 /**
- * Where a child stands in its group.
+ * The status of a child in its supervision group.
  *
- * @param lastEnd of the last life that has ended in a way that concerns the others
- * @param follows stands for the last ends of those whose ends concern it, as they were known when its present life began
- * @param givenUpWithGroup whether it was given up since another one was
+ * @param lastEnd the token of the last activation whose end affects the other children
+ * @param follows a summary of the last ends of the children that affect this one, as known when its current activation began
+ * @param givenUpWithGroup whether the child was given up because another one was
  */
 public record GroupStatus(Token lastEnd, long follows, boolean givenUpWithGroup) {
 
-  /** Before any life. */
+  /** The token that precedes all activations. */
   public static final Token NO_END = new Token(0, "", 0, 0);
 
-  /** Of a child without a group, or of which nothing is known. */
+  /** The status of a child that has no group, or of which nothing is known. */
   public static final GroupStatus NONE = new GroupStatus(NO_END, 0, false);
 
-  /** After the end of a life. */
+  /** The status after the activation with the given token has ended. */
   public GroupStatus ended(Token life) {
     return new GroupStatus(life, follows, givenUpWithGroup);
   }
 
-  /** At the begin of a life. */
+  /** The status at the start of an activation. */
   public GroupStatus following(long ends) {
     return new GroupStatus(lastEnd, ends, false);
   }
 
-  /** While it waits for the others. */
+  /** The status while the child waits for the rest of its group. */
   public GroupStatus waiting(boolean givenUp) {
     return new GroupStatus(lastEnd, follows, givenUp);
   }

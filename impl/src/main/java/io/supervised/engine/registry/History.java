@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the holder of a child remembers of it, for the next one.
+ * The history of a child, which its holder passes on to the next holder.
  *
- * @param lately when it was started again, as far as it counts for its {@link io.supervised.RestartLimit}
- * @param ticks up to when the ticks of methods that run by timetables have run, by method
- * @param standing where it stands in its group
- * @param course how it was moved
+ * @param lately the times of the restarts that count towards its {@link io.supervised.RestartLimit}
+ * @param ticks by method, the time up to which the ticks of its cron schedule have run
+ * @param standing its status in its group
+ * @param course its moves
  */
 public record History(
     List<Instant> lately, Map<String, Instant> ticks, GroupStatus standing, MoveHistory course) {
 
   public static final History NONE = new History(List.of(), Map.of(), GroupStatus.NONE);
 
-  /** Of a name that was never moved. */
+  /** Creates the history of a name that was never moved. */
   public History(List<Instant> lately, Map<String, Instant> ticks, GroupStatus standing) {
     this(lately, ticks, standing, MoveHistory.NONE);
   }
@@ -27,17 +27,17 @@ public record History(
     ticks = Map.copyOf(ticks);
   }
 
-  /** What outlasts the end of a child, for whom another one of its name may follow. */
+  /** The part that survives the end of a child, because another child of the same name may follow. */
   public History beyondTheEnd() {
     return new History(List.of(), Map.of(), standing, course);
   }
 
-  /** What outlasts passivation: the ticks show which runs the child has missed. */
+  /** The part that survives passivation: the ticks show which runs the child has missed. */
   public History passivated() {
     return new History(List.of(), ticks, standing, course);
   }
 
-  /** The same on another course. */
+  /** Returns a copy with another move history. */
   public History on(MoveHistory other) {
     return new History(lately, ticks, standing, other);
   }

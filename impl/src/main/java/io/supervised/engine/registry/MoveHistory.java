@@ -4,35 +4,35 @@ import io.supervised.Token;
 import java.util.UUID;
 
 /**
- * What is to be remembered of the moves of a name from segment to segment.
+ * Records the moves of a name between segments.
  *
- * @param moves how many there were; of two entries of a name in different segments the one after more moves is the later one
- * @param by operation of the last one
- * @param next the least token that its next life here may have: grants of different segments don't compare in time, and those of the
- *     segment it came from may be the later ones
+ * @param moves the number of moves; of two entries of a name in different segments, the one with more moves is the later one
+ * @param by the operation of the last move
+ * @param next the lowest token that the next activation in this segment may have: grants of different segments are not ordered in time, so
+ *     those of the source segment may be greater
  */
 public record MoveHistory(long moves, UUID by, Token next) {
 
-  /** Of a name that was never moved. */
+  /** The history of a name that was never moved. */
   public static final MoveHistory NONE =
       new MoveHistory(0, DesiredState.NO_OPERATION, GroupStatus.NO_END);
 
-  /** After another move. */
+  /** The history after one more move. */
   public MoveHistory moved(UUID operation) {
     return new MoveHistory(moves + 1, operation, next);
   }
 
-  /** The same, with all tokens in mind that were used on the other one. */
+  /** Returns a history that also excludes the tokens used in the other history. */
   public MoveHistory after(MoveHistory other) {
     return other.next.compareTo(next) > 0 ? from(other.next) : this;
   }
 
-  /** Where only later tokens are free. */
+  /** Returns a copy in which the given token is the lowest available one. */
   public MoveHistory from(Token token) {
     return new MoveHistory(moves, by, token);
   }
 
-  /** Once a life has that token. */
+  /** The history after an activation has used the given token. */
   public MoveHistory used(Token token) {
     boolean later = token.compareTo(next) < 0;
     return later || moves == 0 ? this : from(successor(token));

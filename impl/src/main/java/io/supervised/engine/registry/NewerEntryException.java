@@ -2,7 +2,7 @@ package io.supervised.engine.registry;
 
 import java.io.IOException;
 
-/** An entry says something that only newer builds know. */
+/** An entry contains a value that only newer versions understand. */
 final class NewerEntryException extends IOException {
 
   private static final long serialVersionUID = 1L;

@@ -3,13 +3,13 @@ package io.supervised.engine.registry;
 import java.util.OptionalInt;
 
 /**
- * Under which key the entry of a name is kept: under the name itself in the segment that it hashes to, or, for a name that was placed
- * elsewhere, under a key that says where, and is kept in that segment. No name of a child has the characters with which the others
- * begin.
+ * Builds and parses the keys of registry entries. In the segment that a name hashes to, the key is the name itself. A name that was placed
+ * elsewhere has a key that names its segment and is stored in that segment. A child's name cannot contain the characters that prefix the
+ * other keys.
  */
 public final class RegistryKey {
 
-  /** The key of what is known of placement groups. */
+  /** The key of the entry that lists the placement groups. */
   public static final String GROUPS = "\u0003groups";
 
   private static final char STATE = '\u0004';
@@ -24,12 +24,12 @@ public final class RegistryKey {
     return "" + PLACED + segment + END + name;
   }
 
-  /** The key of the state of the child that is kept under a key. */
+  /** The state key for a child's key. */
   public static String stateOf(String key) {
     return STATE + key;
   }
 
-  /** Whether it is the key of the state of a child. */
+  /** Whether a key is a state key. */
   public static boolean isState(String key) {
     return !key.isEmpty() && key.charAt(0) == STATE;
   }
@@ -39,12 +39,12 @@ public final class RegistryKey {
     return key.indexOf(INTERNAL) >= 0;
   }
 
-  /** The key of the child, if it is that of its state; any other key as it is. */
+  /** The child's key for a state key; any other key is returned unchanged. */
   public static String childOf(String key) {
     return isState(key) ? key.substring(1) : key;
   }
 
-  /** The segment in a key, if it is that of a name that was placed. */
+  /** The segment in the key of a placed name; empty for other keys. */
   public static OptionalInt segment(String key) {
     return isPlaced(key)
         ? OptionalInt.of(Integer.parseInt(key.substring(1, key.indexOf(END))))

@@ -27,15 +27,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes entries into the data grid by a thread of its own, the newest one of a child only. Those that have gathered while it was busy are
- * written together, which costs the grid much less. An entry is never replaced by an older one, whoever writes it and however late. A write that
- * fails is tried again. Thread-safe.
+ * Writes entries to the data grid on a dedicated thread, only the newest one of each child. Entries that accumulate while it is busy are
+ * written as a batch, which costs the grid much less. An entry is never replaced by an older one, regardless of which node writes it and
+ * how late. Failed writes are retried. Thread-safe.
  */
 final class RegistryWriter implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 100;
   private static final int MOST_UNDER_WAY = 256;
-  private static final int LEAST_TOGETHER = 5; // for fewer it costs more than it saves
+  private static final int LEAST_TOGETHER = 5; // a smaller batch costs more than it saves
   private static final long BATCH_MILLIS = 1_000;
 
   private final Thread thread;
@@ -49,7 +49,7 @@ final class RegistryWriter implements AutoCloseable {
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable ReplicatedMap map;
   private volatile @Nullable WriteListener listener;
-  private CountDownLatch last = new CountDownLatch(0); // batch; used by the writing thread alone
+  private CountDownLatch last = new CountDownLatch(0); // the last batch; writer thread only
   private boolean closed;
 
   RegistryWriter(String threadName) {
@@ -59,7 +59,7 @@ final class RegistryWriter implements AutoCloseable {
     this.thread.start();
   }
 
-  /** From now on there is somewhere to write to, and somebody who hears what becomes of that. */
+  /** Attaches the map to write to, and the listener that receives the outcomes. */
   void open(ReplicatedMap replicated, WriteListener hearing) {
     listener = hearing;
     map = replicated;
@@ -71,7 +71,7 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  /** Has an entry written, unless a newer one of the child waits for that. */
+  /** Queues an entry for writing, unless a newer entry of the child is queued. */
   void put(String child, ChildEntry entry) {
     lock.lock();
     try {
@@ -85,7 +85,7 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  /** Drops what is not written yet. */
+  /** Drops the pending writes. */
   @Override
   public void close() {
     lock.lock();
@@ -117,7 +117,7 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  /** Waits for something to write and for somewhere to write it, and a while longer after a failure. */
+  /** Waits until entries are queued and the map is attached. Backs off first after a failure. */
   private Map<String, ChildEntry> take() throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -173,11 +173,11 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  // ---- together
+  // ---- batched writes
 
   /**
-   * Has a batch written, and waits while the next one gathers: not for ever, as a member that is silent may hold it up. Until it is done, no other one
-   * begins, which answers false.
+   * Submits a batch, and waits while the next one accumulates. The wait is bounded, because an unresponsive member can delay the batch.
+   * Returns false, without submitting, while the previous batch is in flight.
    */
   private boolean beginTogether(Map<String, ChildEntry> batch) throws InterruptedException {
     if (last.getCount() > 0) {
@@ -203,7 +203,7 @@ final class RegistryWriter implements AutoCloseable {
     return true;
   }
 
-  /** Writes those that nothing seems to stand in the way of; answers which of them are done with. */
+  /** Writes the entries that have no known conflict, and returns the keys of those that were written. */
   private Set<String> writeTogether(Map<String, ChildEntry> batch) {
     ReplicatedMap replicated = requireNonNull(map);
     GridView before = replicated.view();
@@ -219,7 +219,7 @@ final class RegistryWriter implements AutoCloseable {
         }
       });
       written = replicated.writeTogether(frames);
-    } catch (RuntimeException | Error problem) { // also for lack of memory
+    } catch (RuntimeException | Error problem) { // including OutOfMemoryError
       RegistryLog.LOG.debugf(problem, "%d entries are written one by one", batch.size());
       return Set.of();
     } finally {
@@ -251,7 +251,7 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  // ---- one by one
+  // ---- single writes
 
   private void writeOneByOne(Map<String, ChildEntry> entries) throws InterruptedException {
     for (Map.Entry<String, ChildEntry> each : entries.entrySet()) {
@@ -265,19 +265,19 @@ final class RegistryWriter implements AutoCloseable {
     CompletionStage<Runnable> attempt;
     try {
       attempt = attempt(child, entry);
-    } catch (RuntimeException | Error problem) { // also for lack of memory: the others are written
+    } catch (RuntimeException | Error problem) { // even out of memory: write the others
       attempt = CompletableFuture.failedStage(problem);
     }
     var unused = attempt.thenAccept(Runnable::run).whenComplete((done, problem) -> {
       finished(List.of(child));
       room.release();
       if (problem != null) {
-        failed(child, entry, problem); // also if nobody could be told
+        failed(child, entry, problem); // also if notifying the listener failed
       }
     });
   }
 
-  /** Tries to write an entry; answered with what is to be done about how that has ended. */
+  /** Attempts to write an entry. The stage completes with the action that handles the outcome. */
   private CompletionStage<Runnable> attempt(String child, ChildEntry entry) {
     ReplicatedMap replicated = requireNonNull(map);
     WriteListener hearing = requireNonNull(listener);
@@ -301,13 +301,15 @@ final class RegistryWriter implements AutoCloseable {
             : () -> putOver(child, other.get(), entry));
   }
 
-  /** Writes the entry once more, compared with what stands in its way: the copy of this node may lack that. */
+  /** Queues the entry again, to be compared with the conflicting entry, which this node's copy may lack. */
   private void putOver(String child, byte[] found, ChildEntry entry) {
     inTheWay.put(child, found);
     put(child, entry);
   }
 
-  /** What a later holder has told of the child, if this is a state: one that a former holder writes late must not get in between. */
+  /**
+   * For a state key, returns the child's entry if a later holder has written it. A late state write of a former holder must not intervene.
+   */
   private static Optional<ChildEntry> laterHolder(
       ReplicatedMap replicated, String key, ChildEntry entry) {
     if (!RegistryKey.isState(key)) {

@@ -7,13 +7,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Removes what a {@link TombstoneHorizon} hides, many entries at a time. */
+/** Removes the entries that a {@link TombstoneHorizon} hides, many at a time. */
 record Removal(ReplicatedMap map, TombstoneHorizon horizon) {
 
   private static final int MOST_UNDER_WAY = 256;
   private static final long PATIENCE_MILLIS = 1_000;
 
-  /** Begins to remove these names and their states; leaves the rest if the data grid does not answer. */
+  /** Starts removing these names and their states. Skips the rest if the data grid does not respond. */
   void remove(Collection<String> keys) throws InterruptedException {
     Semaphore room = new Semaphore(MOST_UNDER_WAY);
     for (String key : keys) {

@@ -11,22 +11,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the registry needs of the cluster: a map that every member has, in segments. Thread-safe. */
+/** The segmented map, available on every member, in which the registry stores its entries. Thread-safe. */
 public interface ReplicatedMap {
 
   /**
    * Writes an entry if the present one is as expected.
    *
    * @param expected null if there must be none
-   * @return empty once the members have the entry, or else the one that stands in its way, which {@link #get} may not know yet;
-   *     exceptionally if it is not known whether they have it
+   * @return a stage that completes with an empty result once the members have the entry, or with the conflicting entry, which {@link #get}
+   *     may not return yet; it fails if the outcome is unknown
    */
   CompletionStage<Optional<byte[]>> replace(String key, byte @Nullable [] expected, byte[] next);
 
   /**
-   * Writes many entries at a small cost for each, unless there are newer ones. Waits until the members have them.
+   * Writes a batch of entries at a low cost per entry, except where newer ones exist. Blocks until the members have them.
    *
-   * @return the keys of those that they have; of the others nothing is known
+   * @return the keys of the entries that the members have; the outcome for the others is unknown
    */
   Set<String> writeTogether(Map<String, byte[]> entries);
 
@@ -44,7 +44,7 @@ public interface ReplicatedMap {
   /**
    * Removes an entry, if the present one is as expected.
    *
-   * @return whether it did, once the members know
+   * @return whether the entry was removed, once the members have applied the removal
    */
   CompletionStage<Boolean> remove(String key, byte[] expected);
 
@@ -52,7 +52,7 @@ public interface ReplicatedMap {
 
   void forEach(BiConsumer<String, byte[]> action);
 
-  /** Reads what this node has itself. */
+  /** Visits this node's own entries. */
   void forEachHere(BiConsumer<String, byte[]> action);
 
   /** Reads one segment. */
@@ -106,13 +106,13 @@ public interface ReplicatedMap {
     return false;
   }
 
-  /** Who has the map at the moment. */
+  /** The nodes that currently hold the map. */
   GridView view();
 
   /** Reports each entry that is written anywhere from now on. May omit the states of children. */
   void observe(Observer observer);
 
-  /** Hears of entries; on a thread of the data grid, so it only hands over. */
+  /** Receives written entries on a thread of the data grid, so it must only pass them to another thread. */
   @FunctionalInterface
   interface Observer {
     void written(String key, byte[] entry);

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Brings entries that former lives of the cluster have left into the present one, where that has none that are newer. Thread-safe. */
+/** Restores the entries of previous runs of the cluster, except where the running cluster has newer ones. Thread-safe. */
 public final class Restoration {
 
   private static final int MOST_UNDER_WAY = 256;
@@ -32,9 +32,10 @@ public final class Restoration {
   }
 
   /**
-   * Returns once all members of the data grid have them. Each {@link TombstoneHorizon} comes after all else: it hides what was not written since.
+   * Restores entries, and returns once all members of the data grid have them. Each {@link TombstoneHorizon} is written last, because it
+   * hides the entries that were not written after it.
    *
-   * @return those of which that is not known
+   * @return the entries whose write is not confirmed
    */
   public Map<String, byte[]> bring(Map<String, byte[]> entries) throws InterruptedException {
     Map<String, byte[]> horizons = new HashMap<>(entries);
@@ -92,7 +93,7 @@ public final class Restoration {
             .orElseGet(() -> CompletableFuture.completedStage(null)));
   }
 
-  /** States that are over since the cluster has newer ones, which were begun without them. */
+  /** The states that were discarded because the cluster has newer ones that were started without them. */
   public Map<String, byte[]> discarded() {
     return discarded;
   }

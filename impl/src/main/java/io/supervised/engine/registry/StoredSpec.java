@@ -13,10 +13,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a child is to be, with its arguments still as bytes: only the node that runs it needs their classes. Immutable. */
+/** The specification of a child with its arguments still serialized, so that only the node that runs it needs their classes. Immutable. */
 public final class StoredSpec {
 
-  /** Stands for the configured time to stop. */
+  /** Selects the configured stop timeout. */
   public static final long DEFAULT_STOP = 0;
 
   /** Stands for no constraint. */
@@ -32,10 +32,10 @@ public final class StoredSpec {
   private final byte[] arguments;
 
   /**
-   * A specification.
+   * Creates a specification.
    *
    * @param bean name of the bean
-   * @param limit how often it may be started again
+   * @param limit how often the child may be restarted
    * @param stopMillis how long it may take to stop, or {@link #DEFAULT_STOP}
    * @param constraint where it may run, as text; empty for anywhere
    * @param arguments encoded, or empty for none; not copied
@@ -71,7 +71,7 @@ public final class StoredSpec {
     return stopMillis;
   }
 
-  /** Where it may run, as text, or {@link #ANYWHERE}. */
+  /** The placement constraint as text, or {@link #ANYWHERE}. */
   public String constraint() {
     return constraint;
   }
@@ -81,12 +81,12 @@ public final class StoredSpec {
     return arguments;
   }
 
-  /** The same, with another constraint. */
+  /** Returns a copy with another constraint. */
   public StoredSpec constrained(String where) {
     return new StoredSpec(bean, restart, limit, stopMillis, where, arguments);
   }
 
-  /** Whether both say the same but for arguments. */
+  /** Whether both specifications are equal except for their arguments. */
   public boolean agreesApartFromArguments(StoredSpec spec) {
     return bean.equals(spec.bean)
         && restart == spec.restart
@@ -106,7 +106,7 @@ public final class StoredSpec {
     return bytes.toByteArray();
   }
 
-  /** The specification that was encoded. */
+  /** Decodes a specification. */
   public static StoredSpec decoded(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       return read(in);
@@ -150,7 +150,7 @@ public final class StoredSpec {
     }
   }
 
-  /** Bytes of arguments that differ may still stand for equal values, which only who knows their classes can tell. */
+  /** Compares the arguments as bytes. Different bytes may encode equal values, which only a node with their classes can detect. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof StoredSpec spec

@@ -12,10 +12,13 @@ import java.util.function.ToIntFunction;
  */
 public record TombstoneHorizon(Version until) {
 
-  /** The name under which a segment keeps its horizon, as if it were the state of a child: former builds keep that, and never look at it. */
+  /**
+   * The name under which a segment keeps its horizon, as if it were the state of a child, so that previous versions preserve it without
+   * reading it.
+   */
   public static final String NAME = "\u0005horizon";
 
-  /** Nothing was forgotten. */
+  /** The horizon of a segment that has purged nothing. */
   public static final TombstoneHorizon NONE = new TombstoneHorizon(Version.NONE);
 
   /** Whether a horizon is kept under a key. */
@@ -42,7 +45,7 @@ public record TombstoneHorizon(Version until) {
             .isPresent());
   }
 
-  /** What is kept under the name. */
+  /** The entry that stores this horizon. */
   public ChildEntry entry(Version now) {
     return new ChildEntry(
         new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.NONE), until, now, null);
@@ -52,12 +55,12 @@ public record TombstoneHorizon(Version until) {
     return new TombstoneHorizon(entry.decided());
   }
 
-  /** Whether an entry is of a name that was forgotten. */
+  /** Whether an entry belongs to a purged name. */
   public boolean hides(ChildEntry entry) {
     return entry.isPassing() && isBeyond(entry);
   }
 
-  /** Whether an entry was written too early to count. */
+  /** Whether an entry was written before the horizon. */
   boolean isBeyond(ChildEntry entry) {
     return entry.written().compareTo(until) < 0;
   }

@@ -4,14 +4,14 @@ import io.supervised.Token;
 import java.util.Comparator;
 
 /**
- * When something was written: under which grant of the child's segment, and the how manieth write under it. Of two holders the later
- * one has the greater grant, so what a holder of former days writes late changes nothing.
+ * Orders writes by the grant of the child's segment, then by a sequence number within that grant. The later of two holders has the greater
+ * grant, so a late write of a former holder has no effect.
  *
  * @param grant the first token of the grant
  */
 public record Version(Token grant, long sequence) implements Comparable<Version> {
 
-  /** Of what nobody has said. */
+  /** The version of an entry that was never written. */
   public static final Version NONE = new Version(new Token(0, "", 0, 0), 0);
 
   private static final Comparator<Version> ORDER =

@@ -2,14 +2,14 @@ package io.supervised.engine.registry;
 
 import io.supervised.engine.core.GridView;
 
-/** Hears what becomes of writes; on a thread of the data grid or of the registry, so it only hands over. */
+/** Receives the outcomes of writes on a thread of the data grid or of the registry, so it must only pass them to another thread. */
 public interface WriteListener {
 
   /**
-   * The members of the grid have the entry that was written then, or a newer one of this node.
+   * The members of the grid have the entry of this version, or a newer one from this node.
    *
-   * @param before the grid when the write began
-   * @param after the grid when it ended
+   * @param before the grid's view when the write began
+   * @param after the grid's view when it ended
    */
   void written(String key, Version version, GridView before, GridView after);
 
@@ -20,12 +20,10 @@ public interface WriteListener {
   default void notStored(String key, Version version, GridView before, GridView after) {}
 
   /**
-   * The cluster has a newer entry than the one to be written, or a later holder of its segment, which comes to the same: the write is
-   * dropped.
+   * The write was dropped, because the cluster has a newer entry or, equivalently, a later holder of its segment.
    *
-   * @param version of what was to be written
-   * @param by what a later holder, or this one, has written; {@link ChildEntry#unread} if a newer build did, in a way that this one can't
-   *     read
+   * @param version the version of the dropped write
+   * @param by the entry that a later holder, or this one, has written; {@link ChildEntry#unread} if it is in the format of a newer version
    */
   void superseded(String key, Version version, ChildEntry by);
 }

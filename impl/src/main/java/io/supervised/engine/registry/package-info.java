@@ -1,8 +1,8 @@
 /**
- * What is known of each name: what was decided of it, and what its holder told. Replicated data that every node reads from its own
- * memory, and only the holder of the name's segment writes.
+ * The registry: for each name, the latest decision and the holder's report. Unless the registry is partitioned, every node reads it from
+ * its own copy. Only the holder of the name's segment writes it.
  *
- * <p>What may run where is decided by the core alone.
+ * <p>The core alone decides which children may run on which node.
  */
 @NullMarked
 package io.supervised.engine.registry;

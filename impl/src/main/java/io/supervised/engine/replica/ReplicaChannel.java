@@ -98,7 +98,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
       try {
         return Optional.of(reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
       } catch (TimeoutException notYet) {
-        // the loop checks whether to go on
+        // the loop checks whether to keep waiting
       } catch (ExecutionException failed) {
         break;
       } catch (InterruptedException stop) {

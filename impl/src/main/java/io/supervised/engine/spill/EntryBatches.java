@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Cuts a stream of entries into batches of bounded size. Horizons come in the last batch, since they hide what was not written before. Not thread-safe. */
+/**
+ * Cuts a stream of entries into batches of bounded size. Horizons come in the last batch, since they hide the entries that were not written
+ * before. Not thread-safe.
+ */
 public final class EntryBatches implements BiConsumer<String, byte[]> {
 
   private static final int MAX_ENTRIES = 512;

@@ -37,7 +37,7 @@ public final class Eviction {
     return segment;
   }
 
-  /** Evicts what stayed resident while the file was unwritable, once it has recovered. To be called periodically. */
+  /** Evicts the entries that stayed resident while the file was unwritable, once it has recovered. To be called periodically. */
   public void catchUp() {
     if (file.recover()) {
       List.copyOf(segments).forEach(Segment::evictAgain);

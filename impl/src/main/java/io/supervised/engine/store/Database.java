@@ -22,10 +22,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/** A database that the application has. All nodes write to one table there. */
+/** A store in the application's database, in which all nodes write to one table. */
 final class Database implements Place {
 
-  /** The first connection of a pool takes its time, and so do many rows. */
+  /** The base time limit for reading, which allows for a pool's slow first connection and for many rows. */
   private static final Duration TO_READ = Duration.ofMinutes(2);
 
   private static final Duration PER_ROW = Duration.ofMillis(5);
@@ -103,7 +103,7 @@ final class Database implements Place {
 
     private volatile boolean unreachable;
 
-    /** What was read at startup, and need not be written while the node restores it. */
+    /** The entries read at startup, which need not be written while the node restores them. */
     private volatile Map<String, byte[]> known;
 
     Rows(Map<String, byte[]> known, Duration limit) {

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows of one cluster in the table of entries. {@link RowWriter} decides which of them to replace.
  *
- * <p>A row holds the number of its format, the number of segments of the cluster, the length of the key, the key in UTF-8, and the entry. Later
- * builds read this for ever. What changes gets another number.
+ * <p>A row holds the number of its format, the number of segments of the cluster, the length of the key, the key in UTF-8, and the entry.
+ * All later versions must read this format. A change requires a new format number.
  *
- * @param origin whose rows they are
+ * @param origin the cluster that the rows belong to
  */
 record EntryTable(Origin origin) {
 
@@ -50,9 +50,9 @@ record EntryTable(Origin origin) {
   private static final int IDS_PER_QUERY = 512;
 
   /**
-   * Tells all entries.
+   * Reads all entries.
    *
-   * @throws io.supervised.StartupException if one was written by a later build, or for another number of segments
+   * @throws io.supervised.StartupException if one was written by a newer version, or for another number of segments
    */
   void read(Connection connection, BiConsumer<String, byte[]> action) throws SQLException {
     try (PreparedStatement query = connection.prepareStatement(
@@ -61,7 +61,7 @@ record EntryTable(Origin origin) {
       query.setFetchSize(ROWS_AT_A_TIME);
       try (ResultSet rows = query.executeQuery()) {
         while (rows.next()) {
-          if (origin.cluster().equals(rows.getString(1))) { // not in every database
+          if (origin.cluster().equals(rows.getString(1))) { // some databases compare names loosely
             decode(rows.getString(3), ByteBuffer.wrap(rows.getBytes(2)), action);
           }
         }
@@ -136,7 +136,7 @@ record EntryTable(Origin origin) {
         .array();
   }
 
-  /** A name can be longer than a key of a table, and databases differ in which names they take for the same. */
+  /** Hashes the key, because a name can exceed the length of a primary key, and databases differ in which names they treat as equal. */
   private String id(byte[] key) {
     try {
       MessageDigest hash = MessageDigest.getInstance("SHA-256");

@@ -31,9 +31,9 @@ final class FormerJournals {
   }
 
   /**
-   * Reads all of them, and all that is whole in those that are damaged.
+   * Reads all journals, including the intact records of damaged ones.
    *
-   * @throws io.supervised.StartupException if one was written by a later build, or for another number of segments
+   * @throws io.supervised.StartupException if one was written by a newer version, or for another number of segments
    */
   void read(BiConsumer<String, byte[]> action) throws IOException {
     Set<Path> seen = new HashSet<>();

@@ -11,11 +11,11 @@ import java.time.Clock;
 import java.util.Map;
 
 /**
- * A directory, in which each node writes a journal of its own, and reads those of all others when it starts. Of two entries the newer one counts,
- * so it does not matter in which order they were written, how often, or by whom.
+ * A store in a directory. Each node writes its own journal, and reads all others when it starts. The newer of two entries wins, so it does
+ * not matter in which order, how often or by which node they were written.
  *
- * @param origin whose journals are read
- * @param force whether to wait for the disk
+ * @param origin the cluster whose journals are read
+ * @param force whether to sync each write to disk
  */
 record JournalDirectory(
     Path directory, Origin origin, boolean force, Clock clock, FileOperations disk)

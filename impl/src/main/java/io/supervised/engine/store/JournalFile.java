@@ -102,7 +102,7 @@ final class JournalFile {
     path = target;
   }
 
-  /** Cuts off what a failed write has left, so that retries take no additional space. */
+  /** Truncates the remains of a failed write, so that retries take no additional space. */
   void reopenIfClosed() throws IOException {
     if (!channel.isOpen()) {
       channel = disk.reopen(path);

@@ -7,13 +7,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a journal looks on disk. It begins with {@link #MAGIC} and the number of the format. Then come records, the first of which says whose
- * journal it is. Each has a mark that fits its lengths, a checksum over key and entry, the two lengths, the key in UTF-8, and the entry.
+ * The file format of a journal. It begins with {@link #MAGIC} and the number of the format. Records follow, the first of which identifies
+ * the cluster. Each has a mark derived from its lengths, a checksum over key and entry, the two lengths, the key in UTF-8, and the entry.
  *
- * <p>The entry of the first record holds the number of segments, then the number of the format again and the committed length of the file. The
- * last two are optional: earlier versions neither write nor read them.
+ * <p>The entry of the first record holds the number of segments, then the number of the format again and the committed length of the file.
+ * The last two are optional: earlier versions neither write nor read them.
  *
- * <p>Later builds read this for ever. What changes gets another number.
+ * <p>All later versions must read this format. A change requires a new format number.
  */
 final class JournalFormat {
 
@@ -31,9 +31,9 @@ final class JournalFormat {
   private JournalFormat() {}
 
   /**
-   * Whose journal it is.
+   * Identifies the cluster that a journal belongs to.
    *
-   * @param segments how many the names of the cluster hash to, since keys depend on it
+   * @param segments the cluster's number of hash segments, on which keys depend
    */
   record Origin(String cluster, int segments) {}
 
@@ -69,7 +69,7 @@ final class JournalFormat {
     }
   }
 
-  /** What comes before the key of a record. */
+  /** The fields that precede the key of a record. */
   record Head(int checksum, int keyLength, int entryLength) {
 
     static Head of(byte[] key, byte[] entry) {
@@ -80,7 +80,7 @@ final class JournalFormat {
       out.putInt(mark()).putInt(checksum).putInt(keyLength).putInt(entryLength);
     }
 
-    /** Reads one; null if it has not its mark: so the next record is found behind damage, and no wrong length is trusted. */
+    /** Reads a head; null if its mark does not match. The mark locates the next record after damage, and guards against corrupt lengths. */
     static @Nullable Head read(ByteBuffer in) {
       int mark = in.getInt();
       Head head = new Head(in.getInt(), in.getInt(), in.getInt());
@@ -95,7 +95,7 @@ final class JournalFormat {
       return checksum == sumOf(key, entry);
     }
 
-    /** Of what follows. */
+    /** The combined length of the key and the entry. */
     long length() {
       return (long) keyLength + entryLength;
     }

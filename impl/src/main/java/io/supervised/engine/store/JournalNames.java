@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How the journals of one incarnation of a node are called, and which others are over. A running node rewrites the header of its journal every few seconds: locks would
- * not do, since a JVM loses them when somebody else in it reads the file.
+ * Names the journals of one incarnation of a node, and detects obsolete ones. A running node rewrites the header of its journal every few
+ * seconds. File locks would not work, because a JVM loses them when other code in it reads the file.
  */
 final class JournalNames {
 
   private static final String ENDING = ".journal";
   private static final String LIFE = "-\\d+-\\d+\\.journal";
 
-  /** Whose journal was not touched for so long has ended. */
+  /** A node whose journal is unmodified for this long counts as stopped. */
   private static final Duration SILENCE = Duration.ofMinutes(10);
 
   private final Path directory;
@@ -34,12 +34,12 @@ final class JournalNames {
     this.begun = clock.millis();
   }
 
-  /** Whether a file is one of ours, by its name. */
+  /** Whether a file has the name of a journal. */
   static boolean isJournal(Path file) {
     return file.toString().matches(".+" + LIFE);
   }
 
-  /** For the next journal of this life. */
+  /** The path of this incarnation's next journal. */
   Path next() {
     return directory.resolve(node + "-" + begun + "-" + ++last + ENDING);
   }
@@ -62,7 +62,7 @@ final class JournalNames {
     return free;
   }
 
-  /** Whether nobody writes a journal any more: one of a former life of this node, or one that nobody touches. */
+  /** Whether a journal has no writer: it belongs to a previous incarnation of this node, or has not been modified recently. */
   boolean isOver(Path journal) {
     String name = String.valueOf(journal.getFileName()).replace(temporary, "");
     boolean ours = name.startsWith(node) && name.substring(node.length()).matches(LIFE);

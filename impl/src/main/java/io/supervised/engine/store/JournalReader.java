@@ -90,7 +90,7 @@ final class JournalReader implements Closeable {
   long forEach(BiConsumer<String, byte[]> action) throws IOException {
     Written first = recordAt(JournalFormat.START);
     long committed = header().map(Header::committed).orElse(0L);
-    long end = first == null ? JournalFormat.START : first.end(); // of what is read, or is damaged
+    long end = first == null ? JournalFormat.START : first.end(); // of read or damaged bytes
     long damaged =
         first != null && statedFormat() == JournalFormat.NUMBER ? 0 : JournalFormat.START;
     long next = end;
@@ -143,7 +143,7 @@ final class JournalReader implements Closeable {
     return bytes == null ? null : Head.read(bytes);
   }
 
-  /** So many bytes from there on; null if there are not so many. */
+  /** Returns {@code length} bytes from {@code start}; null if the file is too short. */
   private @Nullable ByteBuffer at(long start, int length) throws IOException {
     if (start + length > size) {
       return null;

@@ -6,30 +6,30 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Where entries can be stored. */
+/** A location that stores entries: a directory or a database. */
 interface Place {
 
-  /** How many bytes of what is read stay in the heap; the rest goes to the spill file. */
+  /** How many bytes of the entries read stay in the heap; the rest goes to the spill file. */
   int RESIDENT_BYTES = 256 << 10;
 
   /**
-   * What is stored there, and what to write to.
+   * The stored entries, and the backend to write to.
    *
-   * @param entries of each key the newest
+   * @param entries the newest entry of each key
    */
   record Opened(Map<String, byte[]> entries, StoreBackend medium) {}
 
   /**
-   * Reads what there is.
+   * Reads the stored entries.
    *
-   * @throws StartupException if the place can't be used, or has something that must not be forgotten and can't be read
+   * @throws StartupException if the location is unusable, or has unreadable data that must not be lost
    */
   Opened open(String node, FailurePolicy policy, SpillFile spill);
 
   /** The directory of the spill file. */
   Path scratch();
 
-  /** Whether all nodes write to the same. */
+  /** Whether all nodes write to the same storage. */
   boolean isShared();
 
   /** Reads a shared store while nodes write to it. */

@@ -48,8 +48,8 @@ public final class Store {
   /**
    * A store in a directory, which nodes of one machine may share.
    *
-   * @param segments how many the names of children hash to
-   * @param force whether an entry is written only once the disk has it, so that it outlives a loss of power too
+   * @param segments the number of segments that names hash to
+   * @param force whether a write completes only once it is synced to disk, so that it also survives a power failure
    */
   public static Store in(Path directory, String cluster, int segments, boolean force, Clock clock) {
     Origin origin = new Origin(cluster, segments);
@@ -63,8 +63,8 @@ public final class Store {
   /**
    * A store in a table of a database, which all nodes share.
    *
-   * @param dataSource is asked for each connection
-   * @param segments how many the names of children hash to
+   * @param dataSource called for each connection
+   * @param segments the number of segments that names hash to
    */
   public static Store in(
       Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
@@ -92,11 +92,10 @@ public final class Store {
   }
 
   /**
-   * Gives what nodes have written in former lives of the cluster: of each key the newest entry. The map may exceed the
-   * heap; clear it after use.
+   * Returns the newest entry of each key that previous runs of the cluster have stored. The map may exceed the heap; clear it after use.
    *
    * @param node the name of the node, unique in the cluster
-   * @throws StartupException if there is nowhere to write to, or something that must not be forgotten and can't be read
+   * @throws StartupException if the store is not writable, or has unreadable data that must not be lost
    */
   public Map<String, byte[]> open(String node) {
     eviction = new Eviction(new SpillFile(place.scratch()));

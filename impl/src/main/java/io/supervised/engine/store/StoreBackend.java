@@ -45,7 +45,7 @@ interface StoreBackend {
   /** Passes all stored entries of a medium that {@linkplain #hasGoneBack can go back}. */
   default void read(BiConsumer<String, byte[]> action) throws Exception {}
 
-  /** What the current write is waiting for, if that is known. Never blocks. */
+  /** The reason why the current write is waiting, if known. Never blocks. */
   default Optional<String> delay() {
     return Optional.empty();
   }

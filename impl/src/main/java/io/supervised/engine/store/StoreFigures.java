@@ -3,7 +3,7 @@ package io.supervised.engine.store;
 import java.time.Duration;
 
 /**
- * What one node reports about its store.
+ * The metrics that one node reports for its store.
  *
  * @param location the table or the directory, as messages name it
  * @param refuses whether the node runs with {@code supervised.store.on-failure=refuse}

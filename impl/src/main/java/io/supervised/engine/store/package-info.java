@@ -1,8 +1,8 @@
 /**
- * What outlives the cluster: entries of the registry, where a later life of it finds them.
+ * Persists the entries of the registry, so that they survive a restart of the whole cluster.
  *
- * <p>{@link io.supervised.engine.store.Store} is what the rest of a node sees. {@link io.supervised.engine.store.StoreWriter} writes, to journals in
- * a directory or to a table.
+ * <p>{@link io.supervised.engine.store.Store} is the entry point for the rest of the node. {@link io.supervised.engine.store.StoreWriter}
+ * writes, to journals in a directory or to a table.
  */
 @NullMarked
 package io.supervised.engine.store;

@@ -7,9 +7,9 @@ import org.jgroups.util.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of a transport. For each connection JGroups starts one that receives and then, on the same thread, one that sends. If the
- * connection ends in between, nobody tells the second, which then asks for ever whether the connection is still there, and keeps a
- * processor busy. So here whoever sends ends with whoever receives.
+ * Creates the threads of a transport. For each connection, JGroups starts a receiver thread and then, from the same thread, a sender
+ * thread. If the connection closes in between, the sender is not stopped: it polls the connection forever and keeps a CPU busy. This
+ * factory therefore stops the sender when its receiver ends.
  *
  * <p>Can be removed once JGroups stops the sender of a connection that closes while it starts; 5.5.2 does not.
  */
@@ -62,7 +62,7 @@ public final class ConnectionThreads implements ThreadFactory {
       }
     }
 
-    /** No lock: the sender is locked here while it starts, and there while it stops. */
+    /** Takes no lock: this thread holds the sender's lock while starting it, and the receiver thread takes that lock to stop it. */
     void endsWithIt(Runner starting) {
       sender = starting;
       if (ended) {

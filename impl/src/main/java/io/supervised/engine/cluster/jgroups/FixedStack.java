@@ -18,15 +18,15 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
 
 /**
- * A stack whose attributes are those of its XML, whatever the system properties {@code jgroups.*} say: these are meant for
- * channels that the application has of its own.
+ * A stack that takes its attributes only from its XML. It ignores the {@code jgroups.*} system properties, which are meant for the
+ * application's own channels.
  *
  * <p>Can be removed once JGroups can ignore system properties for one channel, and no protocol needs a replacement.
  */
 public record FixedStack(List<ProtocolConfiguration> protocols)
     implements ProtocolStackConfigurator {
 
-  /** What is ours instead of the protocols that the XML names. */
+  /** The replacements for protocols that the XML names. */
   private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> OURS = Map.of(
       TCP.class,
       GridTransport.class,
@@ -48,7 +48,7 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
         .toList());
   }
 
-  /** The same without a protocol. */
+  /** Returns a copy without the given protocol. */
   public FixedStack without(String protocol) {
     return new FixedStack(protocols.stream()
         .filter(each -> !each.getProtocolName().equals(protocol))
@@ -66,8 +66,8 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
   }
 
   /**
-   * JGroups takes an attribute out once it has set it, sets the address of the transport twice, and asks system properties for
-   * what it does not find. So it is given a copy each time.
+   * Returns a copy of the attributes each time. JGroups removes an attribute once it has set it, sets the transport's address twice, and
+   * falls back to system properties for missing attributes.
    */
   private static final class Fixed extends ProtocolConfiguration {
 

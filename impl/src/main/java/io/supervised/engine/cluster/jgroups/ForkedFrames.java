@@ -17,7 +17,7 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
 import org.jspecify.annotations.Nullable;
 
-/** Frames over the channel of the data grid, in a fork of their own. Thread-safe. */
+/** Sends and receives frames in a dedicated fork of the data grid's channel. Thread-safe. */
 public final class ForkedFrames implements FrameChannel {
 
   private static final String NAME = "calls";
@@ -58,7 +58,7 @@ public final class ForkedFrames implements FrameChannel {
     }
   }
 
-  /** Sends to a member of the grid's view; to anybody else there is no way. */
+  /** Sends to a member of the grid's view; other nodes are unreachable. */
   @Override
   public boolean send(UUID to, byte[] frame) {
     Address address = address(to);
@@ -74,7 +74,7 @@ public final class ForkedFrames implements FrameChannel {
     }
   }
 
-  /** Others send to the same members: what they may take at the same moment is left to them. */
+  /** Leaves a reserve of flow control credits, because other senders may use them for the same member concurrently. */
   @Override
   public boolean isBehind(UUID to, int bytes) {
     Address address = address(to);
@@ -83,9 +83,9 @@ public final class ForkedFrames implements FrameChannel {
         && credits.getSenderCreditsFor(address) < bytes + LEFT_TO_OTHERS;
   }
 
-  @SuppressWarnings("ReferenceEquality") // a view that is another object is looked through again
+  @SuppressWarnings("ReferenceEquality") // another view instance is simply scanned again
   private @Nullable Address address(UUID node) {
-    // not the channel's own, which may be older: JGroups can pass on two in the wrong order
+    // not the channel's view, which may be older: JGroups can deliver two views out of order
     View view = membership.view();
     Members known = members;
     if (known.view() != view) {
@@ -110,10 +110,10 @@ public final class ForkedFrames implements FrameChannel {
 
   public void close() {
     fork.close();
-    main.removeChannelListener(fork); // which closing leaves there, and with it our class loader
+    main.removeChannelListener(fork); // close() leaves it, retaining our class loader
   }
 
-  /** Hands on what arrives, in the order of each sender. */
+  /** Forwards incoming frames, preserving the order of each sender. */
   private record Handing(FrameChannel.Receiver receiver) implements org.jgroups.Receiver {
 
     @Override

@@ -13,9 +13,8 @@ import org.jgroups.util.Responses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks who is in the data grid, as JGroups does, and stops once nobody new answers. Nodes that start together must all have
- * heard of each other, or they begin several grids and take long to become one; on a busy machine that takes its time. Public for JGroups,
- * which makes it.
+ * TCPPING discovery that ends once no new node responds. Nodes that start together must all discover each other, which can be slow on a
+ * busy machine; otherwise they form several grids that take long to merge. Public for JGroups, which creates it.
  *
  * <p>Can be removed once TCPPING ends a discovery after a quiet period, and suspects a member whose port a joiner has taken.
  */
@@ -24,7 +23,7 @@ public final class GridDiscovery extends TCPPING {
   private static final long QUIET_MILLIS = 700;
 
   public GridDiscovery() {
-    setId(ClassConfigurator.getProtocolId(TCPPING.class)); // by this others know its messages
+    setId(ClassConfigurator.getProtocolId(TCPPING.class)); // identifies its messages to other nodes
   }
 
   @Override
@@ -47,7 +46,7 @@ public final class GridDiscovery extends TCPPING {
     }
   }
 
-  /** Ends the wait for answers. Its methods run under the lock of these. */
+  /** Ends the wait for responses after a quiet period. Its methods run under the lock of the responses. */
   private final class Quiet {
 
     private final Responses answers;

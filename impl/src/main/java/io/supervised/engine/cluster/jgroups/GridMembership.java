@@ -17,9 +17,9 @@ import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The membership of the data grid: that of JGroups, which passes views on in the order in which it takes them. JGroups alone can pass on
- * two that come close together in the wrong order. Then the channel and its flow control go by the older one, and send nothing to who is only in
- * the newer one. Public for JGroups, which makes it.
+ * The JGroups membership protocol, extended to deliver views in the order in which it installs them. JGroups alone can reorder two views
+ * that arrive in quick succession. The channel and its flow control then use the older view, and send nothing to members that are only in
+ * the newer one. Public for JGroups, which creates it.
  *
  * <p>The override of {@link #installView} can be removed with JGroups 5.5.7, and that of {@link #init} together with {@link GridMerger}.
  */
@@ -30,7 +30,7 @@ public final class GridMembership extends GMS {
 
   private volatile Runnable afterExclusion = () -> {};
 
-  /** Speaks with the usual membership of other nodes. */
+  /** Uses the protocol id of GMS, to interoperate with the standard GMS of other nodes. */
   public GridMembership() {
     setId(ClassConfigurator.getProtocolId(GMS.class));
   }
@@ -94,7 +94,7 @@ public final class GridMembership extends GMS {
     }
   }
 
-  /** As it travels in a message, without a digest. */
+  /** Serializes a view for a message, without a digest. */
   static ByteArray bytes(View view) {
     return marshal(view, null);
   }

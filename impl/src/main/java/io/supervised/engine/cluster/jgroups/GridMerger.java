@@ -17,20 +17,20 @@ import org.jgroups.protocols.pbcast.Merger;
 import org.jgroups.util.MergeId;
 
 /**
- * Makes one data grid of several parts, as JGroups does, without its waits. While a merge is under way there is no other, and JGroups alone
- * would wait for whoever can't answer: the leader of a part that is still cut off, and a node that is busy with another merge.
+ * Merges partitions of the data grid as JGroups does, but without its waits. Only one merge runs at a time, and JGroups alone would wait
+ * for nodes that cannot respond: the coordinator of a partition that is still unreachable, and a node that is busy with another merge.
  *
  * <p>Can be removed once JGroups merges without unreachable coordinators, and handles a rejected merge request without a timeout.
  */
 final class GridMerger extends Merger {
 
-  /** So long a part waits for its leader, so that it comes as a whole. */
+  /** How long a partition waits for its coordinator, so that it merges as a whole. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Leaders that did not answer the last time. */
+  /** The coordinators that did not respond last time. */
   private final Map<Address, Long> silentSince = new HashMap<>();
 
-  /** The members of all parts in the last merge that this node began. */
+  /** The members of all partitions in the last merge that this node began. */
   private volatile Set<Address> involved = Set.of();
 
   GridMerger(GMS membership) {
@@ -38,9 +38,9 @@ final class GridMerger extends Merger {
   }
 
   /**
-   * Parts have met.
+   * Starts a merge of the partitions that are ready.
    *
-   * @param views what each member that was asked and has answered takes for the grid
+   * @param views the view of each member that was queried and has responded
    */
   @Override
   public void merge(Map<Address, View> views) {
@@ -58,7 +58,7 @@ final class GridMerger extends Merger {
     return own == null || own.equals(gms.view());
   }
 
-  /** Without members whose leader has not answered, or, after a while, with these as parts of their own. */
+  /** Omits the members whose coordinator has not responded or, after a delay, treats each of them as a separate partition. */
   synchronized Map<Address, View> ready(Map<Address, View> views, long now) {
     Set<Address> silent = views.values().stream()
         .map(View::getCreator)
@@ -111,7 +111,7 @@ final class GridMerger extends Merger {
     super.handleMergeCancelled(merge);
   }
 
-  /** JGroups alone says so without a view, and then does not read it. */
+  /** Includes a view in the rejection. JGroups alone sends it without one, and then does not read it. */
   @Override
   protected void sendMergeRejectedResponse(Address leader, MergeId merge) {
     gms.getDownProtocol()

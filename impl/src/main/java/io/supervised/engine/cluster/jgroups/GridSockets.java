@@ -6,7 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import org.jgroups.util.DefaultSocketFactory;
 
-/** The sockets of the data grid's transport, which asks for them in these two ways alone. */
+/** Creates the sockets of the data grid's transport, which calls only these two factory methods. */
 public final class GridSockets extends DefaultSocketFactory {
 
   private final Sockets sockets;

@@ -26,17 +26,18 @@ import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of the data grid: that of JGroups, which can also be told to connect anew. After a cut, TCP can take as long again as the
- * cut lasted before it sends by an old connection. Public for JGroups, which makes it.
+ * The TCP transport of JGroups, extended to reconnect on request. After a network partition, TCP can take as long as the partition lasted
+ * before it retransmits on an old connection. Public for JGroups, which creates it.
  *
- * <p>Can be removed once TCP of JGroups connects asynchronously, closes forgotten and silent connections, and reconnects before it suspects a peer.
+ * <p>Can be removed once TCP of JGroups connects asynchronously, closes forgotten and silent connections, and reconnects before it suspects
+ * a peer.
  */
 public final class GridTransport extends TCP {
 
-  /** Members say something more often, but for a short while. */
+  /** The idle time after which a connection counts as silent. Except for short periods, members send more often. */
   private static final long SILENT_MILLIS = 1_000;
 
-  /** By then a connection is broken, for members say something every two seconds at the latest. */
+  /** The idle time after which a connection counts as broken, since members send at least every two seconds. */
   private static final long BROKEN_MILLIS = 5_000;
 
   private static final long LOOK_MILLIS = 1_000;
@@ -58,8 +59,7 @@ public final class GridTransport extends TCP {
         threads, (to, message) -> super.send(to, message, 0, message.length));
     connecting = threads;
     super.start();
-    srv.connExpireTimeout(
-        SILENT_MILLIS); // without a reaper: connections only note when something came
+    srv.connExpireTimeout(SILENT_MILLIS); // no reaper: connections only record their last traffic
     looked = System.nanoTime();
     looking = getTimer()
         .scheduleWithFixedDelay(this::closeBroken, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -147,8 +147,8 @@ public final class GridTransport extends TCP {
   }
 
   /**
-   * Whether a member has died is asked of its node: of two that call each other at once one end closes a connection too many, and that is no
-   * death. A process that has ended refuses the next connection.
+   * Tries to reconnect before it suspects a member. When two nodes connect to each other simultaneously, one closes the redundant
+   * connection, which is not a failure. A process that has ended refuses the new connection.
    */
   @Override
   public void connectionClosed(Connection closed) {
@@ -167,7 +167,7 @@ public final class GridTransport extends TCP {
     }
   }
 
-  /** After a pause of this process, what has come in the meantime is read first. */
+  /** Closes broken connections. Skips one check after a pause of this process, so that the data received meanwhile is read first. */
   private void closeBroken() {
     long now = System.nanoTime();
     boolean paused = now - looked > TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS);
@@ -198,13 +198,13 @@ public final class GridTransport extends TCP {
     } catch (Exception refused) {
       ClusterLog.LOG.tracef(refused, "%s", peer);
       return srv.connectionEstablishedTo(
-          peer); // it may have called in the meantime, and so ended this attempt
+          peer); // the peer may have connected meanwhile, which ends this attempt
     }
   }
 
   /**
-   * Closes the connections to nodes that are no members any more. By itself JGroups also forgets one, without closing it, if it learns the
-   * address of its node just then; and the other end, which has it still, would turn away any new one.
+   * Closes the connections to former members. JGroups alone drops such a connection without closing it if it learns the node's address at
+   * that moment. The peer, which still has the connection, would then reject any new one.
    */
   @Override
   public void retainAll(Collection<Address> members) {
@@ -217,8 +217,8 @@ public final class GridTransport extends TCP {
   }
 
   /**
-   * Closes the connection to an address if nothing has come by it for a while; the next message makes another, and what is lost is
-   * sent again.
+   * Closes the connection to an address if it has been silent for a while. The next message reconnects, and lost messages are
+   * retransmitted.
    */
   boolean closeSilent(IpAddress address) {
     boolean[] closed = {false};

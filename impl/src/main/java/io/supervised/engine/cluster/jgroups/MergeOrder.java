@@ -12,8 +12,9 @@ import org.jgroups.Address;
 import org.jgroups.protocols.pbcast.GMS.DefaultMembershipPolicy;
 
 /**
- * Which node leads the data grid when parts of it have met: the first one here. It must have the children's data, for Infinispan lets the
- * leader compare what the parts know. One that is just starting can't, and would keep the data of one part as they are.
+ * Orders the members of a merged view, the first of which becomes the coordinator. That node must hold the children's data, because
+ * Infinispan resolves conflicts on the coordinator. A node that is still starting cannot do so, and would keep the data of one partition
+ * unchanged.
  *
  * <p>Can be removed once Infinispan resolves conflicts even if the cache is not running on the merge coordinator.
  */
@@ -23,10 +24,10 @@ public final class MergeOrder extends DefaultMembershipPolicy {
   private final Supplier<Set<UUID>> holders;
 
   /**
-   * An order.
+   * Creates the policy.
    *
    * @param self this node
-   * @param holders who has the data, as far as this node knows: nobody while it has none itself
+   * @param holders the nodes that hold the data, as far as this node knows; empty while this node has none itself
    */
   public MergeOrder(Supplier<UUID> self, Supplier<Set<UUID>> holders) {
     this.self = self;
@@ -43,8 +44,7 @@ public final class MergeOrder extends DefaultMembershipPolicy {
         .flatMap(Collection::stream)
         .distinct()
         .sorted(Comparator.comparing(member -> !known.contains(ForkedFrames.uuid(member))))
-        .collect(
-            Collectors.toCollection(ArrayList::new)); // JGroups takes out whom it has not heard
+        .collect(Collectors.toCollection(ArrayList::new)); // JGroups removes silent members
   }
 
   private static List<UUID> ids(Collection<Address> part) {

@@ -25,7 +25,7 @@ import org.jgroups.stack.IpAddress;
  */
 public record MergeTrigger(JChannel channel, GridTransport transport) {
 
-  /** By then the others have answered; later again, for new connections may cross, and then one is closed. */
+  /** The time by which peers have responded. Messages are repeated later, because one of two simultaneous connections is closed. */
   private static final long ANSWERED_MILLIS = 100;
 
   private static final long AGAIN_MILLIS = 400;
@@ -53,18 +53,18 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
     channel
         .getProtocolStack()
         .<TCPPING>findProtocol(TCPPING.class)
-        .discoveryRequestReceived(null, null, address); // it may be where nobody was before
+        .discoveryRequestReceived(null, null, address); // the address may be new
     if (transport.closeSilent(address) || !isMember(address)) {
       MERGE3 views = channel.getProtocolStack().findProtocol(MERGE3.class);
       views.sendInfo();
       after(AGAIN_MILLIS, views::sendInfo);
     }
-    tellLastMessage(); // whoever closed the connection, what was under way in it is lost
+    tellLastMessage(); // any closed connection loses its messages in flight
     after(ANSWERED_MILLIS, this::tellLastMessage);
     after(AGAIN_MILLIS, this::tellLastMessage);
   }
 
-  /** Unless the channel is closed by then. */
+  /** Schedules a task, which is skipped if the channel is closed by then. */
   private void after(long millis, Runnable task) {
     Runnable ifOpen = () -> {
       if (channel.isConnected()) {
@@ -88,7 +88,7 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
             member -> address.equals(channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, member))));
   }
 
-  /** Whoever lacks the last message to all, or one before it, asks for it now. */
+  /** Announces the sequence number of the last multicast, so that members request any missing messages immediately. */
   private void tellLastMessage() {
     NAKACK2 messages = channel.getProtocolStack().findProtocol(NAKACK2.class);
     messages

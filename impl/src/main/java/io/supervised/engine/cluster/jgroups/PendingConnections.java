@@ -29,7 +29,7 @@ final class PendingConnections {
   }
 
   /**
-   * None yet.
+   * Creates an instance without queued messages.
    *
    * @param connecting runs one task for each node, at once
    */
