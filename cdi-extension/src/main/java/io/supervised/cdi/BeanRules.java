@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** What keeps a class from being a supervised bean, beyond what keeps it from having a stub. */
+/** Checks whether a class can be a supervised bean, including the rules for having a stub. */
 final class BeanRules {
 
   private static final Set<String> EJB = Set.of(
@@ -36,7 +36,7 @@ final class BeanRules {
     this.container = container;
   }
 
-  /** One sentence for each objection; empty if there is none. */
+  /** Returns one sentence for each violation; empty if there is none. */
   List<String> objections(AnnotatedType<?> annotated) {
     Class<?> type = annotated.getJavaClass();
     List<String> objections = new ArrayList<>(StubRules.objections(type));

@@ -11,14 +11,13 @@ import java.lang.reflect.Method;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What an injected stub does with a call: it goes to the bean's child, or to the one of this node. */
+/** Routes the calls of an injected stub to the bean's child, or to the local child of an {@code everyNode} bean. */
 record BeanStub(SupervisedBean bean, Supplier<ClusterSupervisor> supervisor)
     implements StubHandler {
 
   @Override
   @SuppressWarnings(
-      "NullAway") // javac 17 does not show it the @Nullable of an array in another module's class
-  // file
+      "NullAway") // javac 17 hides the @Nullable of an array in another module's class file
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
     if (bean.instances() > 1) {
       throw ExtensionLog.LOG.whichOne(bean.name(), bean.instances(), bean.type().getSimpleName());

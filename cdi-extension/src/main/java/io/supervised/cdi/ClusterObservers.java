@@ -38,8 +38,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The application's observers of what happens in the cluster. The container tells them, with all that it knows of an event; this stands
- * between, so that one that throws keeps no other from hearing, and only those hear of the whole cluster that ask for it.
+ * Wraps the application's observers of cluster events. The container still notifies them, with the full event metadata. The wrapper keeps
+ * an observer that throws from affecting the others, and delivers cluster-wide events only to observers that ask for them.
  */
 public final class ClusterObservers {
 
@@ -68,7 +68,7 @@ public final class ClusterObservers {
 
   private ClusterObservers() {}
 
-  /** Stands before the observer if it may hear of the cluster. */
+  /** Wraps the observer if it can receive cluster events. */
   static <T> void guard(ProcessObserverMethod<T, ?> event) {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (mayHear(observer)) {
@@ -79,9 +79,9 @@ public final class ClusterObservers {
   }
 
   /**
-   * Has the children of a supervised bean hear on their own nodes what the container would tell an instance of the bean.
+   * Redirects the events for an observer method of a supervised bean to the bean's children on this node.
    *
-   * @param supervisor of this node, to be asked for when something happens
+   * @param supervisor supplies this node's supervisor when an event occurs
    */
   static <T> void handOn(
       ProcessObserverMethod<T, ?> event, Class<?> bean, Supplier<ClusterSupervisor> supervisor) {
@@ -96,7 +96,7 @@ public final class ClusterObservers {
             told -> supervisor.get().tell(bean, method, (Object) told.getEvent())));
   }
 
-  /** Whether a method of a supervised bean observes the cluster, and nothing else. */
+  /** Whether a method of a supervised bean observes cluster events and nothing else. */
   public static boolean isOfChildren(Method method) {
     Parameter[] parameters = method.getParameters();
     return parameters.length == 1
@@ -107,7 +107,7 @@ public final class ClusterObservers {
             .anyMatch(KINDS::contains);
   }
 
-  /** Whether an observer asks for what happens anywhere in the cluster. */
+  /** Whether an observer asks for the events of the whole cluster. */
   static boolean isClusterWide(ObserverMethod<?> observer) {
     return observer.getObservedQualifiers().contains(ClusterWide.Literal.INSTANCE);
   }
@@ -137,7 +137,7 @@ public final class ClusterObservers {
       return;
     }
     boolean ours = qualifiers.stream().map(Annotation::annotationType).anyMatch(KINDS::contains);
-    if (!ours || observer.isAsync()) { // of asynchronous ones each is told whatever the others do
+    if (!ours || observer.isAsync()) { // asynchronous observers are already isolated
       hearing.accept(context);
       return;
     }

@@ -16,8 +16,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/** Real instances of a supervised bean, created and destroyed by the container, always within the contexts of the application and
- * a request context. */
+/**
+ * Creates and destroys the real instances of a supervised bean through the container, always within the application's contexts and a
+ * request context.
+ */
 final class ContainerInstances<T> implements InstanceFactory {
 
   private final BeanManager container;
@@ -97,7 +99,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     return contexts.in(() -> requests.in(work));
   }
 
-  /** What reflection throws, thrown as what it is. */
+  /** Rethrows the exceptions of reflection unchanged. */
   private static @Nullable Object unchecked(Callable<@Nullable Object> invocation)
       throws IllegalAccessException, InvocationTargetException {
     try {

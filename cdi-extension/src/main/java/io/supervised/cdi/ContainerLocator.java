@@ -7,7 +7,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.Optional;
 
-/** Finds what belongs to the container that this thread is in, for what the container has not made: it has no other way. */
+/** Looks up beans in the current thread's container, for objects that the container did not create and that therefore have no injection. */
 public final class ContainerLocator implements SupervisorLocator {
 
   @Override

@@ -61,7 +61,7 @@ final class ContainerNode {
     }
   }
 
-  /** To be called before {@link #start}: until then the node starts as soon as anybody needs it. */
+  /** Called before {@link #start}: until then, the first use of the supervisor starts the node. */
   synchronized void startWhenNeeded() {
     if (!stopped) {
       endOfProcess.await();

@@ -42,7 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the container shows while it deploys: the supervised classes, their beans, and all that is wrong with them. */
+/** Collects the supervised classes, their beans and their problems while the container deploys the application. */
 final class Deployment {
 
   private record Declaration(AnnotatedType<?> type, Supervised annotation) {}
@@ -57,7 +57,7 @@ final class Deployment {
     this.adapter = adapter;
   }
 
-  /** A type as the container knows it; asked again, as extensions may add the annotation, or take it away. */
+  /** Records a type as the container sees it. Called repeatedly, because extensions may add or remove the annotation. */
   void see(AnnotatedType<?> type) {
     Class<?> bean = type.getJavaClass();
     if (bean.isAnnotation()) {
@@ -73,12 +73,12 @@ final class Deployment {
     return types.containsKey(type);
   }
 
-  /** The supervised classes, also those that are still to come. */
+  /** A view of the supervised classes, which includes those discovered later. */
   Collection<Class<?>> types() {
     return Collections.unmodifiableSet(types.keySet());
   }
 
-  /** An enabled bean of any kind. */
+  /** Records an enabled bean of any kind. */
   void enabled(Bean<?> bean, Annotated annotated) {
     alternatives.see(bean, annotated);
     if (annotated instanceof AnnotatedType<?> type && isSupervised(type.getJavaClass())) {
@@ -86,7 +86,7 @@ final class Deployment {
     }
   }
 
-  /** Remembers a {@code ChildContext} that is asked for where it can't be. */
+  /** Records a problem if a {@code ChildContext} is injected into a bean that is not {@code @Dependent}. */
   void contextAt(InjectionPoint point) {
     Bean<?> bean = point.getBean();
     if (bean != null && bean.getScope() != Dependent.class) {
@@ -97,9 +97,9 @@ final class Deployment {
   }
 
   /**
-   * The enabled beans as annotated and configured; of several with one name, the first.
+   * Returns the enabled beans as annotated and configured; of several with one name, the first.
    *
-   * @param replaced gets those that have no children, since an alternative is injected in their place
+   * @param replaced receives the beans that have no children, since an alternative is injected in their place
    */
   List<SupervisedBean> configured(
       ConfigReader config,

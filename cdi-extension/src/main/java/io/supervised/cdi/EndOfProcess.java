@@ -4,9 +4,9 @@ import io.supervised.cdi.log.ExtensionLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the node in order when the process is asked to end, as by SIGTERM, before the container has ended it: not every container of Java
- * SE sees to that. Only where this library is on the class path of the JVM; in a server, which loads applications by loaders of its own,
- * the end of the application comes first. Thread-safe.
+ * Shuts the node down gracefully when the JVM is asked to exit, as by SIGTERM, before the container has stopped it: not every Java SE
+ * container handles that. Applies only if this library is on the JVM's class path; a server, which has its own class loaders for
+ * applications, stops the application first. Thread-safe.
  */
 final class EndOfProcess {
 
@@ -30,7 +30,7 @@ final class EndOfProcess {
     }
   }
 
-  /** The node has ended in another way. */
+  /** Removes the shutdown hook once the node has stopped. */
   synchronized void forget() {
     Thread waiting = hook;
     hook = null;

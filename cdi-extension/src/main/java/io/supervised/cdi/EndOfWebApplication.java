@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the node when a web application is about to end: some servers take away session beans and the like before the container of CDI hears
- * of it, and children would run without them. Servlet containers find this class by themselves; nobody else loads it.
+ * Stops the node when a web application is about to stop: some servers remove session beans and similar resources before they notify the
+ * CDI container, and children would run without them. Only servlet containers load this class, which they discover themselves.
  */
 public class EndOfWebApplication implements ServletContainerInitializer, ServletContextListener {
 

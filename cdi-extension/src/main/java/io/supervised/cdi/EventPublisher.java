@@ -37,9 +37,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells CDI observers what happens: asynchronous ones on a thread of theirs, synchronous ones on the supervisor's event thread, in order on
- * both and in the contexts of the application. A slow asynchronous observer does not hold up synchronous ones; a synchronous observer that
- * blocks holds up later events for all.
+ * Notifies CDI observers of events: asynchronous ones on a dedicated thread, synchronous ones on the supervisor's event thread, both in
+ * order and in the application's contexts. A slow asynchronous observer does not delay synchronous ones; a synchronous observer that blocks
+ * delays later events for all.
  */
 final class EventPublisher implements SupervisorListener {
 
@@ -50,10 +50,10 @@ final class EventPublisher implements SupervisorListener {
   private final Map<Set<Annotation>, Boolean> observed = new ConcurrentHashMap<>();
 
   /**
-   * Tells the observers of a container.
+   * Creates a publisher for the observers of a container.
    *
-   * @param asynchronous has the thread of the asynchronous ones
-   * @param contexts runs a task at once, in the contexts of the application
+   * @param asynchronous runs the asynchronous observers
+   * @param contexts runs a task immediately, in the application's contexts
    */
   EventPublisher(
       BeanManager container, ContainerAdapter adapter, Executor asynchronous, Executor contexts) {
@@ -166,13 +166,16 @@ final class EventPublisher implements SupervisorListener {
     contexts.execute(() -> {
       try {
         adapter.fire(container, event, kind);
-      } catch (RuntimeException | Error failed) { // of an observer that is not guarded
+      } catch (RuntimeException | Error failed) { // from an unguarded observer
         ExtensionLog.LOG.observerFailed(event.getClass().getSimpleName(), event, failed);
       }
     });
   }
 
-  /** Observers do not come or go, and events of a kind are of one class: the container is asked once, however many children start. */
+  /**
+   * Asks the container once per kind of event, however many children start: the set of observers is fixed, and all events of a kind have
+   * the same class.
+   */
   private boolean isObserved(Object event, Annotation... kind) {
     return observed.computeIfAbsent(
         Set.of(kind), none -> !container.resolveObserverMethods(event, kind).isEmpty());

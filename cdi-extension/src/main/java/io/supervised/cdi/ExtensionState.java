@@ -46,9 +46,7 @@ final class ExtensionState {
     deployment.see(type);
   }
 
-  /**
-   * Lets the container create stubs of a supervised class, and lets beans that are written to disk have them.
-   */
+  /** Makes the container create stubs of a supervised class, and allows stubs in beans with a passivating scope. */
   <T> void wrap(ProcessInjectionTarget<T> event) {
     AnnotatedType<T> annotated = event.getAnnotatedType();
     deployment.see(annotated);
@@ -93,7 +91,7 @@ final class ExtensionState {
     deployment.contextAt(point);
   }
 
-  /** Reads the configuration and reports every problem there is, in one error. */
+  /** Reads the configuration and reports all problems in one error. */
   void configure(AfterBeanDiscovery event) {
     runtime.configure(container(), requireNonNull(loader), event::addDefinitionError);
     runtime.childPoints().publish(event, runtime.beans(), this::supervisor);
@@ -103,7 +101,7 @@ final class ExtensionState {
     publishHealth(event, runtime.beans());
   }
 
-  /** For runtimes that have somebody who asks for it. */
+  /** Adds the health probes if the runtime has MicroProfile Health. */
   private void publishHealth(AfterBeanDiscovery event, List<SupervisedBean> configured) {
     Class<?> application =
         configured.isEmpty() ? SupervisedExtension.class : configured.get(0).type();
@@ -114,13 +112,13 @@ final class ExtensionState {
     }
   }
 
-  /** Validates the injection points that were kept from the container, and what is done with stubs. */
+  /** Validates the injection points that were hidden from the container, and the use of stubs. */
   void validate(AfterDeploymentValidation event) {
     points.validate(container(), deployment.beans(), event::addDeploymentProblem);
     runtime.warnOfBypassedStubs();
   }
 
-  /** The application context is there. What observes {@code Startup} comes next, and prepares what children need. */
+  /** Called once the application context is initialized. Observers of {@code Startup} run next, and prepare what children need. */
   void initialized() {
     runtime.initialized();
     if (startupAndShutdown.isStartupObserved()) {

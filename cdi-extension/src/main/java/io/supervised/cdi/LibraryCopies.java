@@ -6,7 +6,10 @@ import java.net.URL;
 import java.util.Collections;
 import java.util.List;
 
-/** The copies of this library that an application sees: two have two extensions, and so two nodes that know nothing of each other. */
+/**
+ * Detects multiple copies of this library in an application. Each copy has its own extension, and so its own node that is unaware of the
+ * others.
+ */
 final class LibraryCopies {
 
   private static final String CLASS =
@@ -14,7 +17,7 @@ final class LibraryCopies {
 
   private LibraryCopies() {}
 
-  /** What is wrong, if there is more than one: one sentence or none. */
+  /** Returns one problem if there is more than one copy, and otherwise none. */
   static List<String> problems(ClassLoader application) {
     List<String> places = places(application);
     return places.size() < 2

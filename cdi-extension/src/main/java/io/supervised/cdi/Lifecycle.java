@@ -12,8 +12,8 @@ import jakarta.inject.Inject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the node when the application is initialised, after the application's own observers, or after those of {@code Startup} if it has
- * any. Stops it when the application is about to end: by whichever sign of the end comes first.
+ * Starts the node when the application is initialized, after the application's own observers, or after those of {@code Startup} if it has
+ * any. Stops it at the first sign that the application is shutting down.
  */
 @ApplicationScoped
 public class Lifecycle {

@@ -7,22 +7,23 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events {@code Startup} and {@code Shutdown}, if the application observes them: children run after its methods for the one, and no
- * longer during those for the other. CDI 3 lacks their classes, which are therefore known by name and taken from the observers.
+ * Handles the events {@code Startup} and {@code Shutdown} if the application observes them: children start after its {@code Startup}
+ * observers and stop before its {@code Shutdown} observers. CDI 3 lacks both classes, so they are matched by name and taken from the
+ * observers.
  */
 final class StartupAndShutdown {
 
   private static final String STARTUP = "jakarta.enterprise.event.Startup";
   private static final String SHUTDOWN = "jakarta.enterprise.event.Shutdown";
 
-  /** Half of what there is, since containers may compare priorities by their difference. */
+  /** Half of the maximum, since containers may compare priorities by subtraction. */
   private static final int LAST = Integer.MAX_VALUE / 2;
 
   private @Nullable Type startup;
 
   /**
-   * An observer of the application. What ends the children stands before each method for {@code Shutdown}: servers tell a web
-   * application of its end before they tell the archive of this library.
+   * Inspects an observer of the application. Each {@code Shutdown} observer is wrapped to stop the children first, because servers notify a
+   * web application of the shutdown before the archive of this library.
    */
   <T> void see(ProcessObserverMethod<T, ?> event, Runnable stop) {
     ObserverMethod<T> observer = event.getObserverMethod();
@@ -41,7 +42,7 @@ final class StartupAndShutdown {
     return startup != null;
   }
 
-  /** Starts the children after all methods for {@code Startup}. */
+  /** Adds an observer that starts the children after all other {@code Startup} observers. */
   void publish(AfterBeanDiscovery event, Runnable start) {
     if (startup != null) {
       event

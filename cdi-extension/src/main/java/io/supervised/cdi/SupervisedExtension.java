@@ -26,7 +26,7 @@ import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 
-/** Hooks into the container; what is done at each step is done elsewhere. */
+/** Observes the lifecycle events of the container, and delegates each step. */
 public class SupervisedExtension implements Extension {
 
   private final ExtensionState state = new ExtensionState();

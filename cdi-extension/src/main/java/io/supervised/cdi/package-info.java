@@ -1,8 +1,7 @@
 /**
- * The CDI portable extension: finds supervised beans, gives out stubs for them, and starts and stops the node with the
- * container.
+ * The CDI portable extension: finds supervised beans, provides stubs for them, and starts and stops the node with the container.
  *
- * <p>One extension instance is one container is one node; nothing is kept in statics.
+ * <p>Each container has one extension instance and one node; nothing is kept in static fields.
  */
 @NullMarked
 package io.supervised.cdi;

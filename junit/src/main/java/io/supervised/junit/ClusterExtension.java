@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Starts a cluster before each test, and ends it afterwards. */
+/** Starts a cluster before each test, and stops it afterwards. */
 final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
 
   private static final Namespace OURS = Namespace.create(ClusterExtension.class);
@@ -27,14 +27,14 @@ final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, P
     }
     TestCluster cluster =
         new TestCluster(wanted.discovery(), List.of(wanted.beans()), settings(wanted));
-    context.getStore(OURS).put(TestCluster.class, cluster); // to be ended also if it can't start
+    context.getStore(OURS).put(TestCluster.class, cluster); // closed even if the start fails
     for (int node = 0; node < wanted.nodes(); node++) {
       cluster.start();
     }
     cluster.settle();
   }
 
-  /** Nested classes have the cluster of the outer one, unless they say otherwise. */
+  /** A nested class uses the annotation of its enclosing class, unless it has its own. */
   private static SupervisedCluster wanted(Class<?> test) {
     return AnnotationSupport.findAnnotation(test, SupervisedCluster.class)
         .orElseGet(() -> wanted(test.getEnclosingClass()));

@@ -20,7 +20,7 @@ record TimeLapse(
   private static final long FIRST_PAUSE = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** What all nodes have to do. A scan is not atomic, so only two equal ones in a row count. */
+  /** The pending work of all nodes. A scan is not atomic, so only two equal ones in a row count. */
   private record Scan(List<Progress> deliveries, List<Map<String, Duration>> timers) {
 
     List<String> busyChildren() {

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The one way to what is configured under {@code supervised.*}. */
+/** The single entry point to the configuration under {@code supervised.*}. */
 public final class ConfigReader {
 
-  /** What {@link #isName} asks for, in words. */
+  /** Describes the names that {@link #isName} accepts. */
   public static final String NAME_FORM =
       "1 to 200 of the letters a to z and A to Z, digits, and the characters . _ -";
 
@@ -25,14 +25,14 @@ public final class ConfigReader {
   private final DataSourceLookup dataSources;
   private final ExecutorLookup lenders;
 
-  /** A reader of these settings; a data source that they name is looked up when it is needed, an executor at once. */
+  /** Creates a reader. A configured data source is looked up on first use, an executor immediately. */
   public ConfigReader(Settings settings, DataSourceLookup dataSources, ExecutorLookup lenders) {
     this.keys = new Keys(settings);
     this.dataSources = dataSources;
     this.lenders = lenders;
   }
 
-  /** What is wrong so far, one sentence each. */
+  /** The problems found so far, one sentence each. */
   public List<String> problems() {
     return keys.problems();
   }
@@ -86,7 +86,7 @@ public final class ConfigReader {
     return keys.raw(key);
   }
 
-  /** The named supervisors, with the deadlines of those that have their own. */
+  /** The named supervisors, each with its own call deadline if it has one. */
   private Map<String, Optional<Duration>> supervisors(Duration usual) {
     Map<String, Optional<Duration>> supervisors = new TreeMap<>();
     for (String name : names("supervised.supervisors")) {
@@ -109,7 +109,7 @@ public final class ConfigReader {
     return names;
   }
 
-  /** How many children a bean has: its own key, over the annotation, over the default for all beans. */
+  /** The number of children of a bean. Its own key overrides the annotation, which overrides the default for all beans. */
   public int instances(String bean, int annotated) {
     int fallback = keys.number("supervised.defaults.instances", 1, 1_000_000, 1);
     return keys.number(of(bean, "instances"), 1, 1_000_000, annotated == 1 ? fallback : annotated);
@@ -128,15 +128,15 @@ public final class ConfigReader {
   }
 
   /**
-   * How a bean's children are supervised, with what is configured over what is annotated.
+   * The supervision policy of a bean's children. The configuration overrides the annotation.
    *
-   * @param saysMostRestarts whether the annotation says how often children may be started again
+   * @param saysMostRestarts whether the annotation sets {@code maxRestarts}
    */
   public BeanPolicy policy(String bean, BeanPolicy annotated, boolean saysMostRestarts) {
     return new SupervisionReader(keys).policy(bean, annotated, saysMostRestarts);
   }
 
-  /** When the state of a bean's children is kept. */
+  /** The durability of the state of a bean's children. */
   public Durability durability(String bean, Durability annotated) {
     return new StateReader(keys).durability(bean, annotated);
   }
@@ -151,12 +151,12 @@ public final class ConfigReader {
     return new StateReader(keys).checkpoints(bean);
   }
 
-  /** How often, if it is kept by the clock. */
+  /** The interval between saves, if the state is saved periodically. */
   public Duration saveEvery(String bean, Duration annotated) {
     return new StateReader(keys).interval(bean, annotated);
   }
 
-  /** What is configured of the state of this bean is a problem. */
+  /** Reports each state setting of this bean as a problem, since it has no state. */
   public void hasNoState(String bean) {
     new StateReader(keys).hasNone(bean);
   }
@@ -166,7 +166,7 @@ public final class ConfigReader {
     return node.admin().isOpen() ? node.with(node.admin().showing(keys.given())) : node;
   }
 
-  /** Warns of each key under our prefix that nothing has asked for; called last. */
+  /** Warns of each key under {@code supervised.*} that was never read. Called last. */
   public void warnOfUnknownKeys() {
     keys.warnOfUnknown();
   }

@@ -44,7 +44,7 @@ final class CredentialsReader {
         .anyMatch(key -> keys.raw(key).isPresent());
   }
 
-  /** What the node of this cluster shows to others; empty if nothing is configured, or it is wrong. */
+  /** The credentials that this node presents to the others; empty if none are configured, or the configuration is wrong. */
   Optional<Credentials> credentials(String cluster, Discovery discovery) {
     List<Credentials> ways = new ArrayList<>();
     Clock clock = Clock.systemUTC();
@@ -106,7 +106,7 @@ final class CredentialsReader {
     return keys.raw(store + "-password").orElse("");
   }
 
-  /** Files of which each is needed if one is given; empty if none is, or one is wrong. */
+  /** Reads paths that must be set together; empty if none is set, or one is missing or invalid. */
   private List<Path> together(String... needed) {
     List<String> given =
         Stream.of(needed).filter(key -> keys.raw(key).isPresent()).toList();

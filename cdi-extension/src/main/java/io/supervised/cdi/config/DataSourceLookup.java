@@ -2,14 +2,14 @@ package io.supervised.cdi.config;
 
 import javax.sql.DataSource;
 
-/** Where a data source of the application is found. */
+/** Looks up a data source of the application. */
 @FunctionalInterface
 public interface DataSourceLookup {
 
   /**
-   * The data source of that name, or the only one if the name is empty.
+   * Returns the data source of that name, or the only one if the name is empty.
    *
-   * @throws IllegalStateException if there is none, with where it was looked for
+   * @throws IllegalStateException if there is none; the message names the places searched
    */
   DataSource find(String name);
 }

@@ -2,14 +2,14 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.executor.ServerExecutor;
 
-/** Where an executor of the server is found. */
+/** Looks up an executor of the server. */
 @FunctionalInterface
 public interface ExecutorLookup {
 
   /**
-   * The executor of that name.
+   * Returns the executor of that name.
    *
-   * @throws IllegalArgumentException if there is none, with what is there instead
+   * @throws IllegalArgumentException if there is none; the message describes what was found instead
    */
   ServerExecutor find(String name);
 }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Values of keys by type. Every problem is collected, with its key, its value and the form expected; a value with a problem
- * is replaced by its default, so that reading goes on.
+ * Reads typed values of keys. Each problem is collected with its key, its value and the expected form; an invalid value is replaced by its
+ * default, so that reading continues.
  */
 final class Keys {
 
@@ -47,7 +47,7 @@ final class Keys {
     return value;
   }
 
-  /** One of some words, in small letters however it was written. */
+  /** Reads one of a set of words, and returns it in lower case. */
   Optional<String> word(String key, String form, Predicate<String> valid) {
     return text(key, form, given -> valid.test(low(given))).map(Keys::low);
   }
@@ -56,7 +56,7 @@ final class Keys {
     return word.toLowerCase(Locale.ROOT);
   }
 
-  /** One of two words; the first is the default. */
+  /** Reads one of two words; the first is the default. */
   String choice(String key, String usual, String other) {
     return word(key, "'" + usual + "' or '" + other + "'", Set.of(usual, other)::contains)
         .orElse(usual);
@@ -77,7 +77,7 @@ final class Keys {
         return Optional.of(number);
       }
     } catch (NumberFormatException notANumber) {
-      // told below
+      // reported below
     }
     problem(key, value.get(), "an integer from " + least + " to " + most);
     return Optional.empty();
@@ -109,7 +109,7 @@ final class Keys {
         return duration;
       }
     } catch (DateTimeParseException notADuration) {
-      // told below
+      // reported below
     }
     problem(key, value.get(), form + "; use the units ms, s, m, h and d, as in 5s, or ISO-8601");
     return fallback;
@@ -130,7 +130,7 @@ final class Keys {
     }
   }
 
-  /** A file in another encoding has keys that look like ours, with characters between them that can't be seen. */
+  /** Detects a file in another encoding, whose keys look like valid ones but contain invisible characters. */
   void checkEncoding() {
     for (String key : settings.keys()) {
       String seen = INVISIBLE.matcher(key).replaceAll("");
@@ -150,7 +150,7 @@ final class Keys {
     }
   }
 
-  /** Warns of each key under our prefix that nothing has asked for. */
+  /** Warns of each key under the prefix that was never read. */
   void warnOfUnknown() {
     Set<String> given = settings.keys();
     Set<String> variables = known.stream().map(Variables::of).collect(Collectors.toSet());
@@ -161,7 +161,7 @@ final class Keys {
         }
       } else if (low(key).startsWith(PREFIX)
           && !known.contains(key)
-          && !given.contains(Variables.of(key))) { // else it is told by the name of the variable
+          && !given.contains(Variables.of(key))) { // otherwise reported under the variable's name
         ConfigLog.LOG.unknown(key, Spelling.nearest(low(key), known));
       }
     }

@@ -11,15 +11,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the DNS knows of listed hosts. A machine that has just been made, such as a pod, may start before its own name is there.
+ * Resolves the listed hosts. A new machine, such as a pod, may start before DNS has its name.
  *
- * @param dns finds addresses by names
+ * @param dns resolves names to addresses
  */
 record ListedHosts(List<NodePorts> places, Lookup dns) {
 
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  /** By which an address is found. */
+  /** Resolves a host name. */
   interface Lookup {
     InetAddress find(String host) throws UnknownHostException;
   }
@@ -28,12 +28,12 @@ record ListedHosts(List<NodePorts> places, Lookup dns) {
     places = List.copyOf(places);
   }
 
-  /** Those that are of this machine; if there are none yet, waits for names that are unknown. */
+  /** Returns the entries that belong to this machine. While there are none, waits for unknown names to resolve. */
   List<NodePorts> here(Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
     boolean told = false;
     while (true) {
-      List<String> unknown = unknown(); // first, since a name may become known meanwhile
+      List<String> unknown = unknown(); // first, since a name may resolve meanwhile
       List<NodePorts> here = places.stream().filter(this::isHere).toList();
       if (!here.isEmpty() || unknown.isEmpty() || System.nanoTime() - deadline >= 0) {
         return here;
@@ -46,7 +46,7 @@ record ListedHosts(List<NodePorts> places, Lookup dns) {
     }
   }
 
-  /** Those without an address. */
+  /** Returns the host names that do not resolve. */
   List<String> unknown() {
     return places.stream()
         .map(NodePorts::host)
@@ -55,7 +55,7 @@ record ListedHosts(List<NodePorts> places, Lookup dns) {
         .toList();
   }
 
-  /** Whether the list has this place under any name. */
+  /** Whether the list has this address and port under any name. */
   boolean hasAliasOf(NodePorts other) {
     InetAddress address = address(other.host());
     return address != null

@@ -17,7 +17,7 @@ record MicroProfileSettings(Config config) implements Settings {
   /** A byte-order mark becomes part of a file's first key, decoded as UTF-8 or as ISO-8859-1. */
   private static final List<String> MARKS = List.of("\uFEFF", "\u00EF\u00BB\u00BF");
 
-  /** Empty where the API or an implementation of it is missing. */
+  /** Empty if the API or its implementation is missing. */
   static Optional<Settings> find(ClassLoader application) {
     try {
       Config config = ConfigProvider.getConfig(application);
@@ -71,7 +71,7 @@ record MicroProfileSettings(Config config) implements Settings {
         .orElse(key);
   }
 
-  /** What the sources say that come after the environment. */
+  /** Returns the value from the sources that rank below the environment. */
   private Optional<String> below(String key) {
     return StreamSupport.stream(config.getConfigSources().spliterator(), false)
         .map(source -> source.getValue(key))
@@ -88,7 +88,7 @@ record MicroProfileSettings(Config config) implements Settings {
         .map(ConfigValue::getRawValue);
   }
 
-  /** Nothing where there is a MicroProfile Config before 2.0, which can't tell. */
+  /** Empty before MicroProfile Config 2.0, which lacks {@code ConfigValue}. */
   private Optional<ConfigValue> found(String key) {
     try {
       return Optional.of(config.getConfigValue(asWritten(key)));

@@ -4,7 +4,10 @@ import io.supervised.engine.bean.OnDemand;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads for how long children that started at a call may be unused, and how many may be awake. Whether they end or sleep, the bean says. */
+/**
+ * Reads how long on-demand children may be idle, and how many may be active. The bean's annotation decides whether they expire or are
+ * passivated.
+ */
 final class OnDemandReader {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -16,7 +19,7 @@ final class OnDemandReader {
     this.keys = keys;
   }
 
-  /** As annotated, with what is configured for the bean. */
+  /** Applies the bean's settings to the annotated rules. */
   OnDemand rules(String bean, OnDemand annotated) {
     String prefix = "supervised.bean." + bean + ".";
     String after = prefix + (annotated.sleeps() ? "passivate-after" : "expire-after");

@@ -15,7 +15,10 @@ final class OwnAddress {
 
   private OwnAddress() {}
 
-  /** The one that is configured, else the one that the DNS has. Until it has one, that of the machine's own name, as a pod has it. */
+  /**
+   * Returns the configured address, or else the service's DNS address that belongs to this machine. Until DNS has one, returns the address
+   * of the host name, as in a pod.
+   */
   static InetAddress among(String service, Optional<String> configured, Dns dns) {
     if (configured.isPresent()) {
       Optional<InetAddress> given = all(configured.get(), dns).findFirst();

@@ -89,7 +89,7 @@ final class OwnershipReader {
     }
   }
 
-  /** How many pods there are can't be seen. So it must be said how many are too many for a second cluster. */
+  /** The number of pods cannot be discovered, so DNS discovery needs a configured quorum size that rules out a second cluster. */
   private OptionalInt quorum(Discovery discovery) {
     if (discovery instanceof DatabaseDiscovery) {
       keys.raw(QUORUM)

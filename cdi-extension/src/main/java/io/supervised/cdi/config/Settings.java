@@ -3,13 +3,13 @@ package io.supervised.cdi.config;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where values come from. */
+/** A source of configuration values. */
 public interface Settings {
 
   /** The value of a key; an empty value counts as none. */
   Optional<String> value(String key);
 
-  /** What is written for a key that has no value by mistake: nothing at all, or variables that are not set. */
+  /** The raw text of a key that has no value by mistake: it is blank, or refers to unset variables. */
   default Optional<String> withoutValue(String key) {
     return Optional.empty();
   }
@@ -19,15 +19,15 @@ public interface Settings {
     return false;
   }
 
-  /** All keys that can be enumerated, ours or not, and the names of environment variables. */
+  /** All keys that can be enumerated, with any prefix, and the names of environment variables. */
   Set<String> keys();
 
-  /** The file, or whatever else it is, that has a key. */
+  /** The name of the file or other source that defines a key. */
   default String source(String key) {
     return "The configuration";
   }
 
-  /** The settings of the application whose class loader this is. */
+  /** The settings of the application with this class loader. */
   static Settings of(ClassLoader application) {
     return MicroProfileSettings.find(application).orElseGet(SystemSettings::new);
   }

@@ -3,12 +3,12 @@ package io.supervised.cdi.config;
 import java.util.Comparator;
 import java.util.Set;
 
-/** Finds what somebody may have meant to write. */
+/** Suggests a correction for a misspelled word. */
 final class Spelling {
 
   private Spelling() {}
 
-  /** The word with the fewest letters to change, add or remove; of two, the first in order. */
+  /** Returns the word with the smallest edit distance; on a tie, the first in alphabetical order. */
   static String nearest(String written, Set<String> words) {
     return words.stream()
         .min(Comparator.<String>comparingInt(word -> distance(written, word))

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads {@code supervised.state.*}, and when the state of a bean's children is kept. */
+/** Reads {@code supervised.state.*}, and the durability settings of each bean. */
 final class StateReader {
 
   private static final int SMALLEST = 1_024;
@@ -28,7 +28,7 @@ final class StateReader {
         "supervised.state.max-size", SMALLEST, LARGEST, SupervisionOptions.USUAL_STATE);
   }
 
-  /** As annotated, with what is configured for the bean, or for all beans that say nothing. */
+  /** The bean's key overrides the annotation. The default for all beans applies if the annotation has its default value. */
   Durability durability(String bean, Durability annotated) {
     Durability usual = durability("supervised.defaults.durability").orElse(Durability.HANDOFF);
     return durability(of(bean, "durability"))
@@ -57,7 +57,7 @@ final class StateReader {
     return keys.flag(of(bean, "checkpoints"), true);
   }
 
-  /** Keys that say something of the state of a bean that has none. */
+  /** Reports the state settings of a bean without state as problems. */
   void hasNone(String bean) {
     for (String member : new String[] {"durability", "save-every", "checkpoints"}) {
       String key = of(bean, member);

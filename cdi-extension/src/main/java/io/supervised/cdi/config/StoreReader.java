@@ -22,7 +22,7 @@ final class StoreReader {
     this.dataSources = dataSources;
   }
 
-  /** Where the children of a cluster outlive it, if they do. */
+  /** The store that preserves children across a restart of the cluster, if one is configured. */
   Optional<Store> store(String cluster, int segments) {
     Optional<Path> path = keys.text(
             PATH, StorePath.FORM, text -> StorePath.parse(text).isPresent())

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads what is done about children that crash or hang, for the node and for each bean. */
+/** Reads the settings for children that crash or hang, for the node and for each bean. */
 final class SupervisionReader {
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
@@ -44,7 +44,7 @@ final class SupervisionReader {
     this.keys = keys;
   }
 
-  // ---- of a node
+  // ---- node settings
 
   SupervisionOptions node(ExecutorLookup lenders) {
     SupervisionOptions defaults = SupervisionOptions.defaults();
@@ -129,9 +129,9 @@ final class SupervisionReader {
         .or(() -> usual);
   }
 
-  // ---- of a bean
+  // ---- bean settings
 
-  /** As annotated, with what is configured for the bean, or for all beans that say nothing. */
+  /** The bean's keys override the annotation. The defaults for all beans apply where the annotation has its default values. */
   BeanPolicy policy(String bean, BeanPolicy annotated, boolean saysMostRestarts) {
     return new BeanPolicy(
         restart(bean, annotated.restart()),
@@ -176,7 +176,7 @@ final class SupervisionReader {
     Duration window = window(
         of(bean, "restart-window"),
         annotated.window().equals(builtIn) ? usual : annotated.window());
-    int usualMost = most( // who says a window wants a limit
+    int usualMost = most( // a custom window implies a limit
         "supervised.defaults.max-restarts",
         window.equals(builtIn) ? Supervised.UNLIMITED : MOST_IN_A_GIVEN_WINDOW);
     return new RestartLimit(
@@ -209,7 +209,7 @@ final class SupervisionReader {
     String usual = "supervised.defaults.shutdown-timeout";
     Optional<Duration> fallback =
         annotated.or(() -> inherited(bean, timeout(usual), Optional.empty()));
-    keys.raw(usual); // it is a key also where no bean needs it
+    keys.raw(usual); // marks the key as known even if no bean needs it
     return timeout(own).or(() -> fallback);
   }
 

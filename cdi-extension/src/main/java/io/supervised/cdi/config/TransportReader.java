@@ -181,7 +181,10 @@ final class TransportReader {
     return port >= 1024 && port <= HIGHEST_PORT;
   }
 
-  /** Which of the places is this node's: the one that is said to be, or the only one on this machine. */
+  /**
+   * Selects this node's entry in the host list: the bind address, or the only entry on this machine. A node that may be unlisted falls back
+   * to its own address.
+   */
   private NodePorts self(ListedHosts hosts, String listed, Optional<String> bind, int port) {
     if (bind.isPresent()) {
       NodePorts said = new NodePorts(bind.get(), port);
@@ -194,7 +197,7 @@ final class TransportReader {
             BIND, bind.get(), "an address listed in supervised.transport.hosts, with port " + port);
         return said;
       }
-      new ListedHosts(List.of(said), hosts.dns()).here(patience()); // or it can't listen there
+      new ListedHosts(List.of(said), hosts.dns()).here(patience()); // must resolve to bind
       return said;
     }
     List<NodePorts> here = hosts.here(patience());
@@ -214,7 +217,7 @@ final class TransportReader {
         && (hosts.areLoopback() || !hosts.names(OwnAddress.hostName()));
   }
 
-  /** No time is lost for a configuration that is refused anyway. */
+  /** The time to wait for DNS; zero if the configuration is already invalid. */
   private Duration patience() {
     Duration usual = Configuration.defaults().cluster().startTimeout();
     Duration start = keys.duration("supervised.node.start-timeout", usual);

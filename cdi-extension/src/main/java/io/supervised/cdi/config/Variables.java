@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names of environment variables. Some are not meant for us: for each Service, Kubernetes gives containers a set of them, so that one named
- * {@code supervised-transport} makes a {@code SUPERVISED_TRANSPORT_PORT} with the value {@code tcp://10.0.0.1:80}.
+ * Handles the names of environment variables. Some are not settings: Kubernetes gives containers a set of variables for each Service, so
+ * one named {@code supervised-transport} yields {@code SUPERVISED_TRANSPORT_PORT} with the value {@code tcp://10.0.0.1:80}.
  */
 final class Variables {
 
@@ -25,13 +25,13 @@ final class Variables {
     return key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
   }
 
-  /** Whether a variable is one of those that a Service has. */
+  /** Whether Kubernetes has defined this variable for a Service. */
   static boolean isOfService(String variable, Set<String> all) {
     Matcher parts = OF_SERVICE.matcher(variable);
     return parts.matches() && all.contains(parts.group(1) + HOST);
   }
 
-  /** Whether a value is what the variable of a Service has, and none that anybody gives to a key of ours. */
+  /** Whether a value has the form of a Service address, which no setting uses. */
   static boolean isAddress(String value) {
     return ADDRESS.matcher(value).matches();
   }

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The enabled alternatives of the application. They are compared here, since the container resolves nothing before it has all beans,
- * and those of this library depend on the answer.
+ * Tracks the enabled alternatives of the application. They are compared here, since the container resolves nothing before it has all beans,
+ * and the beans of this library depend on the result.
  */
 public final class Alternatives {
 
-  /** With their priorities; 0, the lowest, for those that {@code beans.xml} enables. */
+  /** The priority of each alternative; 0, the lowest, if {@code beans.xml} enables it. */
   private final Map<Bean<?>, Integer> priorities = new LinkedHashMap<>();
 
-  /** An enabled bean, which may be an alternative. */
+  /** Records an enabled bean if it is an alternative. */
   public void see(Bean<?> bean, Annotated annotated) {
     if (bean.isAlternative()) {
       Priority priority = annotated.getAnnotation(Priority.class);

@@ -17,14 +17,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** How children are supervised, by their bean's annotation. */
+/** Reads the supervision policy from a bean's annotation. */
 public final class AnnotatedPolicy {
 
   private static final Duration YEAR = Duration.ofDays(365);
 
   private AnnotatedPolicy() {}
 
-  /** What cannot be is told, and what is usual stands in its place. */
+  /** Reports each invalid value to {@code objections}, and uses the default in its place. */
   public static BeanPolicy of(Supervised annotation, Consumer<String> objections) {
     return new BeanPolicy(
         annotation.restart(),
@@ -70,7 +70,7 @@ public final class AnnotatedPolicy {
     }
   }
 
-  /** Whether children end for a while only, and need a state to wake with. */
+  /** Whether children are passivated, and so need a state to be reactivated with. */
   public static boolean sleeps(Supervised annotation) {
     return !annotation.passivateAfter().isEmpty() || isLimited(annotation);
   }
@@ -92,7 +92,7 @@ public final class AnnotatedPolicy {
     });
   }
 
-  /** Whether it says how often children may be started again; else the configuration does. */
+  /** Whether the annotation sets {@code maxRestarts}; otherwise the configuration does. */
   public static boolean saysMostRestarts(Supervised annotation) {
     return annotation.maxRestarts() != Supervised.AS_CONFIGURED;
   }
@@ -147,7 +147,7 @@ public final class AnnotatedPolicy {
         return Optional.of(duration);
       }
     } catch (DateTimeParseException notADuration) {
-      // told below
+      // reported below
     }
     objections.accept(
         "its " + member + " '" + text + "' is not a duration " + form + "; correct it");

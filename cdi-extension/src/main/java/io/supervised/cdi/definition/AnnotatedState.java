@@ -17,7 +17,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What of a bean's children outlives their instances, by its class, its annotation and the configuration. */
+/** Derives the state rules of a bean from its class, its annotation and the configuration. */
 public record AnnotatedState(
     Class<?> type, String name, Supervised annotation, ConfigReader config) {
 
@@ -25,7 +25,7 @@ public record AnnotatedState(
   private static final Duration SHORTEST = Duration.ofMillis(10);
   private static final Duration LONGEST = Duration.ofDays(1);
 
-  /** What cannot be is told, and what is usual stands in its place. */
+  /** Reports each invalid value to {@code objections}, and uses the default in its place. */
   public Optional<StateRules> rules(Consumer<String> objections) {
     StateRules.objections(type).forEach(objections);
     if (annotation.stateVersion() < 0) {
@@ -62,7 +62,9 @@ public record AnnotatedState(
     return isTransactional() || annotation.durability() != Durability.HANDOFF || mentionsHandoff();
   }
 
-  /** Reflection cannot tell an explicit {@code HANDOFF} from the default, but only the former puts both names into the class file. */
+  /**
+   * Reflection cannot distinguish an explicit {@code HANDOFF} from the default, but only the former puts both names into the class file.
+   */
   private boolean mentionsHandoff() {
     try (InputStream file =
         type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
@@ -96,7 +98,7 @@ public record AnnotatedState(
         return interval;
       }
     } catch (DateTimeParseException notADuration) {
-      // told below
+      // reported below
     }
     objections.accept("its saveEvery '" + annotation.saveEvery()
         + "' is not a duration of 10ms to 24h; correct it");

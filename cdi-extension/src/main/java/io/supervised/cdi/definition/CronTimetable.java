@@ -17,16 +17,16 @@ import java.time.zone.ZoneOffsetTransition;
 import java.util.Optional;
 
 /**
- * The times of a cron expression in a time zone; the one place that needs cron-utils. A time of day that is left out when clocks are put
- * forward comes at the end of the gap, unless the expression has a time in each hour.
+ * The times of a cron expression in a time zone; the only class that needs cron-utils. A time of day that daylight saving time skips is due
+ * at the end of the gap, unless the expression selects every hour.
  */
 public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) implements Timetable {
 
   /**
-   * Reads an expression as crontabs have it.
+   * Parses an expression in crontab syntax.
    *
-   * @throws IllegalArgumentException if it is none
-   * @throws NoClassDefFoundError if cron-utils is not there
+   * @throws IllegalArgumentException if it is malformed
+   * @throws NoClassDefFoundError if cron-utils is missing
    */
   public static Timetable of(String expression, ZoneId zone) {
     return of(expression, CronType.UNIX, zone);
@@ -50,7 +50,7 @@ public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) im
     return next.flatMap(regular -> endOfGap(after, regular)).or(() -> next);
   }
 
-  /** The end of the first gap between two moments that swallows a time of the expression. */
+  /** The end of the first gap between two instants that skips a time of the expression. */
   private Optional<Instant> endOfGap(Instant after, Instant before) {
     ZoneOffsetTransition change = zone.getRules().nextTransition(after);
     while (change != null && change.getInstant().isBefore(before)) {
@@ -62,7 +62,7 @@ public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) im
     return Optional.empty();
   }
 
-  /** Whether clocks that are never changed would show a time of the expression. */
+  /** Whether the expression has a time in this range, ignoring daylight saving time. */
   private boolean isTimeIn(LocalDateTime from, LocalDateTime to) {
     return times
         .nextExecution(from.minusSeconds(1).atZone(ZoneOffset.UTC))

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds {@code @Supervised} on a type: on itself, or through stereotypes of the application. The annotations are those that the container
- * knows, which extensions may have changed.
+ * Finds {@code @Supervised} on a type, directly or through stereotypes of the application. It uses the container's view of the annotations,
+ * which extensions may have changed.
  */
 public final class SupervisedAnnotations {
 

@@ -25,24 +25,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The injection points that ask for a {@link Child}, or for a proxy by {@link ChildName}. The container gets a bean for each type
- * and qualifier that is asked for, and the bean looks at the point where it is injected.
+ * Handles the injection points that ask for a {@link Child}, or for a proxy by {@link ChildName}. It adds a bean for each requested type
+ * and qualifier, and that bean inspects the point where it is injected.
  */
 public final class ChildPoints {
 
-  /** What a point asks for. */
+  /** The type and qualifier of an injection point. */
   private record Asked(Type type, boolean named) {}
 
   private final List<InjectionPoint> points = new ArrayList<>();
 
-  /** Remembers the point if it asks for a child. */
+  /** Records the point if it asks for a child. */
   public void see(InjectionPoint point) {
     if (named(point) != null || isReference(point.getType())) {
       points.add(point);
     }
   }
 
-  /** What is wrong with the points, one sentence each. */
+  /** Returns the problems of the points, one sentence each. */
   public List<String> problems(Collection<SupervisedBean> beans) {
     List<String> problems = new ArrayList<>();
     for (InjectionPoint point : points) {
@@ -76,7 +76,7 @@ public final class ChildPoints {
         : Optional.empty();
   }
 
-  /** As whoever builds a specification is told. */
+  /** Validates a name with the same rules and message as {@code ChildSpec}. */
   private static Optional<String> objection(String name) {
     try {
       ChildSpec.of(Object.class).named(name);
@@ -86,7 +86,7 @@ public final class ChildPoints {
     }
   }
 
-  /** The name of the child that a type stands for, if there is but one. */
+  /** The name of the child that a type identifies, if there is exactly one. */
   private static Optional<String> onlyChild(Class<?> type, Collection<SupervisedBean> beans) {
     List<SupervisedBean> candidates =
         beans.stream().filter(bean -> type.isAssignableFrom(bean.type())).toList();
@@ -96,7 +96,7 @@ public final class ChildPoints {
     return one ? Optional.of(candidates.get(0).name()) : Optional.empty();
   }
 
-  /** Gives the container a bean for whatever is asked for. */
+  /** Adds a bean for each requested type and qualifier. */
   public void publish(
       AfterBeanDiscovery event, Collection<SupervisedBean> beans, Supplier<Supervisor> supervisor) {
     Set<Asked> asked = new LinkedHashSet<>();
@@ -149,7 +149,7 @@ public final class ChildPoints {
     return null;
   }
 
-  /** The qualifier of a bean that has every name. */
+  /** The qualifier of a bean that matches every name. */
   private static final class AnyName extends AnnotationLiteral<ChildName> implements ChildName {
 
     private static final long serialVersionUID = 1L;

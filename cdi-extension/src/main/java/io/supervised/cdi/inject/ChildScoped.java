@@ -14,15 +14,15 @@ import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scope of what a child is given of itself. It is not {@code @Dependent}, for of such objects the container keeps a record with whoever
- * they are injected into, and there may be a million of these.
+ * The scope of the {@code ChildContext} that a child injects. It is not {@code @Dependent}, because the container tracks each dependent
+ * object with the instance that it is injected into, and there may be a million of these.
  */
 @Scope
 @Target({TYPE, METHOD})
 @Retention(RUNTIME)
 public @interface ChildScoped {
 
-  /** Asks the bean each time: what it returns ends with the child, and not by the container. */
+  /** Asks the bean each time. The result ends with the child; the container does not destroy it. */
   final class Always implements Context {
 
     @Override

@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the current thread does for a child of this container: creating its instance, or running code of it.
+ * Tracks whether the current thread creates the instance of a child of this container, or runs its code.
  *
- * <p>Only the outermost creation of a bean class makes a real instance; whatever is injected into that one is a stub
- * again, the bean itself included.
+ * <p>Only the outermost creation of a bean class yields a real instance; supervised beans that are injected into it are stubs, including
+ * the bean itself.
  */
 public final class CreationContext {
 
@@ -41,7 +41,7 @@ public final class CreationContext {
     return in(new Frame(child, null), work);
   }
 
-  /** Goes on with the creation of the real instance: what it needs is no longer the instance itself. */
+  /** Continues the creation of the real instance, so that its dependencies resolve to stubs. */
   <V extends @Nullable Object> V opened(Supplier<V> work) {
     Frame frame = current.get();
     if (frame == null) {
@@ -61,7 +61,7 @@ public final class CreationContext {
     try {
       return work.call();
     } finally {
-      current.set(before); // null too: were it removed, each call would make the entry anew
+      current.set(before); // also null: after remove(), each call would re-create the entry
     }
   }
 }

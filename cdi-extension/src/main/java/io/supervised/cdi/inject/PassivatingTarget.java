@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Stands before the injection target of a bean whose scope is written to disk, as sessions are. The container lets such a bean have
- * serializable dependencies alone, and judges by the class; a stub is serializable whatever its class is.
+ * Wraps the injection target of a bean with a passivating scope, such as the session scope. The container allows such a bean only
+ * serializable dependencies, and judges by the class; a stub is serializable whatever its class is.
  *
- * @param shown the injection points that the container is to validate
+ * @param shown the injection points that the container validates
  */
 public record PassivatingTarget<T>(InjectionTarget<T> real, Supplier<Set<InjectionPoint>> shown)
     implements InjectionTarget<T> {

@@ -5,14 +5,14 @@ import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object that has the fields of a bean. For a bean with interceptors OpenWebBeans makes an object of a subclass, which passes calls on
- * to the real one and has the same fields once more, for nothing; Weld's subclass is the bean itself.
+ * Finds the object that holds the fields of a bean. For a bean with interceptors, OpenWebBeans creates an instance of a subclass, which
+ * delegates to the real one and has unused copies of its fields; Weld's subclass is the bean itself.
  */
 public final class RealInstance {
 
   private RealInstance() {}
 
-  /** What the object that the container made passes its calls on to, or that object itself. */
+  /** Returns the delegate of the object that the container created, or that object itself. */
   public static Object of(Object made, Class<?> bean) {
     for (Class<?> type = made.getClass();
         type != bean && type != null;

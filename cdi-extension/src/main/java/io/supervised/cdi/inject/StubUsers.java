@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The classes that have beans injected, some of which will be stubs. */
+/** Tracks the classes that inject beans, some of which will be stubs. */
 public final class StubUsers {
 
   private final Map<Class<?>, Set<Class<?>>> injected = new LinkedHashMap<>();
 
-  /** Remembers what a class asks for, also as the argument of another type. */
+  /** Records the type that a class injects, including its type arguments. */
   public void see(InjectionPoint point) {
     see(point.getMember().getDeclaringClass(), point.getType());
   }
@@ -32,7 +32,7 @@ public final class StubUsers {
     }
   }
 
-  /** Warns of each class that uses what a stub can't stand for. */
+  /** Warns of each class that uses a member which a stub cannot forward. */
   public void warn(Predicate<Class<?>> isSupervised) {
     injected.forEach((user, types) -> types.stream()
         .filter(isSupervised)

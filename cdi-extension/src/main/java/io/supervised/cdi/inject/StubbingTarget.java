@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Stands before a supervised bean's own injection target: whoever asks the container gets a stub, and only the supervisor,
- * while it starts a child, the real instance with all its interceptors and decorators.
+ * Wraps the injection target of a supervised bean. The container returns a stub to all callers except the supervisor, which gets the real
+ * instance with all its interceptors and decorators while it starts a child.
  */
 public final class StubbingTarget<T> implements InjectionTarget<T> {
 
@@ -19,7 +19,7 @@ public final class StubbingTarget<T> implements InjectionTarget<T> {
   private final Supplier<T> stub;
   private final Supplier<Set<InjectionPoint>> shown;
 
-  /** The points that the container is to validate are given; the others are ours to validate. */
+  /** {@code shown} supplies the points that the container validates; the extension validates the others. */
   public StubbingTarget(
       Class<T> type,
       InjectionTarget<T> real,

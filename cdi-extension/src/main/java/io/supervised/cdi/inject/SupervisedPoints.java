@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The injection points that ask for supervised beans, where the container is not to see them: it refuses what stubs make harmless. Those
- * are circles of {@code @Dependent} beans, and classes that are not serializable in beans that are written to disk.
+ * Hides the injection points of supervised beans from the container, which would refuse two cases that stubs make harmless: cycles of
+ * {@code @Dependent} beans, and non-serializable classes in beans with a passivating scope.
  */
 public final class SupervisedPoints {
 
@@ -40,7 +40,7 @@ public final class SupervisedPoints {
     return of(target, point -> !asksForSupervised(point.getType()));
   }
 
-  /** Validates what was taken over. */
+  /** Validates the points that were hidden from the container. */
   public void validate(
       BeanManager container, Collection<Bean<?>> supervisedBeans, Consumer<Exception> problems) {
     for (InjectionTarget<?> target : targets) {
@@ -56,7 +56,10 @@ public final class SupervisedPoints {
     }
   }
 
-  /** Where archives are isolated our BeanManager may not see the application's beans, and only we know better. */
+  /**
+   * With isolated archives, the extension's BeanManager may not see the application's beans, so the known supervised beans are matched
+   * directly.
+   */
   private static boolean isStub(
       InjectionPoint point, BeanManager container, Collection<Bean<?>> supervisedBeans) {
     Set<Bean<?>> seen =

@@ -20,7 +20,7 @@ public final class SupervisorPoints {
 
   private final List<Asked> points = new ArrayList<>();
 
-  /** Remembers the point if it names a supervisor. */
+  /** Records the point if it names a supervisor. */
   public void see(InjectionPoint point) {
     for (Annotation qualifier : point.getQualifiers()) {
       if (qualifier instanceof SupervisorName name) {
@@ -29,7 +29,7 @@ public final class SupervisorPoints {
     }
   }
 
-  /** The points whose supervisors are not configured, one sentence each. */
+  /** Returns one sentence for each point whose supervisor is not configured. */
   public List<String> problems(Set<String> configured) {
     return points.stream()
         .filter(point -> !configured.contains(point.name()))
@@ -40,7 +40,7 @@ public final class SupervisorPoints {
         .toList();
   }
 
-  /** Gives the container a bean for each supervisor with a name. */
+  /** Adds a bean for each named supervisor. */
   public static void publish(
       AfterBeanDiscovery event, Set<String> configured, Function<String, Supervisor> supervisor) {
     for (String name : configured) {

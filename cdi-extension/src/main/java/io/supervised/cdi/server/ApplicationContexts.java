@@ -7,14 +7,14 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contexts in which the code of an application expects to run: its JNDI names, and no transaction of somebody else. They are
- * those of the thread that starts the node, where the server has Jakarta Concurrency; elsewhere nothing is changed.
+ * Runs code in the contexts that an application expects: with its JNDI names, and outside any foreign transaction. If the server has
+ * Jakarta Concurrency, they are captured from the thread that starts the node; otherwise nothing is changed.
  */
 public final class ApplicationContexts implements Executor {
 
   private volatile @Nullable Executor contextual;
 
-  /** Takes the contexts of this thread, which is to be one of the application. */
+  /** Captures the contexts of the current thread, which must belong to the application. */
   public void capture() {
     try {
       contextual = ServerContexts.ofThisThread().orElse(null);
@@ -48,7 +48,7 @@ public final class ApplicationContexts implements Executor {
     try {
       executor.execute(attempt);
     } catch (IllegalStateException notRunning) {
-      // a server may refuse its contexts while it deploys an application, or takes it away
+      // a server may refuse its contexts while it deploys or undeploys an application
       if (!attempt.begun) {
         return work.call();
       }
@@ -57,7 +57,7 @@ public final class ApplicationContexts implements Executor {
     return attempt.outcome();
   }
 
-  /** Work whose outcome leaves an executor that takes none. */
+  /** Carries the outcome of work out of an executor, which returns none. */
   private static final class Attempt<V extends @Nullable Object> implements Runnable {
 
     private final Callable<V> work;

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application's {@link DataGrid} bean gives, or null if there is none. It is looked up when it is first asked for, by its
- * qualifier alone, since only the engine knows Infinispan. Thread-safe.
+ * Supplies the application's {@link DataGrid} bean, or null if there is none. It is looked up on first use, by its qualifier alone, since
+ * only the engine depends on Infinispan. Thread-safe.
  */
 public final class ApplicationDataGrid implements Supplier<@Nullable Object> {
 

@@ -20,8 +20,8 @@ import javax.naming.NamingException;
 import javax.sql.DataSource;
 
 /**
- * The data sources of the application that are configured: in JNDI, or a CDI bean of that name, or the only one. Each is looked up once, in the
- * contexts of the application, which alone know {@code java:comp}. Thread-safe.
+ * Finds the configured data sources of the application: in JNDI, as a CDI bean of that name, or as the only such bean. Each is looked up
+ * once, in the application's contexts, because only they resolve {@code java:comp}. Thread-safe.
  */
 public final class ApplicationDataSources implements DataSourceLookup {
 

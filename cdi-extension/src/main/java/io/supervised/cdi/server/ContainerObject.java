@@ -7,14 +7,14 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** An object of the container, without the handles that CDI 4 has for it and CDI 3 has not. */
+/** Holds an object of the container. It replaces the instance handles of CDI 4, which CDI 3 lacks. */
 final class ContainerObject<T> {
 
   private final Bean<T> bean;
   private final CreationalContext<T> context;
   private final @Nullable T object;
 
-  @SuppressWarnings("unchecked") // what the bean makes is of its type
+  @SuppressWarnings("unchecked") // the reference has the bean's type
   ContainerObject(BeanManager container, Bean<T> bean, Type type) {
     this.bean = bean;
     this.context = container.createCreationalContext(bean);
@@ -26,7 +26,7 @@ final class ContainerObject<T> {
     return object;
   }
 
-  /** Lets go of an object that nobody else has; any other one the container keeps. */
+  /** Destroys a {@code @Dependent} object; the container manages all others. */
   void release() {
     if (object != null && bean.getScope() == Dependent.class) {
       bean.destroy(object, context);

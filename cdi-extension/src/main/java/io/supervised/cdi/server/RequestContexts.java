@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives work a request context, unless its thread has one. The controllers for that are kept: to have the container make one takes longer
+ * Runs work in a request context, which it activates unless the thread has one. Controllers are pooled, because creating one takes longer
  * than most calls. Thread-safe.
  */
 public final class RequestContexts {
@@ -55,7 +55,7 @@ public final class RequestContexts {
     }
   }
 
-  /** Not before the first call: the container must have started. */
+  /** Resolved on first use, because the container must have started. */
   private Instance<RequestContextController> controllers() {
     Instance<RequestContextController> known = controllers;
     if (known == null) {

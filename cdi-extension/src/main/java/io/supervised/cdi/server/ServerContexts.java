@@ -17,7 +17,10 @@ final class ServerContexts {
 
   private ServerContexts() {}
 
-  /** Runs tasks on the thread that asks, in the contexts of the thread that asks now; empty if the server keeps none. */
+  /**
+   * Returns an executor that runs tasks on its caller's thread, in the contexts that the current thread has at this point; empty if the
+   * server has no context service.
+   */
   @SuppressWarnings("BanJNDI") // the name is a constant of the specification
   static Optional<Executor> ofThisThread() {
     try {
@@ -30,7 +33,7 @@ final class ServerContexts {
     }
   }
 
-  /** The task with the hint to its executor that it may run for long. */
+  /** Marks a task as long-running for its executor. */
   static Runnable longRunning(Runnable task) {
     return ManagedExecutors.managedTask(task, Map.of(ManagedTask.LONGRUNNING_HINT, "true"), null);
   }

@@ -8,8 +8,8 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Executors of the server in JNDI. Tasks are given to them from within the contexts of the application, which go with the tasks: who gives
- * them may have other ones, or none.
+ * Looks up executors of the server in JNDI. Tasks are submitted within the application's contexts, which propagate to the tasks: the
+ * submitting thread may have other contexts, or none.
  */
 public final class ServerExecutors implements ExecutorLookup {
 

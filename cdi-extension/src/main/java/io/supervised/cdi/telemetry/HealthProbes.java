@@ -28,9 +28,9 @@ public final class HealthProbes {
   private HealthProbes() {}
 
   /**
-   * Has the runtime ask for the health of the node as well.
+   * Adds the node's health checks to the runtime.
    *
-   * @param application a class of the application, in whose archive the checks are put
+   * @param application a class of the application, in whose archive the checks are placed
    */
   public static void publish(
       AfterBeanDiscovery event, Class<?> application, Supplier<ClusterSupervisor> node) {
@@ -58,8 +58,8 @@ public final class HealthProbes {
   }
 
   /**
-   * One check. WildFly looks for checks in archives of the application alone, and what the container's own builder makes is in that of this
-   * extension, whatever class it names.
+   * The bean of one check. WildFly looks for checks only in archives of the application, and a bean from the container's own builder
+   * belongs to the archive of this extension, whatever class it names.
    */
   private record Probe(Class<?> application, Annotation kind, HealthCheck check)
       implements Bean<HealthCheck> {
@@ -114,7 +114,7 @@ public final class HealthProbes {
       return false;
     }
 
-    /** An abstract method of CDI 3, which CDI 4 has no more. */
+    /** An abstract method of CDI 3 that CDI 4 has removed. */
     @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"})
     public boolean isNullable() {
       return false;

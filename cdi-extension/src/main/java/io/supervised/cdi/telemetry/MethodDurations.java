@@ -19,7 +19,7 @@ final class MethodDurations {
 
   private static final double SECOND = 1e9;
 
-  /** In seconds: those that OpenTelemetry has for remote calls, and shorter ones, as many methods only change a field. */
+  /** Bucket boundaries in seconds: those of OpenTelemetry for remote calls, and shorter ones, as many methods only change a field. */
   private static final List<Double> BOUNDS = List.of(
       0.00001, 0.0001, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1.0,
       2.5, 5.0, 7.5, 10.0);
@@ -35,7 +35,7 @@ final class MethodDurations {
         .build();
   }
 
-  /** The bean with instances whose methods are measured, if there is somebody to tell. */
+  /** Wraps a bean so that its methods are measured if OpenTelemetry is available. */
   SupervisedBean of(SupervisedBean bean) {
     Map<Method, Attributes> methods = new ConcurrentHashMap<>();
     InstanceFactory real = bean.factory();

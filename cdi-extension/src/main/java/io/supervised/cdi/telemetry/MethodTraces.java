@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a span of each call that comes to a child from another node, if its caller is in a trace, and of each run by the clock, which begins a
- * trace. All else that a child does belongs to the trace that its thread is in, as with any other bean. Thread-safe.
+ * Creates a span for each call from another node whose caller is in a trace, and for each scheduled run, which begins a trace. All other
+ * work of a child belongs to the current trace of its thread, as with any other bean. Thread-safe.
  */
 final class MethodTraces implements ContextPropagation {
 
@@ -38,7 +38,7 @@ final class MethodTraces implements ContextPropagation {
 
   private volatile @Nullable Tracing tracing;
 
-  /** Where spans go, and how the trace that a thread is in is written for another node. */
+  /** The tracer, and the propagator that encodes the current trace for another node. */
   private record Tracing(Tracer tracer, TextMapPropagator propagator) {}
 
   void begin(OpenTelemetry telemetry) {
@@ -49,14 +49,14 @@ final class MethodTraces implements ContextPropagation {
     }
   }
 
-  /** Where spans go, if there is somebody to tell. */
+  /** The tracer, or null if tracing is not enabled. */
   @Nullable
   Tracer tracer() {
     Tracing present = tracing;
     return present == null ? null : present.tracer();
   }
 
-  /** The bean with instances whose methods are traced, if there is somebody to tell. */
+  /** Wraps a bean so that its methods are traced if tracing is enabled. */
   SupervisedBean of(SupervisedBean bean) {
     Map<Method, Traced> methods = new ConcurrentHashMap<>();
     InstanceFactory real = bean.factory();
@@ -68,7 +68,7 @@ final class MethodTraces implements ContextPropagation {
           : new ObservedInstance(instance, method -> {
             Caller caller = child.caller().orElse(null);
             if (caller != null && !isTracedFromAfar(caller, child)) {
-              return UNTOLD; // before all else, as most calls are of this kind
+              return UNTOLD; // checked first, as the most common case
             }
             Traced traced = methods.computeIfAbsent(method, each -> Traced.of(bean, each));
             if (caller == null && !traced.byTheClock()) {
@@ -86,9 +86,9 @@ final class MethodTraces implements ContextPropagation {
   }
 
   /**
-   * What all spans of a method have in common.
+   * The data that all spans of a method share.
    *
-   * @param byTheClock whether it also runs when it is due
+   * @param byTheClock whether the method is also scheduled
    */
   private record Traced(String name, Attributes attributes, boolean byTheClock) {
 
@@ -109,7 +109,7 @@ final class MethodTraces implements ContextPropagation {
     }
   }
 
-  /** A method that runs. */
+  /** The span of a running method. */
   private static final class MethodSpan implements ObservedInstance.Run {
 
     private final Span span;
@@ -156,7 +156,7 @@ final class MethodTraces implements ContextPropagation {
   }
 
   @Override
-  @SuppressWarnings("MustBeClosedChecker") // by whoever closes what this returns
+  @SuppressWarnings("MustBeClosedChecker") // the caller closes the result
   public Scope enter(Class<?> bean, Method method, List<String> context) {
     Tracing present = tracing;
     if (present == null || context.isEmpty()) {

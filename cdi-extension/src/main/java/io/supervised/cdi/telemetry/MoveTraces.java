@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a trace of each child that comes to this node from another one: a span from when it begins to start here until it is active.
+ * Creates a trace for each child that moves to this node: a span from the beginning of its start here until it is active.
  *
- * @param tracer nobody if there is nobody to tell
+ * @param tracer supplies null if tracing is not enabled
  */
 record MoveTraces(Supplier<@Nullable Tracer> tracer, SupervisorListener next)
     implements ForwardingListener {

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the application's {@link OpenTelemetry} what this node does. Only this class and those behind it need that library, which a
- * runtime may lack. The global instance is left alone: to ask for it is to settle what it is.
+ * Reports this node's metrics and traces to the application's {@link OpenTelemetry}. Only this class and its helpers need that library,
+ * which a runtime may lack. The global instance is not used, because reading it would initialize it permanently.
  */
 public final class Telemetry {
 
@@ -53,12 +53,12 @@ public final class Telemetry {
     this.container = container;
   }
 
-  /** The beans with methods that are measured and traced. */
+  /** Wraps the beans so that their methods are measured and traced. */
   public List<SupervisedBean> observed(List<SupervisedBean> beans) {
     return beans.stream().map(durations::of).map(traces::of).toList();
   }
 
-  /** The settings of a node whose calls belong to the traces of their callers. */
+  /** Returns the node's settings with trace propagation from callers added. */
   public Configuration traced(Configuration node) {
     return node.with(node.calls().with(traces));
   }
@@ -90,7 +90,7 @@ public final class Telemetry {
     }
   }
 
-  /** Begins to tell, if the application or its server has somebody to tell; the node goes on without that. */
+  /** Starts reporting if the application or its server provides OpenTelemetry. After a failure, the node continues without it. */
   public void begin(ClusterSupervisor supervisor) {
     try {
       observe(supervisor);
@@ -161,7 +161,7 @@ public final class Telemetry {
         affected);
   }
 
-  /** Who reads the metrics while the application prepares what its children need must not start these. */
+  /** Reading the metrics must not start the children while the application still prepares what they need. */
   private static Consumer<ObservableLongMeasurement> onceJoined(
       ClusterSupervisor supervisor, BiConsumer<ObservableLongMeasurement, Supervisor> measure) {
     return measurement -> {
@@ -183,7 +183,7 @@ public final class Telemetry {
     return Attributes.of(BEAN, child.bean(), STATE, child.state().name().toLowerCase(Locale.ROOT));
   }
 
-  /** Tells no more. */
+  /** Unregisters the metric callbacks. */
   public void end() {
     for (AutoCloseable each : observed) {
       try {

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Finds the supervised beans that have transactions, and has those tracked. A bean without state may still commit reminders, messages and receipts. */
+/**
+ * Finds the supervised beans that have transactions, and enables tracking for them. A bean without state may still commit reminders,
+ * messages and receipts.
+ */
 public final class TransactionalBeans {
   private TransactionalBeans() {}
 

@@ -4,16 +4,16 @@ import io.supervised.engine.child.CallReport;
 import java.util.Collection;
 import java.util.Map;
 
-/** Asks the nodes how their children were called in the last minute. */
+/** Collects the call statistics of the last minute from all nodes. */
 @FunctionalInterface
 public interface CallReports {
 
   /**
    * Waits a second at most.
    *
-   * @param children to be told of
-   * @param busiest how many others each node is to tell of
-   * @return by the name of the node; those that tell nothing are missing
+   * @param children the children to report on
+   * @param busiest how many further children each node reports
+   * @return the reports by node name; nodes that do not answer are missing
    */
   Map<String, CallReport> ask(Collection<String> children, int busiest);
 }

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Orders the history of one child. A start carries the time at which it began, whereas an end carries the time at which a node heard of it,
- * which may be after the next start. Fencing tokens give the true order.
+ * Orders the history of one child. A start carries the time at which it began, whereas an end carries the time at which a node was notified
+ * of it, which may be after the next start. Fencing tokens give the true order.
  */
 final class CausalOrder {
 

@@ -32,7 +32,7 @@ final class ChildCounts {
   private final Cached<Map<String, Long>> passivatedByBean = new Cached<>(this::countPassivated);
 
   /**
-   * A census of the children of one supervisor.
+   * Creates a counter for the children of one supervisor.
    *
    * @param clock monotonic, in nanoseconds
    */
@@ -42,14 +42,14 @@ final class ChildCounts {
   }
 
   /**
-   * How many children there are.
+   * The numbers of children.
    *
-   * @param nodes by the name of the node that has them
+   * @param nodes by the name of the hosting node
    * @param beans by the name of the bean
    */
   record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all, long passivated) {}
 
-  /** Some children. */
+  /** The counts for a set of children. */
   static final class Tally {
 
     private final Map<ChildState, Long> states = new TreeMap<>();
@@ -96,7 +96,7 @@ final class ChildCounts {
     }
   }
 
-  /** The registry lists a child as active until its node says otherwise, which a node without quorum cannot do or learn. */
+  /** The registry lists a child as active until its node records a change, which a node without quorum can neither write nor receive. */
   ChildInfo current(ChildInfo child) {
     return child.state() != ChildState.ACTIVE || supervisor.hasQuorum()
         ? child

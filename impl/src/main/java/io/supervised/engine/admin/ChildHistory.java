@@ -18,24 +18,24 @@ import java.util.stream.Stream;
 /** Reconstructs from the event history where a child was at a given time, and why it was not running. */
 final class ChildHistory {
 
-  /** What happens to a node and so to its children. */
+  /** The node events that affect the node's children. */
   private static final Set<String> CAUSES = Set.of(
       EventRecorder.STOOD_STILL,
       EventRecorder.QUORUM_LOST,
       EventRecorder.LEAVES,
       EventRecorder.NODE_DOWN);
 
-  /** Others may take children over before it is told what has become of their node. */
+  /** A failover may be recorded before the node event that caused it. */
   private static final Duration TOLD_LATE = Duration.ofSeconds(2);
 
   private final List<Occurrence> events;
   private final List<Change> changes = new ArrayList<>();
-  private String node = ""; // that runs it; empty if none does
-  private String left = ""; // that ran it last
-  private Instant since = Instant.MIN; // when it had begun there
-  private boolean frozen; // it goes on with its node, unless that is told to have stopped it
+  private String node = ""; // runs the child; empty if none does
+  private String left = ""; // the node that ran it last
+  private Instant since = Instant.MIN; // when it started there
+  private boolean frozen; // resumes with its paused node, unless a stop is recorded
 
-  /** From here on it was elsewhere, or anew where it had been. */
+  /** An event after which the child ran elsewhere or nowhere, or again on the same node. */
   private record Change(Occurrence event, String node, String left, Instant since) {}
 
   private ChildHistory(List<Occurrence> events) {
@@ -63,7 +63,7 @@ final class ChildHistory {
           "stopped",
           "crashed",
           "given up" -> {
-        if (here) { // others are told late of what they had, which means nothing any more
+        if (here) { // ignores late events of nodes that the child has left
           become("", event);
         }
         if (event.node().equals(left)) {
@@ -85,10 +85,10 @@ final class ChildHistory {
   }
 
   /**
-   * A moment as users write it: as in {@code 2026-12-21T03:12:00Z}, or {@code 03:12} for the last time at which it was that late. All of it
-   * in UTC, as events are shown.
+   * Parses a time such as {@code 2026-12-21T03:12:00Z}, or {@code 03:12} for the latest occurrence of that time of day. Both are in UTC, in
+   * which events are shown.
    *
-   * @throws IllegalArgumentException if it is neither
+   * @throws IllegalArgumentException if the text has neither form
    */
   static Instant moment(String text, Instant now) {
     try {
@@ -104,7 +104,7 @@ final class ChildHistory {
   }
 
   /**
-   * What is known of that moment.
+   * Reports where the child was at the given time, and why.
    *
    * @param events of the child, and of nodes and the quorum, oldest first
    */
@@ -140,7 +140,7 @@ final class ChildHistory {
             + events.get(0).at() + ": " + text(events.get(0));
   }
 
-  /** The event itself, and what had happened to the node that had run the child. */
+  /** Describes the event, and the events of the child's previous node that explain it. */
   private String why(Change change) {
     Instant latest = change.event().at().plus(TOLD_LATE);
     return Stream.concat(

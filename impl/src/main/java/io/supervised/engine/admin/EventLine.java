@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An event as a line for other nodes. Later builds may add fields at the end. */
+/** Encodes an event as a line for other nodes. Newer versions may append fields. */
 final class EventLine {
 
   private static final String SEPARATOR = "\u001f";
@@ -24,7 +24,7 @@ final class EventLine {
         event.detail().replace(SEPARATOR, " "));
   }
 
-  /** The event of a line; empty if it is none that this build can read. */
+  /** Parses a line; empty if this version cannot read it. */
   static Optional<Occurrence> read(String line) {
     List<String> field = List.of(line.split(SEPARATOR, -1));
     if (field.size() < FIELDS) {

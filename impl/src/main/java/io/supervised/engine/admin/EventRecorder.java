@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Remembers what happens to nodes, the quorum and children of the whole cluster. */
+/** Records the node, quorum and child events of the whole cluster. */
 public record EventRecorder(RecentEvents events, SupervisorListener next)
     implements ForwardingListener {
 
@@ -27,7 +27,7 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   static final String STOOD_STILL = "stood still";
   static final String WENT_ON = "went on";
 
-  /** What a node alone knows of itself. */
+  /** The events that only the affected node observes. */
   static final Set<String> OWN = Set.of(QUORUM_LOST, QUORUM_REGAINED, STOOD_STILL, WENT_ON);
 
   private static final double MILLIS = 1_000;
@@ -138,7 +138,7 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
 
   @Override
   public void childMovedAnywhere(MoveEvent event) {
-    // a node that has restarted under its name is the same place to an operator
+    // to an operator, a node restarted under its name is the same node
     if (!event.from().name().equals(event.child().node().name())) {
       events.add("moved", event.child(), "from " + event.from().name());
     }

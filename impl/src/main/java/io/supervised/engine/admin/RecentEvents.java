@@ -18,15 +18,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The last events of the whole cluster, as this node heard of them: also of nodes that are gone by now. What other nodes remember besides is
- * kept apart, for questions about the past. Thread-safe.
+ * The recent events of the whole cluster as this node received them, including those of departed nodes. Events learned from other nodes are
+ * kept separately, for queries about the past. Thread-safe.
  */
 public final class RecentEvents implements EventMemory {
 
-  /** Some megabytes at most, and hours of an ordinary cluster. */
+  /** A few megabytes at most, and hours of history in a typical cluster. */
   static final int MOST = 10_000;
 
-  /** So that little is to be told to others. */
+  /** Small, because these events are sent to other nodes. */
   private static final int MOST_LOCAL = 1_000;
 
   private static final int HEARD_WITHIN_SECONDS = 10;
@@ -35,23 +35,22 @@ public final class RecentEvents implements EventMemory {
 
   private final Clock clock;
   private final Deque<Occurrence> events = new ArrayDeque<>();
-  private final Deque<Occurrence> local =
-      new ArrayDeque<>(); // some of them may be among the events, too
-  private List<Occurrence> learned = List.of(); // oldest first; some may be among the events, too
+  private final Deque<Occurrence> local = new ArrayDeque<>(); // may overlap with events
+  private List<Occurrence> learned = List.of(); // oldest first; may overlap with events
   private long last;
 
-  /** None yet. */
+  /** Creates an empty history. */
   public RecentEvents(Clock clock) {
     this.clock = clock;
   }
 
   /**
-   * Something that has happened.
+   * A recorded event.
    *
-   * @param number from 1, without gaps; 0 if another node has told of it
-   * @param at when it happened, or else when the node that tells of it heard of it; by wall clocks
-   * @param what in words
-   * @param life which life of a node or activation of a child it is about: the same event has the same on each node
+   * @param number from 1, without gaps; 0 if it was learned from another node or recorded as local
+   * @param at the wall-clock time at which it happened, or else at which the reporting node was notified
+   * @param what the kind of event, as text
+   * @param life the node incarnation or the activation token that it concerns; equal on all nodes for the same event
    */
   record Occurrence(
       long number,
@@ -66,19 +65,22 @@ public final class RecentEvents implements EventMemory {
       return new Occurrence(number, time, what, child, node, detail, life);
     }
 
-    /** Whether only the node that it is about can tell of it. */
+    /** Whether only the affected node can report this event. */
     private boolean isOwn() {
       return EventRecorder.OWN.contains(what);
     }
 
-    /** What tells it from all others, on each node; a life of a node may go and come back, though not at once. */
+    /**
+     * Identifies the event on all nodes. Node events include the time, because an incarnation may disappear and return, though not
+     * immediately.
+     */
     private List<Object> identity() {
       long time = isOwn() ? at.toEpochMilli() : at.getEpochSecond() / HEARD_WITHIN_SECONDS;
       return List.of(what, node, child, life.toString(), child.isPresent() ? 0L : time);
     }
   }
 
-  /** The present millisecond by the clock that stamps events. */
+  /** The current time of the clock that stamps events, in whole milliseconds. */
   Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
@@ -87,7 +89,7 @@ public final class RecentEvents implements EventMemory {
     add(what, node, detail, Duration.ZERO);
   }
 
-  /** Something that happened so long ago. */
+  /** Records a node event that happened the given duration ago. */
   void add(String what, ClusterNode node, String detail, Duration ago) {
     add(
         now().minusMillis(ago.toMillis()),
@@ -98,7 +100,7 @@ public final class RecentEvents implements EventMemory {
         node.incarnation());
   }
 
-  /** A child runs since then, by the clock of its node; unless that is so wrong that it would mix up the past. */
+  /** Records a start with the time that the child's node reports, unless that clock is so far off that it would disorder the history. */
   void started(ChildEvent child, Instant since) {
     Instant now = now();
     boolean plausible = since.isBefore(now) && since.isAfter(now.minus(LATEST_NEWS));
@@ -115,7 +117,7 @@ public final class RecentEvents implements EventMemory {
     add(now(), what, Optional.of(child.name()), child.node(), detail, child.token());
   }
 
-  /** What happens to a child of this node. The others may never hear of it: what is written while nodes are apart can be lost. */
+  /** Records an event of a local child. Other nodes may never receive it, because writes during a network partition can be lost. */
   synchronized void addLocal(String what, ChildEvent child, String detail) {
     addLocal(new Occurrence(
         0, now(), what, Optional.of(child.name()), child.node().name(), detail, child.token()));
@@ -162,7 +164,7 @@ public final class RecentEvents implements EventMemory {
     return after(last - limit, limit);
   }
 
-  /** What happened to a child, and to the nodes and the quorum meanwhile; oldest first, of many the newest. */
+  /** Returns the events of a child together with those of nodes and the quorum: the newest up to the limit, oldest first. */
   synchronized List<Occurrence> about(String child, int limit) {
     return newest(
         CausalOrder.of(
@@ -174,7 +176,7 @@ public final class RecentEvents implements EventMemory {
     return Stream.of(events, local, learned).flatMap(Collection::stream);
   }
 
-  /** Each event once, by the time of whoever heard of it first; oldest first. */
+  /** Removes duplicates, keeping the earliest time of each event; oldest first. */
   private static List<Occurrence> united(Stream<Occurrence> events) {
     Set<List<Object>> known = new HashSet<>();
     return events

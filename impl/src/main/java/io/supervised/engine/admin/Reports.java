@@ -43,12 +43,12 @@ final class Reports {
     return traffic.beans();
   }
 
-  /** What was called most lately. */
+  /** Reports the busiest beans and children of the last minute. */
   Map<String, Object> top(Map<String, String> asked) {
     return traffic.top(number(asked, "limit", BUSIEST, MOST));
   }
 
-  /** Children, some at a time; of those that are looked for the first. */
+  /** Returns a page of children, or the first matches if there is a filter. */
   Map<String, Object> children(Map<String, String> asked) {
     int limit = limit(asked);
     String state = asked.get("state");
@@ -115,7 +115,9 @@ final class Reports {
     return row;
   }
 
-  /** A child, whether or not there is one of that name: where it is, why, and what has happened; where it was at a moment, if one is given. */
+  /**
+   * Explains a child, whether or not it exists: its placement, the reason and its events, and its location at a past time if one is given.
+   */
   Map<String, Object> child(String name, Map<String, String> asked) {
     Explanation explained = supervisor.explain(name);
     Map<String, Object> answer = new LinkedHashMap<>();
@@ -141,7 +143,7 @@ final class Reports {
     return answer;
   }
 
-  /** What is to move, and why. */
+  /** Lists the planned moves and their reasons. */
   List<Map<String, Object>> plan() {
     return supervisor.planRebalance().stream().map(Reports::row).toList();
   }
@@ -155,7 +157,7 @@ final class Reports {
     return row;
   }
 
-  /** What was configured on this node, and where. */
+  /** Lists the settings of this node and their sources. */
   List<Map<String, Object>> settings() {
     return settings.stream()
         .map(setting -> {
@@ -168,7 +170,7 @@ final class Reports {
         .toList();
   }
 
-  /** What has happened after an event, or lately. */
+  /** Lists the events after a given number, or else the latest ones. */
   List<Map<String, Object>> events(Map<String, String> asked) {
     return told(
         asked.containsKey("after")

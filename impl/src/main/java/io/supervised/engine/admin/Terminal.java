@@ -2,12 +2,12 @@ package io.supervised.engine.admin;
 
 import java.io.Console;
 
-/** Whether somebody looks at what a command prints, rather than a file or another command. */
+/** Detects whether a command prints to a terminal rather than to a file or a pipe. */
 final class Terminal {
 
   private Terminal() {}
 
-  @SuppressWarnings("SystemConsoleNull") // from JDK 22 on there always is one, which can be asked
+  @SuppressWarnings("SystemConsoleNull") // from JDK 22, a console need not be a terminal
   static boolean isThere() {
     Console console = System.console();
     if (console == null) {

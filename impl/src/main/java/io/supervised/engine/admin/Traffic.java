@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** How beans and children were called in the last minute, by the figures of all nodes. Thread-safe. */
+/** Aggregates the last minute's calls of beans and children over all nodes. Thread-safe. */
 record Traffic(
     Supervisor supervisor,
     ChildCounts census,
@@ -27,13 +27,13 @@ record Traffic(
 
   static final double P99 = 0.99;
 
-  /** The beans with their children and calls. */
+  /** Returns a row for each bean, with its children and calls. */
   List<Map<String, Object>> beans() {
     Map<String, LatencyHistogram> called = sum(nodes.ask(List.of(), 0)).beans();
     return census.beans(bean -> fields(called, bean));
   }
 
-  /** The calls of each of these children, by its name: what waits and runs, and those of the last minute. */
+  /** Returns the call fields of these children, by name: waiting and running calls, and those of the last minute. */
   Function<String, Map<String, Object>> of(List<String> children) {
     Totals all = sum(children.isEmpty() ? Map.of() : nodes.ask(children, 0));
     return child -> {
@@ -53,7 +53,7 @@ record Traffic(
     return fields;
   }
 
-  /** What was busiest: first all calls, then so many beans and children at most, those that took most of the time first. */
+  /** Reports the totals of all calls, then up to {@code most} beans and children, in descending order of busy time. */
   Map<String, Object> top(int most) {
     Map<String, CallReport> reports = nodes.ask(List.of(), most);
     Totals all = sum(reports);
@@ -138,7 +138,7 @@ record Traffic(
     return fields(called.getOrDefault(name, LatencyHistogram.EMPTY));
   }
 
-  /** Rounded up, so that a single failure does not fade to none before its time. */
+  /** Rounds counts up, so that a single failure does not decay to zero too early. */
   static Map<String, Object> fields(LatencyHistogram calls) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("calls", (long) Math.ceil(calls.calls()));

@@ -30,7 +30,7 @@ public final class ClusterBackup {
   }
 
   /**
-   * Has all running children replicate their states, and waits for that.
+   * Asks all running children to replicate their states, and waits for that.
    *
    * @throws io.supervised.NotExecutedException if this node has no quorum
    */

@@ -34,7 +34,7 @@ public final class ClusterRestore {
         .toList();
   }
 
-  /** How far the restore through this node is, in percent; empty if none is writing. */
+  /** The progress of the restore through this node, in percent; empty if none is writing. */
   public OptionalInt progress() {
     RestoreRun run = running;
     return run == null ? OptionalInt.empty() : OptionalInt.of(run.percent());

@@ -130,7 +130,7 @@ final class RestoreRun {
     });
   }
 
-  /** A move erases the mark of a restore, so a resumed one cannot tell whether a moved child has newer writes. */
+  /** A move erases the mark of a restore, so a resumed one cannot determine whether a moved child has newer writes. */
   private boolean mustStay(String name, ChildEntry entry) {
     return !replaces(name)
         && !RestoreOrder.isRestored(entry, id)

@@ -12,7 +12,7 @@ public record Attempts(int failures, long next, String lastFailure, Status statu
   /** A message is sent only while its replicated record says this, so the next activation knows which ones may be in flight. */
   public static final long RELEASED = 0;
 
-  /** What the attempts so far have achieved.  */
+  /** The result of the attempts so far. */
   public enum Status {
     /** An attempt may have been applied. */
     IN_DOUBT,

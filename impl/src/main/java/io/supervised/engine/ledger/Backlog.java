@@ -20,7 +20,7 @@ public final class Backlog {
 
   public static final Backlog EMPTY = new Backlog();
 
-  /** What an entry waits for. Messages behind the first one of their queue wait for that one. */
+  /** The condition that an entry waits for. Messages behind the first one of their queue wait for that one. */
   private enum Step {
     FIRE,
     HANDLE_UNDELIVERABLE,

@@ -51,8 +51,8 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
   }
 
   /**
-   * What outlives the record of a terminated child: its latest receipts of messages. A sender that has missed an acknowledgement sends
-   * again, and the next child of that name must not apply the message a second time.
+   * Returns the part of a terminated child's record that is retained: its latest receipts of messages. A sender that has missed an
+   * acknowledgement sends again, and the next child of that name must not apply the message a second time.
    */
   public static Ledger remainderOf(Snapshot record) {
     ReceiptLog log = withoutPage(record).senders;
@@ -61,7 +61,7 @@ public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boole
         ReceiptKind.SENDER, new ReceiptLog(ReceiptLog.Chain.NONE, forgotten, log.tail()));
   }
 
-  /** What the record alone holds. Empty if it is damaged, which its activation reports. */
+  /** Reads the record without its page. Empty if it is damaged, which its activation reports. */
   private static Ledger withoutPage(Snapshot record) {
     byte[] section = LedgerSection.of(record);
     try {

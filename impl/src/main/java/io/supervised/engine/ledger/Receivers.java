@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The methods of a type that take messages.
+ * The methods of a type that receive messages.
  *
- * @param type for messages
+ * @param type named in error messages
  */
 public record Receivers(Class<?> type, List<Method> methods) {
 
@@ -39,7 +39,7 @@ public record Receivers(Class<?> type, List<Method> methods) {
             .toList());
   }
 
-  /** The message types that several of the methods take. */
+  /** The message types that more than one method accepts. */
   public List<Class<?>> duplicates() {
     Set<Class<?>> seen = new HashSet<>();
     return methods.stream()
@@ -49,9 +49,9 @@ public record Receivers(Class<?> type, List<Method> methods) {
   }
 
   /**
-   * The method that takes a message; of several the one that takes nothing that another one does not take.
+   * Returns the method that accepts a message; of several, the one with the most specific parameter type.
    *
-   * @throws IllegalArgumentException if there is none, or not one
+   * @throws IllegalArgumentException if no method accepts it, or the choice is ambiguous
    */
   public Method find(Object message) {
     List<Method> fitting =

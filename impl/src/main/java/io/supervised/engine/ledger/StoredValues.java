@@ -237,7 +237,9 @@ public final class StoredValues {
     }
   }
 
-  /** A field may be added or removed. Both at once cannot be told from a rename, which would put a default in place of the value. */
+  /**
+   * A field may be added or removed. Both at once cannot be distinguished from a rename, which would put a default in place of the value.
+   */
   private void checkFields(TreeBinder binder, String type, String what) {
     Collection<String> unknown = binder.unknownFields().values();
     if (!unknown.isEmpty() && !binder.missingFields().isEmpty()) {

@@ -19,7 +19,7 @@ public record ParkedChildren(List<String> names, List<Integer> searched, boolean
 
   static final int PAGE = 2_000;
 
-  /** Includes the children that should run but do not, because only their stored state can tell. Blocks. */
+  /** Includes the children that should run but do not, because only their stored state shows their deliveries. Blocks. */
   static ParkedChildren of(LocalOperator node, String bean, String after, int segments) {
     List<SupervisedBean> beans = node.beans().stream()
         .filter(

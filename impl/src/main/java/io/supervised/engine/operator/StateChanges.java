@@ -3,7 +3,7 @@ package io.supervised.engine.operator;
 import java.util.List;
 
 /**
- * What a replacement changes in a child's state. Wire format.
+ * The changes that a replacement makes to a child's state. Wire format.
  *
  * @param first up to {@link #MAX_LISTED}, outer values first
  */

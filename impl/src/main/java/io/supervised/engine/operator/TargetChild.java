@@ -45,7 +45,7 @@ record TargetChild(
   }
 
   /**
-   * Waits for a task, and withdraws it if its turn does not come, so that it cannot run after the operator was told otherwise.
+   * Waits for a task, and withdraws it if its turn does not come, so that it cannot run after the operator has received a refusal.
    *
    * @return false if the task is still running
    */

@@ -19,7 +19,7 @@ record Access(AdminOptions options) {
   private static final String BEARER = "Bearer ";
   private static final Set<String> HERE = Set.of("localhost", "127.0.0.1", "[::1]");
 
-  /** Why a request is refused; empty if it is not. */
+  /** Returns the reason for refusing a request; empty if it is allowed. */
   Optional<String> objection(boolean reads, InetAddress from, Headers headers) {
     if (hasToken(headers) || (reads && isFromHere(from, headers))) {
       return Optional.empty();
@@ -39,8 +39,8 @@ record Access(AdminOptions options) {
   }
 
   /**
-   * A page of somebody else can have a browser of this machine ask for a name of its own that leads here: so the name that was asked for
-   * counts as well.
+   * Checks the {@code Host} header too, because a foreign page can make a local browser request a name that resolves to this machine (DNS
+   * rebinding).
    */
   private static boolean isFromHere(InetAddress from, Headers headers) {
     String host = Optional.ofNullable(headers.getFirst("Host")).orElse("");

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes maps, lists, texts, numbers and truth values as JSON. Whatever a text holds, it stays one, also within HTML. */
+/** Writes maps, lists, strings, numbers and booleans as JSON. Strings are escaped so that they are also safe within HTML. */
 public final class Json {
 
   private final StringBuilder out = new StringBuilder();

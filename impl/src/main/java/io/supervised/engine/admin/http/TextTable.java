@@ -17,12 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@link Json} writes for people: lists of things with the same members as tables. A terminal takes nothing in it for a command. */
+/**
+ * Renders the same values as {@link Json} for people: lists of objects with the same members become tables. The output contains no terminal
+ * control sequences.
+ */
 public final class TextTable {
 
   private static final int WIDEST = 60;
 
-  /** Fields that hold sentences instead of names, which nobody pastes into a command. */
+  /** Fields that hold sentences instead of names, and so are never pasted into a command. */
   private static final Set<String> PROSE =
       Set.of("detail", "error", "failure", "lastFailure", "message", "reason", "why");
 
@@ -62,7 +65,7 @@ public final class TextTable {
     return member == null || (member instanceof Collection<?> items && items.isEmpty());
   }
 
-  /** Numbers are flush right, but for those in front, by which lines are found. */
+  /** Right-aligns numbers, except in the first column, which identifies the row. */
   private static String table(Collection<?> rows) {
     Map<String, Integer> widths = new LinkedHashMap<>();
     Set<String> numbers = new HashSet<>();
