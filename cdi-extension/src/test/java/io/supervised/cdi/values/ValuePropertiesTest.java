@@ -273,7 +273,10 @@ class ValuePropertiesTest {
       Release next = new Release(second).restore(saved);
       assertEqual(graph, next.vault.value);
       assertEqual(graph, new Release(first).restore(next.take()).vault.value);
-    } catch (UnreadableStateException | SerializationException refusal) {
+    } catch (SerializationException refusal) {
+      // With its fields in another order, a release can enter a cycle at an immutable object.
+      assertThat(graph.refusals).as(refusal.getMessage()).anyMatch(refusal.getMessage()::contains);
+    } catch (UnreadableStateException refusal) {
       // Only Java serialization may refuse a release change, and only these graphs can need it.
       assertThat(graph.refusals).as(refusal.getMessage()).isNotEmpty();
       assertThat(json).as(refusal.getMessage()).contains("<serialized");
