@@ -48,6 +48,7 @@ final class GeneratedClasses {
       import io.supervised.*; import java.io.*; import java.math.*; import java.time.*; import java.util.*;
       class Cell<T> { T value; }
       record Line(String plan, %s) {}
+      record Group(List<Object> members) {}
       class Opaque implements Serializable {
         Object content;
         private void writeObject(ObjectOutputStream out) throws IOException { out.defaultWriteObject(); }

@@ -53,18 +53,19 @@ final class GeneratedGraph {
   private final List<List<Object>> mutableLists = new ArrayList<>();
   private long ids;
 
-  /** With {@code lines}, the graph also has about so many records that repeat one string. */
+  /** With {@code lines}, the graph has so many records that repeat one string. */
   GeneratedGraph(int schema, long seed, ClassLoader loader, int lines)
       throws ReflectiveOperationException {
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.prefix = "generated.s" + schema + ".";
     this.loader = loader;
-    List<Object> parts = new ArrayList<>(List.of(object(3), object(3)));
+    List<Object> parts = new ArrayList<>(lines > 0 ? List.of() : List.of(object(3), object(3)));
     for (int line = 0; line < lines; line++) {
       parts.add(create("Line", PLAN, line + 1));
     }
     switch (lines > 0 ? -1 : random.nextInt(12)) {
-      case 0, 1 -> closeCycle(parts);
+      case 0 -> closeCycle(parts);
+ case 1 -> replaceByRecordCycle(parts);
       case 2 -> addView(parts);
       case 3 -> addSerialForm(parts);
       case 4 -> addChain(parts);
@@ -80,6 +81,15 @@ final class GeneratedGraph {
     parts.add(enclosing);
     mutableLists.forEach(list -> list.add(enclosing));
     refusals.addAll(Set.of("SUPV04002", "SUPV00341", "SUPV00330", "SUPV00339"));
+  }
+
+  /** Without plain classes, so that Java serialization would accept the graph and restore the reference as null. */
+  private void replaceByRecordCycle(List<Object> parts) throws ReflectiveOperationException {
+    List<Object> members = new ArrayList<>(List.of(leaf()));
+    parts.clear();
+    parts.add(create("Group", members));
+    members.add(create("Group", new ArrayList<>(parts)));
+    refusals.add("SUPV04002");
   }
 
   private void addView(List<Object> parts) {

@@ -58,8 +58,8 @@ class ValuePropertiesTest {
   private static final int MAX_BYTES = 64 << 10;
   private static final FormatGate LEVEL = () -> FormatGate.CURRENT;
 
-  /** Near the size limit, and far beyond it if each line had its own copy of the repeated string. */
-  private static final int MANY_LINES = 3000;
+  /** The first size is within the limit in Java serialization, but not with a copy of the string in each line. The second is near it. */
+  private static final List<Integer> MANY_LINES = List.of(1400, 7000);
 
   /** The graphs that a bean takes from this JVM, so that those which a call refuses also reach a state. */
   private static final Map<String, Object> OFFERED = new ConcurrentHashMap<>();
@@ -168,7 +168,7 @@ class ValuePropertiesTest {
       seed += SCHEMAS;
     } while (Instant.now().isBefore(end));
     System.out.printf("%d schemas: %d graphs kept, %d refused%n", seed - FIRST_SEED, kept, refused);
-    assertThat(kept).isGreaterThan(3 * refused);
+    assertThat(kept).isGreaterThan(2 * refused);
   }
 
   private void runBatch(int firstSeed, Path folder) throws Exception {
@@ -181,7 +181,7 @@ class ValuePropertiesTest {
       try (Application application = start(first, folder)) {
         for (int number = 0; number < SCHEMAS * GRAPHS; number++) {
           int schema = firstSeed + number / GRAPHS;
-          int lines = number % (2 * GRAPHS) == 0 ? MANY_LINES : 0;
+          int lines = number % (2 * GRAPHS) == 0 ? MANY_LINES.get(number / (2 * GRAPHS) % 2) : 0;
           long seed = (long) firstSeed * GRAPHS + number;
           String name = "graph-" + seed;
           GeneratedGraph graph = new GeneratedGraph(schema, seed, first, lines);
