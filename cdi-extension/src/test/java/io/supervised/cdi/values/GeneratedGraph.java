@@ -65,7 +65,7 @@ final class GeneratedGraph {
     }
     switch (lines > 0 ? -1 : random.nextInt(12)) {
       case 0 -> closeCycle(parts);
- case 1 -> replaceByRecordCycle(parts);
+      case 1 -> replaceByRecordCycle(parts);
       case 2 -> addView(parts);
       case 3 -> addSerialForm(parts);
       case 4 -> addChain(parts);

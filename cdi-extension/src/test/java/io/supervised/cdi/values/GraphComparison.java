@@ -113,8 +113,10 @@ final class GraphComparison {
       Field other = theirs.get(logicalName(field));
       if (Modifier.isTransient(field.getModifiers())) {
         // A call leaves those of a serializable class null.
- boolean constructed = !(actual instanceof Serializable) && initializesTransient && Stream.of(actual.getClass().getDeclaredConstructors())
-            .anyMatch(each -> each.getParameterCount() == 0);
+        boolean constructed = !(actual instanceof Serializable)
+            && initializesTransient
+            && Stream.of(actual.getClass().getDeclaredConstructors())
+                .anyMatch(each -> each.getParameterCount() == 0);
         require(
             true,
             !constructed || List.of().equals(other.get(actual)),

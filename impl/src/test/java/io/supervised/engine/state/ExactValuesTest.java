@@ -152,9 +152,8 @@ class ExactValuesTest {
 
   @Test
   void inherited_fields_survive_and_transient_ones_are_initialized() throws Exception {
-    assertThat(copies(withId(new Contract())))
-        .allMatch(copy -> copy.id == 7);
- assertThat(stored(new Contract()).cache).isEmpty();
+    assertThat(copies(withId(new Contract()))).allMatch(copy -> copy.id == 7);
+    assertThat(stored(new Contract()).cache).isEmpty();
     assertThat(copies(new Invoice(7))).allMatch(copy -> copy.id == 7);
     assertThat(copies(withId(new Entity()))).allMatch(copy -> copy.id == 7);
     assertThat(copies(withId(new Careful()))).allMatch(copy -> copy.id == 7);
@@ -255,7 +254,8 @@ class ExactValuesTest {
   }
 
   static class Tags {
-    @Keep Tagged last = new Tagged("1");
+    @Keep
+    Tagged last = new Tagged("1");
   }
 
   @Test

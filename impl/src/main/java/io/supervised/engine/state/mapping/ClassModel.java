@@ -1,7 +1,5 @@
 package io.supervised.engine.state.mapping;
 
-import java.util.Objects;
-import java.util.stream.IntStream;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.codec.StateSerialization;
@@ -21,8 +19,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +58,8 @@ final class ClassModel {
         ? constructor(type, parameters).filter(Constructor::trySetAccessible).orElse(null)
         : null;
     // In a call, a serializable class keeps the rule of Java serialization, on which programs rely.
- boolean hasTransient = byField && stored && !StateSerialization.transientFields(type).isEmpty();
+    boolean hasTransient =
+        byField && stored && !StateSerialization.transientFields(type).isEmpty();
     boolean hasCollections =
         byField && stored && fields.stream().map(Field::getType).anyMatch(ClassModel::isContainer);
     Object sample = hasCollections || (hasTransient && isSerializable(type)) ? sample() : null;
@@ -255,7 +256,8 @@ final class ClassModel {
     try {
       if (Stream.of(components).allMatch(ValueType::isImmutable)) {
         Object again = constructor.newInstance(components);
-        if (!IntStream.range(0, components.length).allMatch(at -> Objects.equals(components[at], get(at, again)))) {
+        if (!IntStream.range(0, components.length)
+            .allMatch(at -> Objects.equals(components[at], get(at, again)))) {
           return true;
         }
       }

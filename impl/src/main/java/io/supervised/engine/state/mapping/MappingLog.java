@@ -67,7 +67,11 @@ interface MappingLog {
               + " same class, declare that with @FormerNames; otherwise convert the value in a @Migration (logged once)")
   void guessedClass(String bean, String stored, String local);
 
-  @Message(id = 4006, value = "%s cannot be serialized: the canonical constructor of %s changes or rejects the values of the record itself,"
-      + " so a copy would differ. Compute or convert values in a factory method instead")
-  SerializationException alteringConstructor(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
+  @Message(
+      id = 4006,
+      value =
+          "%s cannot be serialized: the canonical constructor of %s changes or rejects the values of the record itself,"
+              + " so a copy would differ. Compute or convert values in a factory method instead")
+  SerializationException alteringConstructor(
+      @Pos(2) @Param String typeName, @Pos(1) @Param String path);
 }
