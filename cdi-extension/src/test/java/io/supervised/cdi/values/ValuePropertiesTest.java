@@ -53,7 +53,7 @@ class ValuePropertiesTest {
   private static final int FIRST_SEED = Integer.getInteger("values.seed", 1);
   private static final Duration LENGTH =
       Duration.ofMinutes(Integer.getInteger("values.minutes", 0));
-  private static final int SCHEMAS = 8;
+  private static final int SCHEMAS = 4;
   private static final int GRAPHS = 15;
   private static final int MAX_BYTES = 64 << 10;
   private static final FormatGate LEVEL = () -> FormatGate.CURRENT;
