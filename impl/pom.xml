@@ -276,7 +276,7 @@
               <includes>
                 <include>io/supervised/engine/TestPorts.class</include>
                 <include>io/supervised/engine/WithoutLibrary.class</include>
-                <include>io/supervised/engine/Patience.class</include>
+                <include>io/supervised/engine/TestTimeouts.class</include>
                 <include>io/supervised/engine/tiebreak/DatabaseServer*.class</include>
                 <include>io/supervised/engine/tiebreak/TestDatabase*.class</include>
               </includes>

@@ -35,7 +35,7 @@ final class EchoNode implements AutoCloseable {
     supervisor = new ClusterSupervisor(
         Configuration.defaults().in(options.apply(usual)).named(name),
         List.of(
-            SupervisedBean.of("echo", Echo.class, InstanceFactory.of(Echo::new)).times(ECHOES)),
+            SupervisedBean.of("echo", Echo.class, InstanceFactory.of(Echo::new)).withInstances(ECHOES)),
         SupervisorListener.NONE,
         EchoNode.class.getClassLoader());
     supervisor.start();

@@ -46,7 +46,7 @@ public final class IdleChildMeasurement {
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).named("alone"),
         List.of(
-            SupervisedBean.of("idle", Idle.class, InstanceFactory.of(Idle::new)).times(children)),
+            SupervisedBean.of("idle", Idle.class, InstanceFactory.of(Idle::new)).withInstances(children)),
         SupervisorListener.NONE,
         IdleChildMeasurement.class.getClassLoader());
     node.start();

@@ -91,13 +91,13 @@ public final class ManyNamesMeasurement {
   private static ClusterSupervisor node(String cluster, int number) {
     ClusterOptions options = new ClusterOptions(
         cluster, new LocalDiscovery(19_340, 4), 256, false, Duration.ofSeconds(60));
-    SupervisionOptions forgetful = SupervisionOptions.defaults().remembering(MEMORY);
+    SupervisionOptions forgetful = SupervisionOptions.defaults().withRememberEnded(MEMORY);
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).with(forgetful).named("node-" + number),
         List.of(
             bean("visit", false),
             bean("sleeper", true)
-                .keeping(
+                .withState(
                     StateRules.of(Visit.class, Durability.HANDOFF, UNUSED, 0).orElseThrow())),
         SupervisorListener.NONE,
         ManyNamesMeasurement.class.getClassLoader());
@@ -116,7 +116,7 @@ public final class ManyNamesMeasurement {
             false,
             false,
             InstanceFactory.of(() -> sleeps ? new Visit() : new Passing()))
-        .under(BeanPolicy.DEFAULT.starting(demand));
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(demand));
   }
 
   private static void callAll(ClusterSupervisor node, int number) throws InterruptedException {

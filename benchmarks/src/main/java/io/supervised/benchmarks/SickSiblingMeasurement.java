@@ -72,10 +72,10 @@ public final class SickSiblingMeasurement {
 
   /** With pauses of up to 100 ms after crashes by calls, which are a quarter of this. */
   private static SupervisionOptions restartsSoon() {
-    Duration first = Backoff.DEFAULT.first().multipliedBy(4);
+    Duration first = Backoff.DEFAULT.initial().multipliedBy(4);
     SupervisionOptions defaults = SupervisionOptions.defaults();
     return new SupervisionOptions(
-        new Backoff(first, first), defaults.patience(), defaults.threads());
+        new Backoff(first, first), defaults.stuckCallLimits(), defaults.threads());
   }
 
   /** Measures, and prints what was measured. */

@@ -70,7 +70,7 @@ public final class StoreMeasurement {
         cluster, new LocalDiscovery(port, 4), SEGMENTS, false, Duration.ofSeconds(30));
     SupervisedBean tallies = new SupervisedBean(
             "tally", Tally.class, 1, false, false, InstanceFactory.of(Tally::new))
-        .keeping(StateRules.of(Tally.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+        .withState(StateRules.of(Tally.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
             .orElseThrow());
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options.apply(usual)).named(name),

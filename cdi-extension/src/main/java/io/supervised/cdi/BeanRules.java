@@ -39,9 +39,9 @@ final class BeanRules {
   /** Returns one sentence for each violation; empty if there is none. */
   List<String> objections(AnnotatedType<?> annotated) {
     Class<?> type = annotated.getJavaClass();
-    List<String> objections = new ArrayList<>(StubRules.objections(type));
+    List<String> objections = new ArrayList<>(StubRules.definitionErrors(type));
     scopes(annotated, objections);
-    objections.addAll(CallRules.objections(type));
+    objections.addAll(CallRules.definitionErrors(type));
     for (Class<?> declaring = type;
         declaring != null && declaring != Object.class;
         declaring = declaring.getSuperclass()) {

@@ -93,7 +93,7 @@ public final class ClusterObservers {
         .notifyWith(context -> tell(
             observer,
             context,
-            told -> supervisor.get().tell(bean, method, (Object) told.getEvent())));
+            told -> supervisor.get().deliverEvent(bean, method, (Object) told.getEvent())));
   }
 
   /** Whether a method of a supervised bean observes cluster events and nothing else. */

@@ -44,7 +44,7 @@ final class ContainerNode {
         (task, full) -> ExtensionLog.LOG.asyncObserversBehind(MOST_WAITING));
     this.dataGrid = new ApplicationDataGrid(container);
     this.supervisor = new ClusterSupervisor(
-        configuration.in(configuration.cluster().over(dataGrid)),
+        configuration.in(configuration.cluster().withDataGrid(dataGrid)),
         beans,
         traced.apply(new EventPublisher(container, adapter, asynchronous, contexts)),
         loader);

@@ -21,7 +21,7 @@ import io.supervised.engine.bean.BeanPolicy;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
-import io.supervised.engine.codec.StateTypes;
+import io.supervised.engine.codec.StateTypeCheck;
 import io.supervised.engine.commit.CallMode;
 import io.supervised.engine.commit.CallModes;
 import io.supervised.engine.group.GroupRules;
@@ -139,7 +139,7 @@ final class Deployment {
         problems.add(ExtensionLog.LOG.sameName(name, other.getName(), type.getName()));
       }
     });
-    GroupRules.objections(configured)
+    GroupRules.violations(configured)
         .forEach(objection -> problems.add(ExtensionLog.LOG.noGroup(objection)));
     return configured;
   }
@@ -200,9 +200,9 @@ final class Deployment {
     for (SupervisedBean bean : configured) {
       String type = bean.type().getName();
       AnnotationWarnings.log(bean.type(), rolesEnforced);
-      StateTypes.doubts(bean.type(), allowed)
+      StateTypeCheck.warnings(bean.type(), allowed)
           .forEach(doubt -> ExtensionLog.LOG.stateInDoubt(type, doubt));
-      StateTypes.doubts(CalledMethods.of(bean.type()), allowed)
+      StateTypeCheck.warnings(CalledMethods.of(bean.type()), allowed)
           .forEach(doubt -> ExtensionLog.LOG.signatureInDoubt(type, doubt));
       bean.timersThatKeepItActive().forEach(method -> ExtensionLog.LOG.neverUnused(type, method));
       if (bean.state().isPresent()

@@ -3,7 +3,7 @@ package io.supervised.cdi;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.cdi.log.ExtensionLog;
-import io.supervised.engine.event.Arrival;
+import io.supervised.engine.event.ChildArrival;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildEvent;
@@ -114,7 +114,7 @@ final class EventPublisher implements SupervisorListener {
   }
 
   @Override
-  public void childMoved(Arrival arrival) {
+  public void childMoved(ChildArrival arrival) {
     tell(arrival.event(), ChildMoved.Literal.INSTANCE);
   }
 

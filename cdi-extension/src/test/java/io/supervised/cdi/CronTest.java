@@ -10,7 +10,7 @@ import io.supervised.engine.WithoutLibrary;
 import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -70,7 +70,7 @@ class CronTest {
   @ParameterizedTest
   @ValueSource(strings = {"30 2 * * *", "*/10 * * * *", "0 * * * *", "0 3 * * *"})
   void ticks_go_on_one_after_the_other_where_clocks_are_put_forward_and_back(String expression) {
-    Timetable times = CronTimetable.of(expression, BERLIN);
+    TickSchedule times = CronTimetable.of(expression, BERLIN);
     for (String day : List.of("2026-03-28T12:00:00Z", "2026-10-24T12:00:00Z")) {
       Instant tick = Instant.parse(day);
       Instant end = tick.plusSeconds(3 * 86_400);

@@ -11,7 +11,7 @@ import io.supervised.engine.admin.MetricRoutes;
 import io.supervised.engine.admin.RecentEvents;
 import io.supervised.engine.admin.StateRoutes;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.NodeHealth;
 import io.supervised.engine.lock.LockTable;
@@ -32,27 +32,27 @@ final class AdminWiring {
 
   private AdminWiring() {}
 
-  static Routes routes(
+  static AdminRouteTable routes(
       NodePlan plan, Node node, NodeSlot slot, RecentEvents events, Supplier<NodeHealth> health) {
     Configuration configuration = plan.configuration();
-    Supervisor all =
+    Supervisor supervisor =
         new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
     NodeMonitor monitor = node.monitor();
     ClusterOperator operator = MaintenanceWiring.operator(node);
     AdminContext context = new AdminContext(
         configuration.cluster().name(),
-        all,
+        supervisor,
         monitor::calls,
         operator::activity,
         events,
         health,
-        configuration.admin().given(),
+        configuration.admin().configured(),
         monitor::problems,
         monitor::drainedNodes,
         monitor.certificates());
     LockTable locks = MaintenanceWiring.locks(node);
     JobRoutes jobs = new JobRoutes(operator);
-    Routes routes = AdminRoutes.of(context, child -> {
+    AdminRouteTable routes = AdminRoutes.of(context, child -> {
       Map<String, Object> details = new LinkedHashMap<>(LockRoutes.explain(locks, child));
       details.put("jobs", jobs.of(child));
       return details;

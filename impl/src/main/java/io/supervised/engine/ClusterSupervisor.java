@@ -73,15 +73,15 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     this.slot = slot;
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
     CallRules.check(types);
-    List<String> objections = GroupRules.objections(beans);
-    if (!objections.isEmpty()) {
-      throw EngineLog.LOG.noGroups(String.join("; ", objections));
+    List<String> violations = GroupRules.violations(beans);
+    if (!violations.isEmpty()) {
+      throw EngineLog.LOG.invalidGroups(String.join("; ", violations));
     }
     SupervisorListener recorded = FlightRecorder.recorded(listener);
     this.plan = new NodePlan(
         configuration,
         beans,
-        configuration.admin().isOpen() ? new EventRecorder(events, recorded) : recorded,
+        configuration.admin().isEnabled() ? new EventRecorder(events, recorded) : recorded,
         loader,
         new ChildReferences(types, this::anyChild));
   }
@@ -98,9 +98,9 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /** A child of any supervisor on this node, by its cluster-wide name. */
-  public Child<?> anyChild(Class<?> type, String full) {
-    SupervisorScope scope = SupervisorScope.of(full, supervisors());
-    return slot.child(type, scope, full, deadlineOf(scope.supervisor()));
+  public Child<?> anyChild(Class<?> type, String fullName) {
+    SupervisorScope scope = SupervisorScope.of(fullName, supervisors());
+    return slot.child(type, scope, fullName, deadlineOf(scope.supervisor()));
   }
 
   private Optional<Duration> deadlineOf(String supervisor) {
@@ -118,43 +118,43 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * @throws StartupException if the node can't join; nothing is left running
    */
   public synchronized void start() {
-    if (slot.present().isPresent()) {
+    if (slot.current().isPresent()) {
       return;
     }
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     try {
-      join(begun);
+      join(startNanos);
     } catch (StartupException failed) {
       if (!(failed.getCause() instanceof LateDataException)) {
         throw failed;
       }
       ClusterOptions cluster = plan.configuration().cluster();
-      JoinLog.LOG.connectsAnew(cluster.name(), cluster.startTimeout());
-      join(begun);
+      JoinLog.LOG.reconnecting(cluster.name(), cluster.startTimeout());
+      join(startNanos);
     }
   }
 
-  private void join(long begun) {
+  private void join(long startNanos) {
     Node joining = Node.connect(plan);
     slot.set(joining); // from here on, children and observers can use the supervisor
     try {
       joining.join();
-      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       ClusterOptions cluster = plan.configuration().cluster();
       EngineLog.LOG.joined(
-          localNode(), cluster.name(), joining.place(), millis, nodes(), cluster.trust());
+          localNode(), cluster.name(), joining.ports(), millis, nodes(), cluster.describeTrust());
       joined = true;
       openAdmin(joining);
     } catch (RuntimeException | Error failed) {
       slot.set(null);
-      joining.giveUp();
+      joining.abortJoin();
       throw failed;
     }
   }
 
   private void openAdmin(Node node) {
     AdminOptions options = plan.configuration().admin();
-    if (options.isOpen()) {
+    if (options.isEnabled()) {
       admin = AdminEndpoint.open(
           options,
           node.monitor().adminTls(),
@@ -168,8 +168,8 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * node. That caller waits for the start, and receives any exception from it.
    */
   public synchronized void startWhenNeeded() {
-    if (slot.present().isEmpty()) {
-      slot.startBy(() -> {
+    if (slot.current().isEmpty()) {
+      slot.startLazilyWith(() -> {
         if (!Thread.holdsLock(this)) { // a call from within the start must not start it again
           start();
         }
@@ -184,7 +184,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    */
   @Override
   public synchronized void close() {
-    slot.present().ifPresent(Node::leave);
+    slot.current().ifPresent(Node::leave);
     joined = false;
     slot.set(null);
     admin.ifPresent(AdminEndpoint::close); // last, so that it can report the handoff
@@ -192,13 +192,13 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   }
 
   /** Calls a method of all children of a bean that are running or starting on this node, each in its turn among their calls. */
-  public void tell(Class<?> bean, Method method, Object event) {
-    slot.present().ifPresent(running -> running.tell(bean, method, event));
+  public void deliverEvent(Class<?> bean, Method method, Object event) {
+    slot.current().ifPresent(running -> running.deliverEvent(bean, method, event));
   }
 
   /** Whether all members have their shares, as this node sees it, so that nothing is about to move. */
-  public boolean isAtRest() {
-    return slot.present().filter(running -> running.planner().isAtRest()).isPresent();
+  public boolean isBalanced() {
+    return slot.current().filter(running -> running.planner().isBalanced()).isPresent();
   }
 
   /** Whether this node is a member of its cluster. This never triggers a deferred start, unlike the methods of {@link Supervisor}. */
@@ -208,7 +208,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /** Returns the status of this node for health probes; waits 5 s at most if the node hangs. */
   public NodeHealth health() {
-    return slot.present()
+    return slot.current()
         .filter(running -> joined)
         .map(running -> running.monitor().health(plan.configuration().admin().readyWithQuorum()))
         .orElse(NodeHealth.ABSENT);
@@ -219,7 +219,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * previous answers of the others, so that a probe does not time out.
    */
   public ProblemList problems() {
-    return slot.present()
+    return slot.current()
         .filter(running -> joined)
         .map(running -> running.monitor().problems(PROBE_WAIT))
         .orElse(ProblemList.EMPTY);
@@ -236,6 +236,6 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
    * @throws io.supervised.NotExecutedException if this node has not started, or has ended
    */
   public CallRouter calls(String child) {
-    return slot.to(child);
+    return slot.routerFor(child);
   }
 }

@@ -26,6 +26,6 @@ public final class DeliveryControl {
 
   /** Empty unless the node is running. */
   public static Optional<NodeDeliveryProbe> probe(ClusterSupervisor supervisor) {
-    return supervisor.slot.present().map(NodeDeliveryProbe::new);
+    return supervisor.slot.current().map(NodeDeliveryProbe::new);
   }
 }

@@ -24,7 +24,7 @@ public final class FaultInjection {
    */
   public static Runnable kill(ClusterSupervisor supervisor) {
     Runnable cleanup =
-        supervisor.slot.present().map(NodeFaults::suspendCallbacks).orElse(() -> {});
+        supervisor.slot.current().map(NodeFaults::suspendCallbacks).orElse(() -> {});
     crash(supervisor);
     return cleanup;
   }
@@ -40,6 +40,6 @@ public final class FaultInjection {
   }
 
   private static void inject(ClusterSupervisor supervisor, Consumer<Node> fault) {
-    supervisor.slot.present().ifPresent(fault);
+    supervisor.slot.current().ifPresent(fault);
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the running node that all supervisors of an application share. Thread-safe. */
-final class NodeSlot implements ChildReference.Calls {
+final class NodeSlot implements ChildReference.RouterProvider {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
   private volatile @Nullable Node node;
@@ -37,12 +37,12 @@ final class NodeSlot implements ChildReference.Calls {
   }
 
   /** Sets the action that starts the node on first use. */
-  void startBy(Runnable whenNeeded) {
+  void startLazilyWith(Runnable whenNeeded) {
     start = whenNeeded;
   }
 
   /** Returns the current node without starting it. */
-  Optional<Node> present() {
+  Optional<Node> current() {
     return Optional.ofNullable(node);
   }
 
@@ -52,18 +52,18 @@ final class NodeSlot implements ChildReference.Calls {
     if (starting != null) {
       starting.run();
     }
-    return present();
+    return current();
   }
 
   @Override
-  public CallRouter to(String child) {
+  public CallRouter routerFor(String child) {
     return node().orElseThrow(() -> EngineLog.LOG.callWithoutNode(child)).calls(child);
   }
 
   /** A child by its full name. */
   <T> Child<T> child(
-      Class<T> type, SupervisorScope scope, String full, Optional<Duration> deadline) {
-    Child<T> child = new ChildReference<>(stub(type), full, scope.local(full), this);
+      Class<T> type, SupervisorScope scope, String fullName, Optional<Duration> deadline) {
+    Child<T> child = new ChildReference<>(stub(type), fullName, scope.local(fullName), this);
     return deadline.map(child::within).orElse(child);
   }
 

@@ -103,13 +103,13 @@ abstract class ScopedQueries implements Supervisor {
       return Optional.of(reference.fullName()).filter(name -> reference.isFrom(slot));
     }
     StubHandler handler = StubClass.handlerOf(instance);
-    return handler == null ? running.holding(instance) : Optional.ofNullable(handler.child());
+    return handler == null ? running.nameOfInstance(instance) : Optional.ofNullable(handler.child());
   }
 
   @Override
   public List<ChildInfo> children() {
     return directory().map(Directory::children).orElse(List.of()).stream()
-        .filter(this::isOurs)
+        .filter(this::isInScope)
         .map(this::local)
         .toList();
   }
@@ -117,7 +117,7 @@ abstract class ScopedQueries implements Supervisor {
   @Override
   public ChildPage children(@Nullable String from, int limit) {
     return directory()
-        .map(running -> running.children(from, limit, this::isOurs))
+        .map(running -> running.children(from, limit, this::isInScope))
         .map(page -> new ChildPage(page.children().stream().map(this::local).toList(), page.next()))
         .orElseGet(() -> new ChildPage(List.of(), Optional.empty()));
   }
@@ -133,7 +133,7 @@ abstract class ScopedQueries implements Supervisor {
 
   @Override
   public long countChildren() {
-    return directory().map(running -> running.countChildren(this::isOurs)).orElse(0L);
+    return directory().map(running -> running.countChildren(this::isInScope)).orElse(0L);
   }
 
   @Override
@@ -186,11 +186,11 @@ abstract class ScopedQueries implements Supervisor {
 
   @Override
   public List<PlannedMove> planRebalance() {
-    return ours(slot.node().map(Node::planner).map(RebalancePlanner::plan).orElse(List.of()));
+    return inScope(slot.node().map(Node::planner).map(RebalancePlanner::plan).orElse(List.of()));
   }
 
   /** Selects the moves of this supervisor's children, and converts their names to those within the supervisor. */
-  List<PlannedMove> ours(List<PlannedMove> all) {
+  List<PlannedMove> inScope(List<PlannedMove> all) {
     return all.stream()
         .filter(move -> scope.has(move.child()))
         .map(move ->
@@ -198,7 +198,7 @@ abstract class ScopedQueries implements Supervisor {
         .toList();
   }
 
-  private boolean isOurs(ChildInfo child) {
+  private boolean isInScope(ChildInfo child) {
     return scope.has(child.name());
   }
 

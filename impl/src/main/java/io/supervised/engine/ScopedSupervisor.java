@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A supervisor as its users see it: the names in its {@link SupervisorScope}, on the node that it shares with others. Thread-safe. */
 public class ScopedSupervisor extends ScopedQueries {
 
-  private static final int PAGE = 1_000;
+  private static final int PAGE_SIZE = 1_000;
 
   private final SupervisorScope scope;
   private final NodeSlot slot;
@@ -36,7 +36,7 @@ public class ScopedSupervisor extends ScopedQueries {
 
   /** Creates a supervisor whose calls and operations have the given deadline, or else the configured default. */
   ScopedSupervisor(SupervisorScope scope, NodeSlot slot, Optional<Duration> deadline) {
-    this(scope, slot, deadline, PAGE);
+    this(scope, slot, deadline, PAGE_SIZE);
   }
 
   /** Creates a supervisor that streams children in pages of the given size. */
@@ -57,9 +57,9 @@ public class ScopedSupervisor extends ScopedQueries {
   public <T> Child<T> startChild(ChildSpec<T> spec) {
     BlockingGuard.check("startChild");
     ChildSpec<T> full = scope.full(spec);
-    String what = ChildOperations.what(full);
-    ChildOperations operations = operations(what);
-    succeeded(operations.await(what, operations.start(full)));
+    String description = ChildOperations.describeStart(full);
+    ChildOperations operations = operations(description);
+    throwIfRejected(operations.await(description, operations.start(full)));
     return child(spec.type(), spec.name());
   }
 
@@ -69,19 +69,19 @@ public class ScopedSupervisor extends ScopedQueries {
     CompletableFuture<Child<T>> child = new CompletableFuture<>();
     try {
       ChildSpec<T> full = scope.full(spec);
-      ChildOperations operations = operations(ChildOperations.what(full));
+      ChildOperations operations = operations(ChildOperations.describeStart(full));
       var unused = operations
           .start(full)
           .whenCompleteAsync(
-              (result, failure) -> conclude(child, spec, result, failure),
+              (result, failure) -> complete(child, spec, result, failure),
               operations.context().callbacks());
-    } catch (RuntimeException notBegun) {
-      child.completeExceptionally(notBegun);
+    } catch (RuntimeException notStarted) {
+      child.completeExceptionally(notStarted);
     }
     return child;
   }
 
-  private <T> void conclude(
+  private <T> void complete(
       CompletableFuture<Child<T>> child,
       ChildSpec<T> spec,
       @Nullable StartResult result,
@@ -95,7 +95,7 @@ public class ScopedSupervisor extends ScopedQueries {
     }
   }
 
-  private static void succeeded(StartResult result) {
+  private static void throwIfRejected(StartResult result) {
     if (result instanceof Rejected rejected) {
       throw rejected.why();
     }
@@ -106,20 +106,20 @@ public class ScopedSupervisor extends ScopedQueries {
     BlockingGuard.check("startChildren");
     StartResult[] results = new StartResult[specs.size()];
     List<ChildSpec<?>> given = List.copyOf(specs);
-    List<ChildSpec<?>> fit = new ArrayList<>();
-    List<Integer> places = new ArrayList<>();
-    for (int place = 0; place < results.length; place++) {
+    List<ChildSpec<?>> valid = new ArrayList<>();
+    List<Integer> indexes = new ArrayList<>();
+    for (int index = 0; index < results.length; index++) {
       try {
-        fit.add(scope.full(given.get(place)));
-        places.add(place);
-      } catch (IllegalArgumentException unfit) {
-        results[place] = new Rejected(given.get(place).name(), unfit);
+        valid.add(scope.full(given.get(index)));
+        indexes.add(index);
+      } catch (IllegalArgumentException invalid) {
+        results[index] = new Rejected(given.get(index).name(), invalid);
       }
     }
     List<StartResult> started =
-        operations("The start of " + results.length + " children").startAll(fit);
+        operations("The start of " + results.length + " children").startAll(valid);
     for (int i = 0; i < started.size(); i++) {
-      results[places.get(i)] = result(given.get(places.get(i)), started.get(i));
+      results[indexes.get(i)] = result(given.get(indexes.get(i)), started.get(i));
     }
     return List.of(results);
   }
@@ -154,9 +154,9 @@ public class ScopedSupervisor extends ScopedQueries {
     operations("The move of child '" + full + "'").move(full, node);
   }
 
-  private ChildOperations operations(String what) {
+  private ChildOperations operations(String description) {
     return slot.node()
-        .orElseThrow(() -> EngineLog.LOG.orderWithoutNode(what))
+        .orElseThrow(() -> EngineLog.LOG.commandWithoutNode(description))
         .operations(spec -> slot.child(spec.type(), scope, spec.name(), deadline), deadline);
   }
 
@@ -165,13 +165,13 @@ public class ScopedSupervisor extends ScopedQueries {
     return slot.node()
         .map(running -> running.drain().request())
         .orElseGet(() ->
-            CompletableFuture.failedFuture(EngineLog.LOG.orderWithoutNode("The drain of the node")))
+            CompletableFuture.failedFuture(EngineLog.LOG.commandWithoutNode("The drain of the node")))
         .minimalCompletionStage();
   }
 
   @Override
   public Optional<ChildActivation> currentActivation() {
-    return slot.present().flatMap(CurrentActivation::on);
+    return slot.current().flatMap(CurrentActivation::on);
   }
 
   @Override
@@ -181,6 +181,6 @@ public class ScopedSupervisor extends ScopedQueries {
 
   @Override
   public List<PlannedMove> rebalance() {
-    return ours(slot.node().map(Node::rebalance).orElse(List.of()));
+    return inScope(slot.node().map(Node::rebalance).orElse(List.of()));
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the command line shows of passivated children and of scheduled runs. */
+/** The command line's output for passivated children and scheduled runs. */
 @Tag("nodes")
 class AdminChildrenTest {
 
@@ -68,9 +68,9 @@ class AdminChildrenTest {
         admin,
         "a",
         new SupervisedBean("ledger", Ledger.class, 1, false, false, InstanceFactory.of(Ledger::new))
-            .under(BeanPolicy.DEFAULT.starting(
+            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
                 new OnDemand(Pattern.compile(".*"), Optional.of(Duration.ofSeconds(1)), true)))
-            .keeping(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+            .withState(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
                 .orElseThrow()));
     List.of("north", "south").forEach(name -> node.child(Ledger.class, name).run(Ledger::add));
     await().atMost(SOON).until(() -> run(node, "status").contains("\"passivated\":2"));
@@ -88,7 +88,7 @@ class AdminChildrenTest {
   @Test
   void each_node_shows_a_failed_scheduled_run() throws NoSuchMethodException {
     SupervisedBean bean = SupervisedBean.of("ledger", Ledger.class, InstanceFactory.of(Ledger::new))
-        .running(List.of(new CronMethod(
+        .withCrons(List.of(new CronMethod(
             Ledger.class.getMethod("settle"),
             last -> Optional.of(last.plusMillis(500)),
             Cron.Missed.RUN_ONCE)));

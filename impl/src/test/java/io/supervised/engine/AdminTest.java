@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What can be seen and done by HTTP, on real nodes. */
+/** The HTTP admin endpoint, on real nodes. */
 @Tag("nodes")
 class AdminTest {
 
@@ -50,7 +50,7 @@ class AdminTest {
     return node;
   }
 
-  private HttpResponse<String> ask(ClusterSupervisor node, String method, String path, String token)
+  private HttpResponse<String> send(ClusterSupervisor node, String method, String path, String token)
       throws IOException, InterruptedException {
     HttpRequest.Builder request = HttpRequest.newBuilder(
             URI.create(node.adminUrl().orElseThrow() + path))
@@ -63,13 +63,13 @@ class AdminTest {
 
   private String read(ClusterSupervisor node, String path)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer = ask(node, "GET", path, "");
+    HttpResponse<String> answer = send(node, "GET", path, "");
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     return answer.body();
   }
 
   @Test
-  void every_node_tells_of_all_nodes_and_children() throws Exception {
+  void every_node_reports_all_nodes_and_children() throws Exception {
     ClusterSupervisor a = start("a", Optional.empty());
     ClusterSupervisor b = start("b", Optional.empty());
     for (ClusterSupervisor node : new ClusterSupervisor[] {a, b}) {
@@ -91,14 +91,14 @@ class AdminTest {
   }
 
   @Test
-  void every_node_tells_how_children_of_all_nodes_are_called() throws Exception {
+  void every_node_reports_call_metrics_of_the_whole_cluster() throws Exception {
     SupervisedBean clerks = SupervisedBean.of("clerk", Clerk.class, InstanceFactory.of(Clerk::new))
-        .times(8)
-        .under(TestNodes.NOTHING_IS_A_CRASH);
+        .withInstances(8)
+        .withPolicy(TestNodes.NEVER_CRASHES);
     AdminOptions options = new AdminOptions(port, "127.0.0.1", Optional.empty(), false);
     List<ClusterSupervisor> both =
         List.of(nodes.start(options, "a", clerks), nodes.start(options, "b", clerks));
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(both));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(both));
     for (String child : clerks.childNames()) {
       Child<Clerk> clerk = both.get(0).child(Clerk.class, child);
       clerk.run(each -> each.serve(true));
@@ -106,7 +106,7 @@ class AdminTest {
           .isInstanceOf(IllegalStateException.class);
     }
     String ofAll =
-        "\"calls\":1\\d,\"failed\":[5-8],\"meanMillis\":"; // they may be fading out already
+        "\"calls\":1\\d,\"failed\":[5-8],\"meanMillis\":"; // the counts may already be decaying
     String ofOne = "\"calls\":2,\"failed\":1,[^}]*}";
     for (ClusterSupervisor node : both) {
       assertThat(read(node, "api/beans")).containsPattern("\"bean\":\"clerk\"[^}]*" + ofAll);
@@ -122,7 +122,7 @@ class AdminTest {
   }
 
   @Test
-  void a_call_that_crashes_its_child_is_still_told_of() throws Exception {
+  void a_call_that_crashes_its_child_is_still_counted() throws Exception {
     ClusterSupervisor node = nodes.start(
         new AdminOptions(port, "127.0.0.1", Optional.empty(), false),
         "a",
@@ -132,7 +132,7 @@ class AdminTest {
         .isInstanceOf(IllegalStateException.class);
     await()
         .atMost(SOON)
-        .until(() -> node.find("clerk").filter(AdminTest::isBack).isPresent());
+        .until(() -> node.find("clerk").filter(AdminTest::hasRestarted).isPresent());
     assertThat(read(node, "api/beans")).contains("\"restarts\":1,\"calls\":1,\"failed\":1,");
     await()
         .atMost(SOON)
@@ -141,11 +141,11 @@ class AdminTest {
             .containsPattern("\"crashed\".*\"started\"[^{]*$"));
   }
 
-  private static boolean isBack(ChildInfo child) {
+  private static boolean hasRestarted(ChildInfo child) {
     return child.restarts() == 1 && child.state() == ChildState.ACTIVE;
   }
 
-  /** Does what it is asked for, or refuses. */
+  /** Succeeds or throws, as requested. */
   public static class Clerk {
 
     public void serve(boolean willing) {
@@ -165,14 +165,14 @@ class AdminTest {
   }
 
   @Test
-  void a_child_tells_what_it_does_and_who_waits() throws Exception {
+  void a_child_reports_its_running_method_and_queued_calls() throws Exception {
     CountDownLatch answer = new CountDownLatch(1);
     SupervisedBean oracle =
         SupervisedBean.of("oracle", Oracle.class, InstanceFactory.of(() -> new Oracle(answer)));
     AdminOptions options = new AdminOptions(port, "127.0.0.1", Optional.empty(), false);
     ClusterSupervisor a = nodes.start(options, "a", oracle);
     ClusterSupervisor b = nodes.start(options, "b", oracle);
-    await().atMost(SOON).until(() -> TestNodes.areAtRest(List.of(a, b), List.of("oracle")));
+    await().atMost(SOON).until(() -> TestNodes.areSettled(List.of(a, b), List.of("oracle")));
     for (int call = 0; call < 3; call++) {
       var unused = a.child(Oracle.class, "oracle").callAsync(Oracle::ponder);
     }
@@ -200,7 +200,7 @@ class AdminTest {
   }
 
   @Test
-  void a_node_that_is_gone_is_still_spoken_of() throws Exception {
+  void the_history_includes_a_node_that_has_left() throws Exception {
     ClusterSupervisor a = start("a", Optional.empty());
     ClusterSupervisor b = start("b", Optional.empty());
     await().atMost(SOON).until(() -> a.nodes().size() == 2);
@@ -212,62 +212,62 @@ class AdminTest {
   }
 
   @Test
-  void only_who_has_the_token_changes_something() throws Exception {
+  void changes_require_the_token() throws Exception {
     ClusterSupervisor node = start("a", Optional.of(TOKEN));
     Token before = node.find("lamp").orElseThrow().token();
     String restart = "api/children/lamp/restart";
-    assertThat(ask(node, "POST", restart, "").statusCode()).isEqualTo(403);
-    assertThat(ask(node, "POST", restart, TOKEN + "x").statusCode()).isEqualTo(403);
+    assertThat(send(node, "POST", restart, "").statusCode()).isEqualTo(403);
+    assertThat(send(node, "POST", restart, TOKEN + "x").statusCode()).isEqualTo(403);
     assertThat(node.find("lamp").orElseThrow().token()).isEqualTo(before);
-    assertThat(ask(node, "POST", restart, TOKEN).statusCode()).isEqualTo(200);
+    assertThat(send(node, "POST", restart, TOKEN).statusCode()).isEqualTo(200);
     await().atMost(SOON).until(() -> node.find("lamp").orElseThrow().token().compareTo(before) > 0);
-    assertThat(ask(node, "POST", "api/children/lamp/terminate", TOKEN).statusCode())
+    assertThat(send(node, "POST", "api/children/lamp/terminate", TOKEN).statusCode())
         .isEqualTo(200);
     assertThat(node.find("lamp")).isEmpty();
-    assertThat(ask(node, "POST", "api/children/lamp/terminate", TOKEN).statusCode())
+    assertThat(send(node, "POST", "api/children/lamp/terminate", TOKEN).statusCode())
         .isEqualTo(404);
   }
 
   @Test
-  void without_a_token_nobody_does() throws Exception {
+  void changes_are_refused_if_no_token_is_configured() throws Exception {
     ClusterSupervisor node = start("a", Optional.empty());
-    HttpResponse<String> refused = ask(node, "POST", "api/children/lamp/terminate", "");
+    HttpResponse<String> refused = send(node, "POST", "api/children/lamp/terminate", "");
     assertThat(refused.statusCode()).isEqualTo(403);
     assertThat(refused.body()).contains("supervised.admin.token");
     assertThat(node.find("lamp")).isPresent();
   }
 
   @Test
-  void what_is_asked_for_wrongly_is_said() throws Exception {
+  void invalid_requests_get_an_error_response() throws Exception {
     ClusterSupervisor node = start("a", Optional.of(TOKEN));
-    assertThat(ask(node, "GET", "api/children?limit=many", "").body()).contains("limit = 'many'");
-    assertThat(ask(node, "GET", "api/nothing", "").statusCode()).isEqualTo(404);
-    HttpResponse<String> nowhere = ask(node, "POST", "api/children/lamp/move?node=moon", TOKEN);
+    assertThat(send(node, "GET", "api/children?limit=many", "").body()).contains("limit = 'many'");
+    assertThat(send(node, "GET", "api/nothing", "").statusCode()).isEqualTo(404);
+    HttpResponse<String> nowhere = send(node, "POST", "api/children/lamp/move?node=moon", TOKEN);
     assertThat(nowhere.statusCode()).isEqualTo(400);
     assertThat(nowhere.body()).contains("SUPV00056", "moon");
-    assertThat(ask(node, "POST", "api/drain", TOKEN).statusCode()).isEqualTo(409);
+    assertThat(send(node, "POST", "api/drain", TOKEN).statusCode()).isEqualTo(409);
   }
 
   @Test
   void probes_see_a_drain_as_not_ready() throws Exception {
     ClusterSupervisor a = start("a", Optional.of(TOKEN));
     ClusterSupervisor b = start("b", Optional.empty());
-    await().atMost(SOON).until(() -> ask(a, "GET", "health/ready", "").statusCode() == 200);
-    assertThat(ask(a, "POST", "api/drain", TOKEN).statusCode()).isEqualTo(200);
-    await().atMost(SOON).until(() -> ask(a, "GET", "health/ready", "").statusCode() == 503);
-    assertThat(ask(a, "POST", "api/drain?wait=1m", TOKEN).body()).contains("\"done\":true");
+    await().atMost(SOON).until(() -> send(a, "GET", "health/ready", "").statusCode() == 200);
+    assertThat(send(a, "POST", "api/drain", TOKEN).statusCode()).isEqualTo(200);
+    await().atMost(SOON).until(() -> send(a, "GET", "health/ready", "").statusCode() == 503);
+    assertThat(send(a, "POST", "api/drain?wait=1m", TOKEN).body()).contains("\"done\":true");
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(read(b, "api/status"))
             .containsPattern("\"node\":\"a\"[^}]*\"drained\":true"));
-    assertThat(ask(a, "GET", "health/live", "").statusCode()).isEqualTo(200);
-    assertThat(ask(a, "GET", "health/started", "").statusCode()).isEqualTo(200);
-    assertThat(ask(a, "POST", "api/resume", TOKEN).statusCode()).isEqualTo(200);
-    await().atMost(SOON).until(() -> ask(a, "GET", "health/ready", "").statusCode() == 200);
+    assertThat(send(a, "GET", "health/live", "").statusCode()).isEqualTo(200);
+    assertThat(send(a, "GET", "health/started", "").statusCode()).isEqualTo(200);
+    assertThat(send(a, "POST", "api/resume", TOKEN).statusCode()).isEqualTo(200);
+    await().atMost(SOON).until(() -> send(a, "GET", "health/ready", "").statusCode() == 200);
   }
 
   @Test
-  void a_node_without_the_key_does_not_listen() {
+  void a_node_without_an_admin_port_does_not_listen() {
     ClusterSupervisor node = nodes.start("a", LAMP);
     assertThat(node.adminUrl()).isEmpty();
   }

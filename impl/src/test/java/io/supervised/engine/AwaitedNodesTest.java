@@ -1,13 +1,13 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.options.Configuration;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 class AwaitedNodesTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(3);
-  private final LogBook log = new LogBook();
+  private final List<NodePorts> places = FreeEndpoints.draw(3);
+  private final LogCapture log = new LogCapture();
 
   @AfterEach
   void close() {
@@ -27,10 +27,10 @@ class AwaitedNodesTest {
   }
 
   @Test
-  void the_first_of_three_listed_nodes_says_for_whom_it_waits() {
+  void the_first_of_three_listed_nodes_logs_the_nodes_that_it_waits_for() {
     try (ClusterSupervisor first = node(0);
         ClusterSupervisor second = node(1)) {
-      Thread starting = new Thread(first::start, "first"); // whose log the book has
+      Thread starting = new Thread(first::start, "first"); // its log is captured
       starting.start();
       await().atMost(SOON).until(() -> !log.with("SUPV00290").isEmpty());
       assertThat(log.with("SUPV00290"))
@@ -47,7 +47,7 @@ class AwaitedNodesTest {
     HostsDiscovery discovery = new HostsDiscovery(places.get(number), places);
     return new ClusterSupervisor(
         Configuration.defaults()
-            .in(new ClusterOptions("awaiting-test", discovery, 64, false, Patience.START))
+            .in(new ClusterOptions("awaiting-test", discovery, 64, false, TestTimeouts.START))
             .named(number == 0 ? "first" : "second"),
         List.of(),
         SupervisorListener.NONE,

@@ -88,10 +88,10 @@ final class BackupCluster implements AutoCloseable {
                 new SupervisedBean(
                     "cart", Cart.class, 1, false, false, InstanceFactory.of(Cart::new)),
                 Durability.HANDOFF)
-            .under(BeanPolicy.DEFAULT.starting(carts)),
+            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(carts)),
         kept(
             SupervisedBean.of("total", Total.class, InstanceFactory.of(Total::new))
-                .times(3),
+                .withInstances(3),
             Durability.HANDOFF),
         kept(
             new SupervisedBean("gauge", Gauge.class, 1, true, true, InstanceFactory.of(Gauge::new)),
@@ -99,7 +99,7 @@ final class BackupCluster implements AutoCloseable {
   }
 
   private static SupervisedBean kept(SupervisedBean bean, Durability durability) {
-    return bean.keeping(
+    return bean.withState(
         StateRules.of(bean.type(), durability, Duration.ofHours(1), 0).orElseThrow());
   }
 

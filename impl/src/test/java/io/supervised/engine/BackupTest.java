@@ -3,7 +3,7 @@ package io.supervised.engine;
 import static io.supervised.engine.BackupCluster.account;
 import static io.supervised.engine.BackupCluster.add;
 import static io.supervised.engine.BackupCluster.command;
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -121,7 +121,7 @@ class BackupTest {
   }
 
   @Test
-  void nothing_is_overwritten_unless_the_operator_says_so() throws IOException {
+  void nothing_is_overwritten_without_the_replace_option() throws IOException {
     ClusterSupervisor node = source.start("a");
     Path file = populateAndBackUp(node);
     byte[] saved = Files.readAllBytes(file);
@@ -147,7 +147,7 @@ class BackupTest {
     byte[] backup = Files.readAllBytes(populateAndBackUp(source.start("a")));
     ClusterSupervisor node = target.start("a");
     int added = 0;
-    for (int orders = 2; !restores(node, backup, orders); orders++) {
+    for (int commands = 2; !restores(node, backup, commands); commands++) {
       await().atMost(SOON).until(() -> command(node, 0, "status").contains("restore-incomplete"));
       if (node.whereIs("plain").isPresent()) {
         add(node, "plain", 1);
@@ -160,9 +160,9 @@ class BackupTest {
     await().atMost(SOON).until(() -> !command(node, 0, "status").contains("restore-incomplete"));
   }
 
-  /** Runs a restore whose orders fail after the given number, and returns whether it completed. */
-  private static boolean restores(ClusterSupervisor node, byte[] backup, int orders) {
-    AtomicInteger left = new AtomicInteger(orders);
+  /** Runs a restore whose commands fail after the given number, and returns whether it completed. */
+  private static boolean restores(ClusterSupervisor node, byte[] backup, int commands) {
+    AtomicInteger left = new AtomicInteger(commands);
     RegistrarClient failing = new RegistrarClient(
         registrar -> {
           if (left.getAndDecrement() <= 0) {
@@ -193,7 +193,7 @@ class BackupTest {
   }
 
   private static BackupContext context(ClusterSupervisor node) {
-    return MaintenanceWiring.backups(node.slot.present().orElseThrow());
+    return MaintenanceWiring.backups(node.slot.current().orElseThrow());
   }
 
   @Test

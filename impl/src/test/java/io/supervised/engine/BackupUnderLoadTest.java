@@ -3,7 +3,7 @@ package io.supervised.engine;
 import static io.supervised.engine.BackupCluster.account;
 import static io.supervised.engine.BackupCluster.add;
 import static io.supervised.engine.BackupCluster.command;
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -74,7 +74,7 @@ class BackupUnderLoadTest {
     try (BackupCluster source = new BackupCluster("load-source")) {
       ClusterSupervisor a = source.start("a", directory.resolve("a"));
       ClusterSupervisor b = source.start("b", directory.resolve("b"));
-      await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+      await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
       a.startChildren(IntStream.range(0, CHILDREN)
           .mapToObj(child -> account("account-" + child).build())
           .toList());

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,14 +21,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How evenly names are shared out over the nodes, with as many segments as a node has by default. */
+/** The distribution of names over the nodes, with the default number of segments. */
 @Tag("proves:balance")
 @Tag("nodes")
 class BalanceTest {
 
-  private static final int MOST_NODES = 5;
+  private static final int MAX_NODES = 5;
   private static final int NAMES = 10_000;
-  private static final double MOST_OF_MEAN = 1.15;
+  private static final double MAX_RATIO_TO_MEAN = 1.15;
 
   private final TestNodes nodes = new TestNodes("balance-test");
   private final ClusterOptions options = new ClusterOptions(
@@ -45,8 +45,8 @@ class BalanceTest {
   }
 
   @Test
-  void no_node_has_much_more_than_its_share_when_nodes_come_leave_and_die() {
-    while (members.size() < MOST_NODES) {
+  void no_node_has_much_more_than_its_share_when_nodes_join_leave_and_crash() {
+    while (members.size() < MAX_NODES) {
       members.add(nodes.start("n" + members.size(), options, SupervisorListener.NONE, Desk.BEAN));
       assertBalanced();
     }
@@ -63,10 +63,10 @@ class BalanceTest {
     Collection<Long> shares = shares(members.getFirst()).values();
     assertThat(shares).hasSameSizeAs(members);
     double mean = (double) NAMES / members.size();
-    assertThat(shares).allMatch(share -> share <= MOST_OF_MEAN * mean);
+    assertThat(shares).allMatch(share -> share <= MAX_RATIO_TO_MEAN * mean);
   }
 
-  /** Whether each name is in the hands of the node where it belongs. */
+  /** Whether each name is assigned to its preferred node. */
   private boolean isSettled(ClusterSupervisor asked) {
     return asked.nodes().size() == members.size()
         && shares(asked).keySet().containsAll(asked.nodes())

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,17 +20,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Children that are at work when somebody joins; on real nodes in one JVM. */
+/** Children that are busy when a node joins, on real nodes in one JVM. */
 @Tag("proves:fair-join")
 @Tag("nodes")
 class BusyChildrenTest {
 
   private static final int CHILDREN = 12;
 
-  /** Who is told to stop is interrupted at once. */
-  private static final BeanPolicy HASTY = new BeanPolicy(
+  /** A stopping child is interrupted immediately. */
+  private static final BeanPolicy SHORT_SHUTDOWN = new BeanPolicy(
       BeanPolicy.DEFAULT.restart(),
-      TestNodes.GIVEN_UP_SOME_TIME.limit(),
+      TestNodes.THREE_RESTARTS.limit(),
       Optional.of(Duration.ofMillis(1)),
       Set.of(IllegalStateException.class));
 
@@ -59,7 +59,7 @@ class BusyChildrenTest {
   private static SupervisedBean workers(String name, RebalanceRule rule) {
     return new SupervisedBean(
             name, Worker.class, CHILDREN, false, true, InstanceFactory.of(Worker::new))
-        .under(HASTY.moving(rule));
+        .withPolicy(SHORT_SHUTDOWN.withRebalance(rule));
   }
 
   private static Stream<String> names(String bean) {
@@ -70,7 +70,7 @@ class BusyChildrenTest {
     return node.localChildren().stream().anyMatch(child -> child.startsWith(bean));
   }
 
-  private static List<CompletableFuture<String>> put_to_work(ClusterSupervisor node, String bean) {
+  private static List<CompletableFuture<String>> startJobs(ClusterSupervisor node, String bean) {
     return names(bean)
         .map(name -> node.child(Worker.class, name)
             .within(SOON.multipliedBy(2))
@@ -80,7 +80,7 @@ class BusyChildrenTest {
   }
 
   @Test
-  void a_join_interrupts_nobody_and_who_has_finished_moves() {
+  void a_join_interrupts_no_call_and_children_move_once_idle() {
     end = new CountDownLatch(1);
     SupervisedBean[] beans = {
       workers("busy", RebalanceRule.WHEN_IDLE),
@@ -89,7 +89,7 @@ class BusyChildrenTest {
     };
     ClusterSupervisor a = nodes.start("a", beans);
     await().atMost(SOON).until(() -> a.localChildren().size() == 3 * CHILDREN);
-    List<CompletableFuture<String>> jobs = put_to_work(a, "busy");
+    List<CompletableFuture<String>> jobs = startJobs(a, "busy");
     ClusterSupervisor b = nodes.start("b", beans);
     await().atMost(SOON).until(() -> hasOneOf(b, "idle"));
     await().atMost(SOON).until(() -> movable(a).allMatch(move -> move.startsWith("busy")));
@@ -109,13 +109,13 @@ class BusyChildrenTest {
   }
 
   @Test
-  void a_drain_waits_for_nobody_longer_than_for_a_stop() {
+  void a_drain_waits_for_a_busy_child_no_longer_than_its_shutdown_timeout() {
     end = new CountDownLatch(1);
     SupervisedBean bean = workers("faithful", RebalanceRule.NEVER);
     ClusterSupervisor a = nodes.start("a", bean);
     ClusterSupervisor b = nodes.start("b", bean);
     await().atMost(SOON).until(() -> a.localChildren().size() == CHILDREN);
-    put_to_work(a, "faithful");
+    startJobs(a, "faithful");
     a.drain().toCompletableFuture().join();
     await().atMost(SOON).until(() -> b.localChildren().size() == CHILDREN);
   }

@@ -8,7 +8,7 @@ import io.supervised.Child;
 import io.supervised.Receive;
 import io.supervised.SerializationException;
 import io.supervised.Supervisor;
-import io.supervised.engine.TwoNodes.Way;
+import io.supervised.engine.TwoNodes.CallRoute;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.call.CallOptions;
 import java.util.ArrayList;
@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** What is passed in calls and messages, by which method, on the child's node and on another one. */
+/** Value passing and method selection for calls and messages, local and remote. */
 @TestInstance(Lifecycle.PER_CLASS)
 class CallContractTest {
 
   private final TwoNodes nodes = new TwoNodes(
       "contract-test",
-      new CallOptions(Patience.SOON, 5, 20_000, List.of()),
+      new CallOptions(TestTimeouts.SOON, 5, 20_000, List.of()),
       node -> List.of(
           TwoNodes.template(Desk.class, InstanceFactory.of(Desk::new)),
           TwoNodes.template(Shared.class, InstanceFactory.of(Shared::new)),
@@ -52,9 +52,9 @@ class CallContractTest {
   void a_lambda_that_processes_the_result_is_refused_before_its_call_is_sent() {
     Child<Desk> desk = nodes.other().child(Desk.class, "desk");
     desk.run(child -> child.number(1));
-    for (Way way : nodes.ways()) {
+    for (CallRoute route : nodes.routes()) {
       assertThatThrownBy(
-              () -> way.ask(Desk.class, "desk", child -> child.received() == null ? null : "some"))
+              () -> route.ask(Desk.class, "desk", child -> child.received() == null ? null : "some"))
           .hasMessageStartingWith("SUPV00136");
     }
     assertThat(desk.call(Desk::received)).containsExactly("int 1");
@@ -62,13 +62,13 @@ class CallContractTest {
 
   @Test
   void a_lambda_that_ignores_the_result_has_its_own_value_once_the_call_has_run() {
-    for (Way way : nodes.ways()) {
-      assertThat(way.ask(Desk.class, "desk", child -> {
+    for (CallRoute route : nodes.routes()) {
+      assertThat(route.ask(Desk.class, "desk", child -> {
             child.number(2);
             return "done";
           }))
           .isEqualTo("done");
-      assertThat(way.ask(Desk.class, "desk", Desk::received)).isEqualTo(List.of("int 2"));
+      assertThat(route.ask(Desk.class, "desk", Desk::received)).isEqualTo(List.of("int 2"));
     }
   }
 
@@ -138,33 +138,33 @@ class CallContractTest {
   }
 
   @Test
-  void what_is_passed_by_reference_is_shared_within_the_node_and_needs_not_be_serializable() {
-    for (Way way : nodes.ways()) {
-      for (Child.Call<Way, @Nullable Object, RuntimeException> call : sharing()) {
-        if (way.node() == nodes.host()) {
-          assertThat(call.on(way)).as(way.name()).isEqualTo(true);
+  void values_passed_by_reference_are_shared_within_the_node_and_need_not_be_serializable() {
+    for (CallRoute route : nodes.routes()) {
+      for (Child.Call<CallRoute, @Nullable Object, RuntimeException> call : sharing()) {
+        if (route.node() == nodes.host()) {
+          assertThat(call.on(route)).as(route.name()).isEqualTo(true);
         } else {
-          assertThatThrownBy(() -> call.on(way))
+          assertThatThrownBy(() -> call.on(route))
               .isInstanceOf(SerializationException.class)
               .hasMessageContaining("java.lang.Object");
         }
       }
-      assertThatThrownBy(() -> way.ask(Desk.class, "desk", Desk::last))
-          .as(way.name())
+      assertThatThrownBy(() -> route.ask(Desk.class, "desk", Desk::last))
+          .as(route.name())
           .isInstanceOf(SerializationException.class);
     }
   }
 
-  private static List<Child.Call<Way, @Nullable Object, RuntimeException>> sharing() {
+  private static List<Child.Call<CallRoute, @Nullable Object, RuntimeException>> sharing() {
     return List.of(
-        way -> way.ask(Desk.class, "desk", desk -> desk.isSame(Desk.THING)),
-        way -> way.ask(Sharing.class, "desk", desk -> desk.isSame(Desk.THING)),
-        way -> way.ask(Desk.class, "desk", Desk::lastByReference) == Desk.THING,
-        way -> way.ask(Shared.class, "shared", shared -> shared.isSame(Desk.THING)));
+        route -> route.ask(Desk.class, "desk", desk -> desk.isSame(Desk.THING)),
+        route -> route.ask(Sharing.class, "desk", desk -> desk.isSame(Desk.THING)),
+        route -> route.ask(Desk.class, "desk", Desk::lastByReference) == Desk.THING,
+        route -> route.ask(Shared.class, "shared", shared -> shared.isSame(Desk.THING)));
   }
 
   @Test
-  void a_result_that_is_too_large_is_told_by_another_node() {
+  void an_oversized_result_is_reported_to_a_remote_caller() {
     assertThatThrownBy(() -> nodes.other().child(Desk.class, "desk").call(Desk::large))
         .isInstanceOf(SerializationException.class)
         .hasMessageContaining("SUPV00186")
@@ -217,19 +217,19 @@ class CallContractTest {
     }
   }
 
-  @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"}) // that is the case
+  @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"}) // deliberately null
   private static <T> T none() {
     return null;
   }
 
   @Test
   void a_lambda_makes_exactly_one_call() {
-    for (Way way : nodes.ways()) {
-      assertThatThrownBy(() -> way.ask(Desk.class, "desk", desk -> "none"))
+    for (CallRoute route : nodes.routes()) {
+      assertThatThrownBy(() -> route.ask(Desk.class, "desk", desk -> "none"))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("SUPV00134");
       assertThatThrownBy(
-              () -> way.ask(Clerk.class, "clerk", clerk -> clerk.count() + clerk.count()))
+              () -> route.ask(Clerk.class, "clerk", clerk -> clerk.count() + clerk.count()))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("SUPV00135");
     }
@@ -237,26 +237,26 @@ class CallContractTest {
   }
 
   @Test
-  @SuppressWarnings({"unchecked", "rawtypes"}) // by the bridge that stands for the method
-  void a_bridge_leads_to_the_method_that_it_stands_for() {
-    for (Way way : nodes.ways()) {
-      assertThat(way.ask(Comparator.class, "desk", desk -> desk.compare("b", "a")))
+  @SuppressWarnings({"unchecked", "rawtypes"}) // calls the bridge method
+  void a_bridge_method_resolves_to_its_target() {
+    for (CallRoute route : nodes.routes()) {
+      assertThat(route.ask(Comparator.class, "desk", desk -> desk.compare("b", "a")))
           .isEqualTo(1);
-      assertThat(way.ask(Desk.class, "desk", desk -> ((Comparator) desk).compare("a", "b")))
+      assertThat(route.ask(Desk.class, "desk", desk -> ((Comparator) desk).compare("a", "b")))
           .isEqualTo(-1);
     }
   }
 
   @Test
-  void stubs_of_a_named_supervisor_travel() {
-    for (Way way : nodes.ways()) {
-      Child<Desk> desk = way.node().named("orders").child(Desk.class, "desk");
+  void stubs_of_a_named_supervisor_can_be_passed_in_calls() {
+    for (CallRoute route : nodes.routes()) {
+      Child<Desk> desk = route.node().named("orders").child(Desk.class, "desk");
       Sharing byInterface =
-          way.node().named("orders").child(Sharing.class, "desk").proxy();
-      assertThat(way.ask(Clerk.class, "clerk", clerk -> clerk.isStub(byInterface, desk.proxy())))
-          .as(way.name())
+          route.node().named("orders").child(Sharing.class, "desk").proxy();
+      assertThat(route.ask(Clerk.class, "clerk", clerk -> clerk.isStub(byInterface, desk.proxy())))
+          .as(route.name())
           .isEqualTo(true);
-      assertThat(way.ask(Clerk.class, "clerk", Clerk::deskOfOrders))
+      assertThat(route.ask(Clerk.class, "clerk", Clerk::deskOfOrders))
           .hasToString("stub of orders:desk");
     }
   }

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** How long a call may take, who waits for it, and how many may wait, on the child's node and on another one. */
+/** Deadlines, non-blocking calls and mailbox capacity, in local and remote calls. */
 @TestInstance(Lifecycle.PER_CLASS)
 class CallLimitsTest {
 
@@ -64,7 +64,7 @@ class CallLimitsTest {
 
   // ---- deadlines
 
-  /** Its methods do not end. */
+  /** Its methods never return. */
   @Deadline("PT0.3S")
   static class Slow {
 
@@ -81,33 +81,33 @@ class CallLimitsTest {
   }
 
   @Test
-  void the_nearest_deadline_counts() {
+  void the_most_specific_deadline_applies() {
     Child<Slow> slow = nodes.other().child(Slow.class, "slow");
-    deadlineIs("100ms", () -> slow.run(Slow::byMethod));
-    deadlineIs("300ms", () -> slow.run(Slow::byType));
-    deadlineIs("50ms", () -> slow.within(Duration.ofMillis(50)).run(Slow::byMethod));
+    assertDeadline("100ms", () -> slow.run(Slow::byMethod));
+    assertDeadline("300ms", () -> slow.run(Slow::byType));
+    assertDeadline("50ms", () -> slow.within(Duration.ofMillis(50)).run(Slow::byMethod));
     Child<Gate> gate = nodes.other().child(Gate.class, "gate");
-    deadlineIs("7s", () -> gate.run(g -> g.hold("the deadline of the node")));
+    assertDeadline("7s", () -> gate.run(g -> g.hold("the deadline of the node")));
     Gate.open("the deadline of the node");
   }
 
-  private static void deadlineIs(String expected, ThrowingCallable call) {
+  private static void assertDeadline(String expected, ThrowingCallable call) {
     assertThat(catchThrowable(call))
         .isInstanceOfAny(OutcomeUnknownException.class, NotExecutedException.class)
         .hasMessageContaining(expected);
   }
 
-  static class WithoutTime {
+  static class InvalidDeadline {
     @Deadline("soon")
     void never() {}
   }
 
   @Test
-  void a_deadline_that_is_none_keeps_a_supervisor_from_being_made() {
+  void an_invalid_deadline_prevents_the_creation_of_the_supervisor() {
     assertThatThrownBy(() -> new ClusterSupervisor(
             Configuration.defaults(),
             List.of(
-                SupervisedBean.of("x", WithoutTime.class, InstanceFactory.of(WithoutTime::new))),
+                SupervisedBean.of("x", InvalidDeadline.class, InstanceFactory.of(InvalidDeadline::new))),
             SupervisorListener.NONE,
             CallLimitsTest.class.getClassLoader()))
         .isInstanceOf(StartupException.class)
@@ -122,7 +122,7 @@ class CallLimitsTest {
     void ring(String key);
   }
 
-  /** Its methods wait until they are let go. */
+  /** Its methods block until they are released. */
   static class Gate implements Ringing {
 
     static final Map<String, CountDownLatch> OPEN = new ConcurrentHashMap<>();
@@ -175,7 +175,7 @@ class CallLimitsTest {
   }
 
   @Test
-  void a_proxy_does_not_wait_for_a_one_way_method_whichever_type_it_is_of() {
+  void neither_a_class_nor_an_interface_proxy_waits_for_a_one_way_method() {
     int round = 0;
     for (ClusterSupervisor node : nodes.both()) {
       for (Ringing ringing : List.of(
@@ -207,12 +207,12 @@ class CallLimitsTest {
   }
 
   @Test
-  void a_call_that_is_taken_back_before_it_is_sent_does_not_run() {
-    Child<Gate> nobody = nodes.other().child(Gate.class, "later").within(SOON);
+  void a_call_that_is_cancelled_before_it_is_sent_does_not_run() {
+    Child<Gate> unplaced = nodes.other().child(Gate.class, "later").within(SOON);
     nodes
         .host()
         .startChild(ChildSpec.of(Gate.class).named("later").onlyOn("nowhere").build());
-    CompletionStage<Integer> cancelled = nobody.callAsync(gate -> gate.note("cancelled"));
+    CompletionStage<Integer> cancelled = unplaced.callAsync(gate -> gate.note("cancelled"));
     assertThat(cancelled.toCompletableFuture().cancel(true)).isTrue();
     assertThat(cancelled.toCompletableFuture()).isCancelled();
     assertThat(Gate.runs("cancelled")).isZero();
@@ -220,7 +220,7 @@ class CallLimitsTest {
   }
 
   @Test
-  void a_mailbox_takes_so_many_calls_of_all_nodes_together() {
+  void the_mailbox_capacity_covers_the_calls_of_all_nodes() {
     Child<Gate> near = nodes.host().child(Gate.class, "gate").within(SOON);
     Child<Gate> far = nodes.other().child(Gate.class, "gate").within(SOON);
     List<CompletionStage<Integer>> taken = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** What users do at the ends of calls and operations: it may wait for others, and nothing else waits for it. */
+/** Users' callbacks on calls and operations may block without delaying anything else. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:callbacks")
 @Tag("nodes")
@@ -64,7 +64,7 @@ class CallbacksTest {
     nodes.close();
   }
 
-  /** Lets its callers wait until it is opened. */
+  /** Blocks its callers until it is opened. */
   static class Door {
 
     static volatile CountDownLatch open = new CountDownLatch(1);
@@ -83,8 +83,8 @@ class CallbacksTest {
     return ChildSpec.of(Desk.class).named(name).argument("EUR").build();
   }
 
-  /** So many stages with what is done at their ends, all of which end at once. */
-  private static <R> List<CompletionStage<R>> endingAtOnce(
+  /** Returns many stages that complete at the same time and then run the continuation. */
+  private static <R> List<CompletionStage<R>> completingTogether(
       Supervisor node, IntFunction<R> continuation) {
     Door.open = new CountDownLatch(1);
     Child<Door> door = node.child(Door.class, "door").within(SOON);
@@ -97,9 +97,9 @@ class CallbacksTest {
   }
 
   @Test
-  void a_hundred_of_them_may_start_children_and_call_them() {
+  void a_hundred_callbacks_may_start_children_and_call_them() {
     CountDownLatch all = new CountDownLatch(MANY);
-    List<CompletionStage<String>> started = endingAtOnce(a, number -> {
+    List<CompletionStage<String>> started = completingTogether(a, number -> {
       meet(all);
       return a.startChild(desk("desk-" + number)).call(Desk::name);
     });
@@ -109,9 +109,9 @@ class CallbacksTest {
   }
 
   @Test
-  void a_hundred_of_them_may_wait_for_the_ends_of_other_calls() {
+  void a_hundred_callbacks_may_wait_for_other_calls() {
     CountDownLatch all = new CountDownLatch(MANY);
-    List<CompletionStage<Integer>> joined = endingAtOnce(a, number -> {
+    List<CompletionStage<Integer>> joined = completingTogether(a, number -> {
       meet(all);
       return a.child(Door.class, "door")
           .callAsync(Door::ring)
@@ -123,9 +123,9 @@ class CallbacksTest {
   }
 
   @Test
-  void while_they_wait_other_nodes_have_their_children_started_and_stopped() {
+  void blocked_callbacks_do_not_delay_starts_and_terminations_from_other_nodes() {
     CountDownLatch done = new CountDownLatch(1);
-    List<CompletionStage<Integer>> stuck = endingAtOnce(a, number -> {
+    List<CompletionStage<Integer>> stuck = completingTogether(a, number -> {
       waitFor(done);
       return number;
     });
@@ -151,7 +151,7 @@ class CallbacksTest {
   }
 
   @Test
-  void what_follows_a_start_runs_on_a_thread_for_users_however_it_ends() {
+  void the_callback_of_a_start_runs_on_a_callback_thread_whatever_the_outcome() {
     Queue<String> threads = new ConcurrentLinkedQueue<>();
     List<CompletableFuture<?>> all = new ArrayList<>();
     for (Supervisor each : List.of(a, a.named("hasty"))) {
@@ -169,35 +169,35 @@ class CallbacksTest {
   }
 
   @Test
-  void a_start_that_can_not_be_begun_fails_its_stage() {
+  void a_refused_start_fails_its_stage() {
     Child<Desk> expected = a.startChild(desk("there"));
     assertThat(a.startChildAsync(desk("there"))).succeedsWithin(SOON).isEqualTo(expected);
-    ClusterSupervisor idle = nodes.make("idle", Configuration.defaults().calls());
-    failing(idle, desk("x"), NotExecutedException.class, "SUPV00038");
-    failing(a, desk("hasty:x"), IllegalArgumentException.class, "SUPV00043");
-    failing(
+    ClusterSupervisor idle = nodes.create("idle", Configuration.defaults().calls());
+    assertStartFails(idle, desk("x"), NotExecutedException.class, "SUPV00038");
+    assertStartFails(a, desk("hasty:x"), IllegalArgumentException.class, "SUPV00043");
+    assertStartFails(
         a,
         ChildSpec.of(String.class).named("x").build(),
         IllegalArgumentException.class,
         "SUPV00035");
-    failing(
+    assertStartFails(
         a,
         ChildSpec.of(Desk.class).named("x").nearTo("x").build(),
         IllegalArgumentException.class,
         "SUPV00041");
-    failing(
+    assertStartFails(
         a,
         ChildSpec.of(Desk.class).named("x").argument(new Thread()).build(),
         SerializationException.class,
         "SUPV00330");
-    failing(
+    assertStartFails(
         a,
         ChildSpec.of(Desk.class).named("there").argument("USD").build(),
         SupervisedException.class,
         "SUPV00030");
   }
 
-  private static void failing(
+  private static void assertStartFails(
       Supervisor node, ChildSpec<?> spec, Class<? extends Exception> reason, String id) {
     CompletionStage<Throwable> failure = new CompletableFuture<>();
     var unused = node.startChildAsync(spec)

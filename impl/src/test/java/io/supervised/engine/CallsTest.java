@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -48,7 +48,7 @@ class CallsTest {
     await()
         .atMost(SOON)
         .until(() -> a.whereIs("cart").isPresent() && b.whereIs("cart").isPresent());
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     host = a.isMine("cart") ? a : b;
     other = a.isMine("cart") ? b : a;
     await().atMost(SOON).until(() -> host.localChildren().contains("cart"));
@@ -58,11 +58,11 @@ class CallsTest {
     ClusterSupervisor[] itself = new ClusterSupervisor[1];
     SupervisedBean cart = SupervisedBean.of(
             "cart", Cart.class, InstanceFactory.of(() -> new Cart(itself[0])))
-        .under(TestNodes.NOTHING_IS_A_CRASH);
+        .withPolicy(TestNodes.NEVER_CRASHES);
     SupervisedBean peer =
-        SupervisedBean.of("peer", Peer.class, InstanceFactory.of(() -> new Peer(itself[0])));
+        SupervisedBean.of("peer", CallbackBean.class, InstanceFactory.of(() -> new CallbackBean(itself[0])));
     CallOptions few = new CallOptions(SOON, 5, 20_000, List.of());
-    itself[0] = nodes.make(name, few, cart, peer);
+    itself[0] = nodes.create(name, few, cart, peer);
     itself[0].start();
     return itself[0];
   }
@@ -72,7 +72,7 @@ class CallsTest {
     nodes.close();
   }
 
-  /** The child as the node sees it that runs it, and as the other one does. */
+  /** References to the child from its host and from the other node. */
   Stream<Child<Cart>> both() {
     return Stream.of(host, other).map(node -> node.child(Cart.class, "cart"));
   }
@@ -128,7 +128,7 @@ class CallsTest {
   }
 
   @Test
-  void an_interface_of_the_bean_will_do() {
+  void a_child_can_be_called_through_an_interface_of_its_bean() {
     Stream.of(host, other).forEach(node -> {
       Child<Counting> cart = node.child(Counting.class, "cart");
       int none = cart.call(c -> c.count("nothing"));
@@ -138,7 +138,7 @@ class CallsTest {
   }
 
   @Test
-  void what_the_child_throws_reaches_the_caller_with_its_cause_and_says_where_it_was_thrown() {
+  void an_exception_reaches_the_caller_with_its_cause_and_the_node_that_threw_it() {
     both()
         .forEach(cart -> assertThatThrownBy(() -> cart.run(Cart::fail))
             .isInstanceOf(Cart.SoldOutException.class)
@@ -149,10 +149,10 @@ class CallsTest {
   }
 
   @Test
-  void an_exception_of_the_application_that_is_not_declared_is_what_it_is_on_every_node() {
+  void an_undeclared_exception_of_the_application_keeps_its_type_on_every_node() {
     both()
         .forEach(cart ->
-            assertThatThrownBy(() -> cart.run(Cart::stumble)).isInstanceOf(Cart.Stumbled.class));
+            assertThatThrownBy(() -> cart.run(Cart::throwUndeclared)).isInstanceOf(Cart.UndeclaredException.class));
   }
 
   @Test
@@ -167,7 +167,7 @@ class CallsTest {
   }
 
   @Test
-  void what_can_not_be_sent_is_named_and_the_child_is_not_bothered() {
+  void an_unserializable_argument_is_reported_and_the_child_is_not_called() {
     both()
         .forEach(cart -> assertThatThrownBy(
                 () -> cart.run(c -> c.take(new Object[] {new CountDownLatch(1)})))
@@ -176,7 +176,7 @@ class CallsTest {
   }
 
   @Test
-  void a_result_that_can_not_be_sent_is_named() {
+  void an_unserializable_result_is_reported() {
     both()
         .forEach(cart -> assertThatThrownBy(() -> cart.call(Cart::secret))
             .isInstanceOf(SerializationException.class)
@@ -185,11 +185,11 @@ class CallsTest {
   }
 
   @Test
-  void what_stands_for_a_child_can_be_sent_and_still_does() {
+  void child_references_and_proxies_remain_usable_after_being_passed() {
     both().forEach(cart -> {
       Supervisor node = cart.equals(host.child(Cart.class, "cart")) ? host : other;
-      Child<Peer> child = node.child(Peer.class, "peer");
-      Peer proxy = child.proxy();
+      Child<CallbackBean> child = node.child(CallbackBean.class, "peer");
+      CallbackBean proxy = child.proxy();
       String names = cart.call(c -> c.names(List.of(child), proxy));
       assertThat(names).isEqualTo("child 'peer', stub of peer");
       assertThat(proxy.name()).isEqualTo("peer");
@@ -199,7 +199,7 @@ class CallsTest {
   }
 
   @Test
-  void a_message_goes_to_the_method_that_takes_it_best() {
+  void a_message_goes_to_the_most_specific_method() {
     both().forEach(cart -> {
       cart.send("text");
       cart.send(42);
@@ -218,7 +218,7 @@ class CallsTest {
   }
 
   @Test
-  void there_is_no_child_of_another_name() {
+  void a_call_to_an_unknown_name_fails() {
     Stream.of(host, other)
         .forEach(node -> assertThatThrownBy(
                 () -> node.child(Cart.class, "card").call(Cart::nothing))
@@ -229,28 +229,28 @@ class CallsTest {
   @ParameterizedTest
   @NullAndEmptySource
   @ValueSource(strings = {"a\nb", "\u0000", "half of a smile \uD83D"})
-  void what_no_child_can_be_called_is_refused_at_once(@Nullable String name) {
+  void an_invalid_child_name_is_refused_immediately(@Nullable String name) {
     assertThatThrownBy(() -> host.child(Cart.class, given(name)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("SUPV00028");
   }
 
-  @SuppressWarnings("NullAway") // that is the case
+  @SuppressWarnings("NullAway") // deliberately null
   private static String given(@Nullable String name) {
     return name;
   }
 
   @Test
-  void a_child_is_not_called_by_another_type() {
+  void a_call_through_the_wrong_type_is_refused() {
     Stream.of(host, other)
         .forEach(node -> assertThatThrownBy(
-                () -> node.child(Peer.class, "cart").call(p -> p.round("cart")))
+                () -> node.child(CallbackBean.class, "cart").call(p -> p.callBack("cart")))
             .isInstanceOf(WrongTypeException.class)
             .hasMessageContaining(Cart.class.getName()));
   }
 
   @Test
-  void a_cycle_is_named_at_once() {
+  void a_cycle_is_reported_immediately() {
     both()
         .forEach(cart -> assertThatThrownBy(() -> cart.call(c -> c.askPeer()))
             .isInstanceOf(CallCycleException.class)
@@ -259,7 +259,7 @@ class CallsTest {
 
   @Test
   void a_call_before_the_start_did_not_run() {
-    ClusterSupervisor idle = nodes.make("idle", CallOptions.defaults());
+    ClusterSupervisor idle = nodes.create("idle", CallOptions.defaults());
     assertThatThrownBy(() -> idle.child(Cart.class, "cart").call(Cart::nothing))
         .isInstanceOf(NotExecutedException.class)
         .hasMessageContaining("SUPV00027");

@@ -1,12 +1,12 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildInfo;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.LedgerCaller.Call;
+import io.supervised.engine.RecordingCaller.Call;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +27,10 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Processes are killed under calls from all of them. What a child does and how a call ends is written to files, which outlive their
- * process, so that it can be seen what has run.
+ * Processes are killed while all of them make calls. Executions and outcomes are written to files, which outlive their process and
+ * show which calls ran.
  */
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 @Tag("proves:rolling-restart")
 @Tag("processes")
 class CallsUnderKillTest {
@@ -41,7 +41,7 @@ class CallsUnderKillTest {
 
   private final List<Kill> kills = new ArrayList<>();
   private final Set<String> killed = new HashSet<>();
-  private LedgerProcesses cluster;
+  private ProcessCluster cluster;
 
   @TempDir
   Path folder;
@@ -59,7 +59,7 @@ class CallsUnderKillTest {
 
   @BeforeEach
   void join_two_processes() throws IOException {
-    cluster = new LedgerProcesses(folder, 2, CALLERS);
+    cluster = new ProcessCluster(folder, 2, CALLERS);
   }
 
   @AfterEach
@@ -68,8 +68,8 @@ class CallsUnderKillTest {
   }
 
   @Test
-  void only_calls_that_were_under_way_to_the_killed_process_are_unknown() throws Exception {
-    LedgerCaller.begin(folder);
+  void only_calls_in_flight_to_the_killed_process_have_an_unknown_outcome() throws Exception {
+    RecordingCaller.begin(folder);
     for (int kill = 0; kill < KILLS; kill++) {
       makeSomeCalls();
       killOne();
@@ -78,44 +78,44 @@ class CallsUnderKillTest {
         cluster.startOne();
       }
     }
-    LedgerCaller.end(folder);
+    RecordingCaller.end(folder);
     await()
         .atMost(SOON)
-        .until(() -> cluster.callers().stream().allMatch(id -> LedgerCaller.isOver(folder, id)));
-    Map<String, List<Written>> ran = whatRan();
+        .until(() -> cluster.callers().stream().allMatch(id -> RecordingCaller.hasFinished(folder, id)));
+    Map<String, List<Written>> ran = readExecutions();
     assertThat(cluster.callers()).hasSize(2 * CALLERS).allSatisfy(caller -> {
-      checkHowCallsEnded(LedgerCaller.calls(folder, caller));
-      checkWhatRan(caller, ran, false);
+      checkOutcomes(RecordingCaller.calls(folder, caller));
+      checkExecutions(caller, ran, false);
     });
     assertThat(killed)
         .hasSize(KILLS * CALLERS)
-        .allSatisfy(caller -> checkWhatRan(caller, ran, true));
+        .allSatisfy(caller -> checkExecutions(caller, ran, true));
   }
 
   private void makeSomeCalls() {
     for (String caller : cluster.callers()) {
-      int before = LedgerCaller.calls(folder, caller).size();
-      int more = 10 * LedgerProcess.LEDGERS;
-      await().atMost(SOON).until(() -> LedgerCaller.calls(folder, caller).size() > before + more);
+      int before = RecordingCaller.calls(folder, caller).size();
+      int more = 10 * RecordingProcess.LEDGERS;
+      await().atMost(SOON).until(() -> RecordingCaller.calls(folder, caller).size() > before + more);
     }
   }
 
   private void killOne() throws InterruptedException {
     String victim = cluster.oldest();
-    Set<String> lost = cluster.here().children().stream()
+    Set<String> lost = cluster.localNode().children().stream()
         .filter(child -> child.node().name().equals(victim))
         .map(ChildInfo::name)
         .collect(Collectors.toSet());
     assertThat(lost).isNotEmpty();
-    killed.addAll(LedgerProcess.callers(victim, CALLERS));
+    killed.addAll(RecordingProcess.callers(victim, CALLERS));
     kills.add(new Kill(System.nanoTime(), lost));
     cluster.killOne();
   }
 
-  /** Each caller has one call under way; if that was to a child of a process that is killed, it may be unknown, and no other. */
-  private void checkHowCallsEnded(List<Call> calls) {
+  /** Each caller has one call in flight. Only that call may have an unknown outcome, and only if its child was on a killed process. */
+  private void checkOutcomes(List<Call> calls) {
     List<Call> failures = calls.stream().filter(call -> !call.ran()).toList();
-    assertThat(failures).allSatisfy(failure -> assertThat(failure.how()).isEqualTo(UNKNOWN));
+    assertThat(failures).allSatisfy(failure -> assertThat(failure.outcome()).isEqualTo(UNKNOWN));
     for (int i = 0; i <= kills.size(); i++) {
       long from = i == 0 ? Long.MIN_VALUE : kills.get(i - 1).at();
       long to = i == kills.size() ? Long.MAX_VALUE : kills.get(i).at();
@@ -128,7 +128,7 @@ class CallsUnderKillTest {
   }
 
   /** By child and caller, its calls in the order in which they ran, in whichever processes. */
-  private Map<String, List<Written>> whatRan() throws IOException {
+  private Map<String, List<Written>> readExecutions() throws IOException {
     Map<String, List<Written>> ran = new HashMap<>();
     try (var files = Files.newDirectoryStream(folder, "*.ran")) {
       for (Path file : files) {
@@ -143,10 +143,10 @@ class CallsUnderKillTest {
     return ran;
   }
 
-  /** Once, in the order of the calls; all that were said to have run, and beside them only what is unknown, also to who was killed. */
-  private void checkWhatRan(String caller, Map<String, List<Written>> ran, boolean killed) {
-    List<Call> calls = LedgerCaller.calls(folder, caller);
-    LedgerProcess.names().forEach(child -> {
+  /** Checks that calls ran once and in order: all confirmed ones, and otherwise only those with an unknown outcome or a killed caller. */
+  private void checkExecutions(String caller, Map<String, List<Written>> ran, boolean killed) {
+    List<Call> calls = RecordingCaller.calls(folder, caller);
+    RecordingProcess.names().forEach(child -> {
       List<Call> ofChild =
           calls.stream().filter(call -> call.child().equals(child)).toList();
       List<Integer> written = ran.getOrDefault(child + " " + caller, List.of()).stream()
@@ -154,15 +154,15 @@ class CallsUnderKillTest {
           .toList();
       assertThat(written).isNotEmpty().isSorted().doesNotHaveDuplicates();
       assertThat(ofChild).filteredOn(Call::ran).extracting(Call::number).isSubsetOf(written);
-      Set<Integer> beside = new HashSet<>(written);
-      ofChild.stream().filter(Call::ran).map(Call::number).forEach(beside::remove);
+      Set<Integer> unconfirmed = new HashSet<>(written);
+      ofChild.stream().filter(Call::ran).map(Call::number).forEach(unconfirmed::remove);
       if (killed) {
-        beside.remove(ofChild.get(ofChild.size() - 1).number() + 1);
+        unconfirmed.remove(ofChild.get(ofChild.size() - 1).number() + 1);
       }
       assertThat(ofChild)
-          .filteredOn(call -> call.how().equals(UNKNOWN))
+          .filteredOn(call -> call.outcome().equals(UNKNOWN))
           .extracting(Call::number)
-          .containsAll(beside);
+          .containsAll(unconfirmed);
     });
   }
 }

@@ -35,7 +35,7 @@ class Cart implements Counting {
     return text + number + more;
   }
 
-  @SuppressWarnings("NullAway") // that is the case
+  @SuppressWarnings("NullAway") // deliberately null
   String nothing() {
     return null;
   }
@@ -53,8 +53,8 @@ class Cart implements Counting {
     throw new SoldOutException("no more", new IllegalStateException("empty"));
   }
 
-  void stumble() {
-    throw new Stumbled();
+  void throwUndeclared() {
+    throw new UndeclaredException();
   }
 
   List<String> keep(List<String> given) {
@@ -74,7 +74,7 @@ class Cart implements Counting {
     return new Thread("secret");
   }
 
-  String names(List<Child<Peer>> children, Peer peer) {
+  String names(List<Child<CallbackBean>> children, CallbackBean peer) {
     return children.get(0) + ", " + peer;
   }
 
@@ -83,7 +83,7 @@ class Cart implements Counting {
   }
 
   String askPeer() {
-    return node.child(Peer.class, "peer").call(peer -> peer.round("cart"));
+    return node.child(CallbackBean.class, "peer").call(peer -> peer.callBack("cart"));
   }
 
   @Receive
@@ -113,7 +113,7 @@ class Cart implements Counting {
     }
   }
 
-  static class Stumbled extends RuntimeException {
+  static class UndeclaredException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 }

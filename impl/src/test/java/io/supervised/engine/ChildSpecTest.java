@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can't be said of a child is refused where it is said. */
+/** The builder refuses invalid specifications immediately. */
 @SuppressWarnings("NullAway") // callers may not check nulls
 class ChildSpecTest {
 
@@ -23,8 +23,8 @@ class ChildSpecTest {
     return ChildSpec.of(Desk.class);
   }
 
-  private static void refused(String id, ThrowingCallable said) {
-    assertThatThrownBy(said)
+  private static void assertRefused(String id, ThrowingCallable action) {
+    assertThatThrownBy(action)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(id + ": ");
   }
@@ -41,15 +41,15 @@ class ChildSpecTest {
   @ParameterizedTest
   @NullSource
   @ValueSource(strings = {"", "a\nb", "\u0001", "half of a smile \uD83D", "\uDE00"})
-  void names_of_children(@Nullable String name) {
-    refused("SUPV00400", () -> desk().named(name));
-    refused("SUPV00400", () -> desk().nearTo(name));
+  void invalid_child_names_are_refused(@Nullable String name) {
+    assertRefused("SUPV00400", () -> desk().named(name));
+    assertRefused("SUPV00400", () -> desk().nearTo(name));
   }
 
   @Test
   void names_of_children_have_at_most_500_characters() {
     desk().named("x".repeat(500));
-    refused("SUPV00400", () -> desk().named("x".repeat(501)));
+    assertRefused("SUPV00400", () -> desk().named("x".repeat(501)));
     assertThatThrownBy(() -> desk().named("x".repeat(100_000)))
         .satisfies(thrown -> assertThat(thrown.getMessage()).hasSizeLessThan(200));
   }
@@ -57,36 +57,36 @@ class ChildSpecTest {
   @ParameterizedTest
   @NullSource
   @ValueSource(strings = {"", " ", "a,b", "a b", "a\nb", "ä"})
-  void names_of_nodes_and_labels(@Nullable String word) {
-    refused("SUPV00404", () -> desk().onNode(word));
-    refused("SUPV00404", () -> desk().onlyOn(word));
-    refused("SUPV00405", () -> desk().withLabel(word));
+  void invalid_node_names_and_labels_are_refused(@Nullable String word) {
+    assertRefused("SUPV00404", () -> desk().onNode(word));
+    assertRefused("SUPV00404", () -> desk().onlyOn(word));
+    assertRefused("SUPV00405", () -> desk().withLabel(word));
   }
 
   @Test
   void constraints_stay_so_small_that_they_can_be_stored() {
-    refused("SUPV00404", () -> desk().onNode("x".repeat(201)));
-    refused("SUPV00405", () -> desk().withLabel("x".repeat(201)));
+    assertRefused("SUPV00404", () -> desk().onNode("x".repeat(201)));
+    assertRefused("SUPV00405", () -> desk().withLabel("x".repeat(201)));
     ChildSpec.Builder<Desk> labelled = desk();
     for (int number = 100; number < 200; number++) {
       labelled.withLabel("x".repeat(197) + number);
     }
     assertThat(ConstraintText.of(labelled.build().constraint().orElseThrow()))
         .hasSizeLessThan(65_535);
-    refused("SUPV00406", () -> labelled.withLabel("one-more"));
+    assertRefused("SUPV00406", () -> labelled.withLabel("one-more"));
   }
 
   @Test
-  void what_must_be_given_is() {
-    refused("SUPV00402", () -> ChildSpec.of(null));
-    refused("SUPV00402", () -> desk().restart(null));
+  void required_values_must_not_be_null() {
+    assertRefused("SUPV00402", () -> ChildSpec.of(null));
+    assertRefused("SUPV00402", () -> desk().restart(null));
     assertThatThrownBy(() -> desk().argument("EUR").argument(null))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("SUPV00401: Argument 2 ");
   }
 
   @Test
-  void times_to_stop_are_longer_than_zero_and_of_this_world() {
+  void a_shutdown_timeout_is_positive_and_at_most_a_year() {
     for (@Nullable
     Duration limit : new Duration[] {
       null,
@@ -95,7 +95,7 @@ class ChildSpecTest {
       Duration.ofDays(366),
       Duration.ofSeconds(Long.MAX_VALUE)
     }) {
-      refused("SUPV00403", () -> desk().shutdownTimeout(limit));
+      assertRefused("SUPV00403", () -> desk().shutdownTimeout(limit));
     }
     desk().shutdownTimeout(Duration.ofNanos(1)).shutdownTimeout(Duration.ofDays(365));
   }

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What was acknowledged of children is known to who stays, and to who comes. */
+/** Acknowledged starts and terminations are known to the remaining nodes and to those that join. */
 @Tag("proves:operations")
 @Tag("nodes")
 class ChildrenOutliveNodesTest {
@@ -47,7 +47,7 @@ class ChildrenOutliveNodesTest {
   }
 
   @Test
-  void a_declared_child_can_be_terminated_and_stays_so_for_those_who_join() {
+  void a_terminated_declared_child_stays_terminated_after_a_join() {
     await().atMost(SOON).until(() -> a.whereIs("fixed").isPresent());
     assertThat(a.terminateChild("fixed")).isTrue();
     ClusterSupervisor c = start("c");
@@ -80,7 +80,7 @@ class ChildrenOutliveNodesTest {
   }
 
   @Test
-  void a_node_that_has_ended_starts_nothing() {
+  void a_closed_node_starts_nothing() {
     a.close();
     assertThatThrownBy(() -> a.startChild(desk("desk")))
         .isInstanceOf(NotExecutedException.class)

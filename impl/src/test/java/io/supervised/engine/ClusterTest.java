@@ -1,13 +1,13 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildInfo;
 import io.supervised.ClusterNode;
 import io.supervised.Run;
-import io.supervised.engine.TestNodes.Diary;
+import io.supervised.engine.TestNodes.RecordingListener;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ClusterTest {
 
   private static final SupervisedBean CARTS =
-      SupervisedBean.of("cart", Object.class, InstanceFactory.of(Object::new)).times(40);
+      SupervisedBean.of("cart", Object.class, InstanceFactory.of(Object::new)).withInstances(40);
 
   private final CountDownLatch looped = new CountDownLatch(1);
   private final TestNodes nodes = new TestNodes("cluster-test");
@@ -48,79 +48,79 @@ class ClusterTest {
   }
 
   @Test
-  void a_node_may_be_given_little_time_to_start() {
+  void a_node_starts_with_a_short_start_timeout() {
     ClusterOptions options = nodes.options();
-    ClusterOptions hasty = new ClusterOptions(
+    ClusterOptions shortTimeout = new ClusterOptions(
         options.name(), options.discovery(), options.segments(), false, Duration.ofSeconds(14));
-    ClusterSupervisor a = nodes.start("a", hasty, SupervisorListener.NONE, CARTS);
+    ClusterSupervisor a = nodes.start("a", shortTimeout, SupervisorListener.NONE, CARTS);
     await().atMost(SOON).untilAsserted(() -> assertThat(a.localChildren()).hasSize(40));
   }
 
   @Test
-  void a_newcomer_takes_its_share_and_sees_all() {
+  void a_new_node_takes_its_share_and_sees_all_children() {
     ClusterSupervisor a = nodes.start("a", CARTS);
     await().atMost(SOON).untilAsserted(() -> assertThat(a.localChildren()).hasSize(40));
     ClusterSupervisor b = nodes.start("b", CARTS);
-    settled(a, b);
+    awaitSettled(a, b);
     assertThat(b.localChildren()).isNotEmpty();
     await().atMost(SOON).untilAsserted(() -> assertThat(b.children()).hasSize(40));
     assertThat(b.children()).extracting(ChildInfo::node).contains(a.localNode(), b.localNode());
   }
 
   @Test
-  void a_leaver_hands_everything_over() {
+  void a_leaving_node_hands_off_all_children() {
     ClusterSupervisor a = nodes.start("a", CARTS);
     ClusterSupervisor b = nodes.start("b", CARTS);
-    settled(a, b);
+    awaitSettled(a, b);
     a.close();
     await().atMost(SOON).untilAsserted(() -> assertThat(b.localChildren()).hasSize(40));
     await().atMost(SOON).untilAsserted(() -> assertThat(b.nodes()).containsExactly(b.localNode()));
   }
 
   @Test
-  void a_killed_node_is_replaced_and_everybody_hears_of_it() {
-    Diary diary = new Diary();
+  void a_crashed_node_is_replaced_and_listeners_are_notified() {
+    RecordingListener recorder = new RecordingListener();
     ClusterSupervisor a = nodes.start("a", CARTS);
-    ClusterSupervisor b = nodes.start("b", nodes.options(), diary, CARTS);
+    ClusterSupervisor b = nodes.start("b", nodes.options(), recorder, CARTS);
     ClusterSupervisor c = nodes.start("c", CARTS);
-    settled(a, b, c);
+    awaitSettled(a, b, c);
     FaultInjection.crash(a);
-    settled(b, c);
+    awaitSettled(b, c);
     await()
         .atMost(SOON)
         .untilAsserted(() ->
-            assertThat(diary.entries()).containsSubsequence("up a", "up b", "up c", "down a"));
+            assertThat(recorder.entries()).containsSubsequence("up a", "up b", "up c", "down a"));
   }
 
   @Test
-  void a_node_is_heard_of_before_its_children() {
-    Diary diary = new Diary();
-    nodes.start("a", nodes.options(), diary, CARTS);
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary.entries()).hasSizeGreaterThan(1));
-    assertThat(diary.entries().get(0)).isEqualTo("up a");
-    assertThat(diary.entries().get(1)).startsWith("started ");
+  void the_node_up_event_precedes_the_events_of_its_children() {
+    RecordingListener recorder = new RecordingListener();
+    nodes.start("a", nodes.options(), recorder, CARTS);
+    await().atMost(SOON).untilAsserted(() -> assertThat(recorder.entries()).hasSizeGreaterThan(1));
+    assertThat(recorder.entries().get(0)).isEqualTo("up a");
+    assertThat(recorder.entries().get(1)).startsWith("started ");
   }
 
   @Test
   void nodes_that_start_at_the_same_time_form_one_cluster_from_the_beginning() throws Exception {
-    List<Diary> diaries = Stream.generate(Diary::new).limit(4).toList();
+    List<RecordingListener> recorders = Stream.generate(RecordingListener::new).limit(4).toList();
     List<Thread> starters = new ArrayList<>();
-    for (int i = 0; i < diaries.size(); i++) {
+    for (int i = 0; i < recorders.size(); i++) {
       String name = "n" + i;
-      Diary diary = diaries.get(i);
+      RecordingListener recorder = recorders.get(i);
       starters.add(
-          new Thread(() -> nodes.start(name, nodes.options(), diary, CARTS), "starter-" + name));
+          new Thread(() -> nodes.start(name, nodes.options(), recorder, CARTS), "starter-" + name));
     }
     starters.forEach(Thread::start);
     for (Thread starter : starters) {
       starter.join();
     }
-    assertThat(diaries).allSatisfy(diary -> {
+    assertThat(recorders).allSatisfy(recorder -> {
       await()
           .atMost(SOON)
           .untilAsserted(() ->
-              assertThat(diary.entries()).containsOnlyOnce("up n0", "up n1", "up n2", "up n3"));
-      assertThat(diary.entries()).noneMatch(entry -> entry.startsWith("down"));
+              assertThat(recorder.entries()).containsOnlyOnce("up n0", "up n1", "up n2", "up n3"));
+      assertThat(recorder.entries()).noneMatch(entry -> entry.startsWith("down"));
     });
   }
 
@@ -145,7 +145,7 @@ class ClusterTest {
     List<ClusterSupervisor> members = Stream.of("a", "b", "c", "d")
         .map(name -> nodes.start(name, distributed, SupervisorListener.NONE, CARTS))
         .toList();
-    settled(members.toArray(ClusterSupervisor[]::new));
+    awaitSettled(members.toArray(ClusterSupervisor[]::new));
     for (ClusterSupervisor member : members) {
       await().atMost(SOON).untilAsserted(() -> assertThat(member.children()).hasSize(40));
       assertThat(member.whereIs("cart-0")).isPresent();
@@ -174,7 +174,7 @@ class ClusterTest {
     }
   }
 
-  private static void settled(ClusterSupervisor... members) {
+  private static void awaitSettled(ClusterSupervisor... members) {
     await().atMost(SOON).untilAsserted(() -> {
       Set<String> all = new TreeSet<>();
       int sum = 0;
@@ -185,9 +185,9 @@ class ClusterTest {
       }
       assertThat(all).hasSize(40);
       assertThat(sum).isEqualTo(40);
-      int least = 40 / members.length / 3; // so few names are not shared out evenly
+      int min = 40 / members.length / 3; // so few names are not distributed evenly
       assertThat(List.of(members)).allSatisfy(member -> {
-        assertThat(member.localChildren()).hasSizeGreaterThanOrEqualTo(least);
+        assertThat(member.localChildren()).hasSizeGreaterThanOrEqualTo(min);
         assertThat(member.localChildren())
             .allSatisfy(child ->
                 assertThat(member.explain(child).candidates()).startsWith(member.localNode()));

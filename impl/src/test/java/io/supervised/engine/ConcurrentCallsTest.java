@@ -1,7 +1,7 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.PATIENT;
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.LONG_DEADLINE;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Concurrent;
@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** Calls that need each other: they end only if they run at the same time. */
+/** Calls that wait for each other, and so complete only if they run concurrently. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("nodes")
 class ConcurrentCallsTest {
 
   private final TwoNodes two = new TwoNodes(
       "concurrent-test",
-      PATIENT,
+      LONG_DEADLINE,
       itself -> List.of(TwoNodes.template(Meeting.class, InstanceFactory.of(Meeting::new))));
 
   ConcurrentCallsTest() {
@@ -46,7 +46,7 @@ class ConcurrentCallsTest {
   }
 
   @Test
-  void what_an_interface_declares_concurrent_is_so_in_the_class() {
+  void a_method_that_an_interface_declares_concurrent_is_concurrent_in_the_class() {
     CompletionStage<Boolean> first =
         two.other().child(Room.class, "meeting").callAsync(Room::meetInRoom);
     assertThat(two.host().child(Meeting.class, "meeting").call(Meeting::meetInRoom))
@@ -89,7 +89,7 @@ class ConcurrentCallsTest {
       try {
         barrier.await(SOON.toSeconds(), TimeUnit.SECONDS);
         return true;
-      } catch (InterruptedException | BrokenBarrierException | TimeoutException nobody) {
+      } catch (InterruptedException | BrokenBarrierException | TimeoutException noPartner) {
         return false;
       }
     }

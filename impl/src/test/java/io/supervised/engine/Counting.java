@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-/** What a {@link Cart} can be called by as well. */
+/** An interface through which a {@link Cart} can be called. */
 interface Counting {
   int count(String item);
 

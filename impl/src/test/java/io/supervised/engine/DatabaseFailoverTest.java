@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.StoredCounter.add;
 import static io.supervised.engine.StoredCounter.read;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +35,7 @@ class DatabaseFailoverTest {
 
   private final TestNodes nodes = new TestNodes("database-failover-test");
   private final TestDatabase database = new TestDatabase();
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
 
   @AfterEach
   void stop_all() throws SQLException {
@@ -49,7 +49,7 @@ class DatabaseFailoverTest {
     Store store = store();
     ClusterSupervisor a = start("a", store);
     ClusterSupervisor b = start("b", store());
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     for (String name : Stream.concat(KEPT.stream(), ENDED.stream()).toList()) {
       a.startChild(ChildSpec.of(StoredCounter.class).named(name).build());
       add(a, name, 1);
@@ -93,7 +93,7 @@ class DatabaseFailoverTest {
         nodes
             .configuration()
             .in(nodes.options().with(store))
-            .with(SupervisionOptions.defaults().remembering(Duration.ofSeconds(1)))
+            .with(SupervisionOptions.defaults().withRememberEnded(Duration.ofSeconds(1)))
             .named(name),
         StoredCounter.bean(Durability.EACH_CALL));
   }

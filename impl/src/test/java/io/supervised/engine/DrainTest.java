@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that give away what they run, and get it back; on real nodes in one JVM. */
+/** Draining, resuming and rebalancing, on real nodes in one JVM. */
 @Tag("proves:short-silence")
 @Tag("nodes")
 class DrainTest {
@@ -61,7 +61,7 @@ class DrainTest {
     return nodes.start(name, rebalance, Desk.BEAN, GUARD);
   }
 
-  /** One move after the other, each some time after the one before. */
+  /** One move at a time, with a pause between moves. */
   private static RebalanceOptions slow(Duration pause) {
     return new RebalanceOptions(1, pause, NONE, NONE);
   }
@@ -78,7 +78,7 @@ class DrainTest {
         .collect(Collectors.toSet());
   }
 
-  private static void areAtRest(ClusterSupervisor... members) {
+  private static void awaitSettled(ClusterSupervisor... members) {
     await().atMost(SOON).untilAsserted(() -> {
       for (ClusterSupervisor member : members) {
         assertThat(member.nodes()).hasSize(members.length);
@@ -89,16 +89,16 @@ class DrainTest {
     });
   }
 
-  private static void isDone(CompletionStage<Void> stage) {
+  private static void awaitDone(CompletionStage<Void> stage) {
     await().atMost(SOON).until(stage.toCompletableFuture()::isDone);
   }
 
-  private static void isDrained(CompletionStage<Void> stage) {
-    isDone(stage);
+  private static void awaitDrained(CompletionStage<Void> stage) {
+    awaitDone(stage);
     stage.toCompletableFuture().join();
   }
 
-  private static void allAnswer(ClusterSupervisor asked) {
+  private static void assertAllRespond(ClusterSupervisor asked) {
     NAMES.forEach(
         name -> assertThat(asked.child(Desk.class, name).call(Desk::name)).isEqualTo(name));
   }
@@ -113,27 +113,27 @@ class DrainTest {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     startDesks(a);
-    areAtRest(a, b);
+    awaitSettled(a, b);
     assertThat(desks(a)).isNotEmpty();
     CompletionStage<Void> drained = a.drain();
     CompletionStage<Void> again = a.drain();
-    isDrained(drained);
-    isDrained(again);
-    isDrained(a.drain());
+    awaitDrained(drained);
+    awaitDrained(again);
+    awaitDrained(a.drain());
     assertThat(a.localChildren()).containsExactly("guard@a");
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(desks(b)).hasSize(DESKS)); // the last may still start
     assertThat(b.nodes()).hasSize(2);
-    allAnswer(a);
+    assertAllRespond(a);
     assertThat(a.explain("desk-0").candidates()).first().isEqualTo(b.localNode());
     a.resume();
     await().atMost(SOON).until(() -> !desks(a).isEmpty());
-    areAtRest(a, b);
+    awaitSettled(a, b);
   }
 
   @Test
-  void the_last_node_can_not_be_drained_and_goes_on() {
+  void the_last_node_cannot_be_drained_and_keeps_its_children() {
     ClusterSupervisor a = start("a");
     startDesks(a);
     await().atMost(SOON).until(() -> desks(a).size() == DESKS);
@@ -141,7 +141,7 @@ class DrainTest {
     assertThatThrownBy(() -> a.drain().toCompletableFuture().join())
         .hasCauseInstanceOf(NotExecutedException.class)
         .hasMessageContaining("SUPV00047");
-    allAnswer(a);
+    assertAllRespond(a);
     assertThat(tokens(a)).isEqualTo(tokens);
     start("b");
     await().atMost(SOON).until(() -> desks(a).size() < DESKS);
@@ -150,20 +150,20 @@ class DrainTest {
 
   @Test
   void
-      a_node_that_was_drained_takes_nothing_from_those_that_die_and_from_new_leaders_while_others_can() {
+      a_drained_node_gets_no_children_after_a_failover_or_leader_change_while_others_can_run_them() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     ClusterSupervisor c = start("c");
     startDesks(a);
-    areAtRest(a, b, c);
-    isDrained(c.drain());
+    awaitSettled(a, b, c);
+    awaitDrained(c.drain());
     FaultInjection.crash(a); // the oldest leads
     await().atMost(SOON).until(() -> desks(b).size() == DESKS);
     assertThat(desks(c)).isEmpty();
     FaultInjection.crash(b);
     await().atMost(SOON).until(() -> desks(c).size() == DESKS);
     ClusterSupervisor d = start("d");
-    isDrained(c.drain()); // not at once: it is as it was when c was drained first
+    awaitDrained(c.drain()); // not immediate: the first drain of c is no longer complete
     assertThat(desks(c)).isEmpty();
     await().atMost(SOON).until(() -> desks(d).size() == DESKS);
   }
@@ -174,11 +174,11 @@ class DrainTest {
     ClusterSupervisor a = start("a", slow);
     ClusterSupervisor b = start("b", slow);
     startDesks(a);
-    areAtRest(a, b);
+    awaitSettled(a, b);
     CompletionStage<Void> drained = a.drain();
     ClusterSupervisor c = start("c", slow);
-    isDrained(drained);
-    areAtRest(a, b, c);
+    awaitDrained(drained);
+    awaitSettled(a, b, c);
     assertThat(desks(a)).isEmpty();
     assertThat(desks(b)).isNotEmpty();
     assertThat(desks(c)).isNotEmpty();
@@ -189,20 +189,20 @@ class DrainTest {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     startDesks(a);
-    areAtRest(a, b);
+    awaitSettled(a, b);
     CompletionStage<Void> one = a.drain();
     CompletionStage<Void> other = b.drain();
-    isDone(one);
-    isDone(other);
+    awaitDone(one);
+    awaitDone(other);
     assertThat(one.toCompletableFuture().isCompletedExceptionally()
             || other.toCompletableFuture().isCompletedExceptionally())
         .isTrue();
-    areAtRest(a, b);
-    allAnswer(a);
+    awaitSettled(a, b);
+    assertAllRespond(a);
   }
 
   @Test
-  void a_drain_that_is_taken_back_ends_and_what_has_moved_comes_back() {
+  void a_cancelled_drain_fails_and_all_children_still_respond() {
     ClusterSupervisor a = start("a", slow(NEVER));
     ClusterSupervisor b = start("b", slow(NEVER));
     startDesks(b);
@@ -210,15 +210,15 @@ class DrainTest {
     ClusterSupervisor full = desks(a).isEmpty() ? b : a;
     CompletionStage<Void> drained = full.drain();
     full.resume();
-    isDone(drained);
+    awaitDone(drained);
     assertThatThrownBy(() -> drained.toCompletableFuture().join())
         .hasCauseInstanceOf(NotExecutedException.class)
         .hasMessageContaining("SUPV00048");
-    allAnswer(a);
+    assertAllRespond(a);
   }
 
   @Test
-  void what_no_other_node_may_run_stays_and_goes_on() {
+  void children_that_no_other_node_may_run_keep_running() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     startDesks(a);
@@ -228,7 +228,7 @@ class DrainTest {
         ChildSpec.of(Desk.class).named("fond").argument("EUR").onNode("a").build());
     await().atMost(SOON).until(() -> desks(a).containsAll(Set.of("faithful", "fond")));
     Object token = tokens(a).get("faithful");
-    isDrained(a.drain());
+    awaitDrained(a.drain());
     assertThat(a.localChildren()).containsExactlyInAnyOrder("faithful", "guard@a");
     assertThat(tokens(a)).containsEntry("faithful", token);
     assertThat(b.child(Desk.class, "fond").call(Desk::name)).isEqualTo("fond");
@@ -237,13 +237,13 @@ class DrainTest {
   }
 
   @Test
-  void a_dry_run_tells_what_moves_when_a_user_wants_it() {
-    RebalanceOptions byHand = new RebalanceOptions(8, NONE, NEVER, NONE);
-    ClusterSupervisor a = start("a", byHand);
+  void a_dry_run_lists_the_moves_of_a_manual_rebalance() {
+    RebalanceOptions manual = new RebalanceOptions(8, NONE, NEVER, NONE);
+    ClusterSupervisor a = start("a", manual);
     startDesks(a);
     await().atMost(SOON).until(() -> desks(a).size() == DESKS);
     Map<String, Object> before = tokens(a);
-    ClusterSupervisor b = start("b", byHand);
+    ClusterSupervisor b = start("b", manual);
     await().atMost(SOON).until(() -> !b.planRebalance().isEmpty());
     await()
         .atMost(SOON)
@@ -259,7 +259,7 @@ class DrainTest {
                 "node 'b' has joined and receives its share")));
     assertThat(desks(b)).isEmpty();
     assertThat(b.rebalance()).isEqualTo(plan);
-    areAtRest(a, b);
+    awaitSettled(a, b);
     Set<String> planned = plan.stream().map(PlannedMove::child).collect(Collectors.toSet());
     assertThat(desks(b)).isEqualTo(planned);
     await().atMost(SOON).until(() -> allActive(a));
@@ -278,12 +278,12 @@ class DrainTest {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     startDesks(a);
-    areAtRest(a, b);
+    awaitSettled(a, b);
     await().atMost(SOON).until(() -> allActive(a));
     Map<String, Object> before = tokens(a);
     ClusterSupervisor c = start("c");
     await().atMost(SOON).until(() -> !desks(c).isEmpty());
-    areAtRest(a, b, c);
+    awaitSettled(a, b, c);
     await().atMost(SOON).until(() -> allActive(a));
     Map<String, Object> after = tokens(a);
     assertThat(NAMES)
@@ -292,18 +292,18 @@ class DrainTest {
   }
 
   @Test
-  void a_node_that_waits_for_nobody_leaves_at_once_and_its_children_go_on_elsewhere() {
+  void a_node_without_a_drain_timeout_leaves_immediately_and_its_children_restart_elsewhere() {
     RebalanceOptions endless = slow(NEVER); // so that a drain would not end
     ClusterSupervisor a = start("a", endless);
     startDesks(a);
     ClusterSupervisor b = start("b", endless);
     assertTimeout(LESS_THAN_A_DRAIN, a::close);
     await().atMost(SOON).until(() -> desks(b).size() == DESKS);
-    allAnswer(b);
+    assertAllRespond(b);
   }
 
   @Test
-  void when_others_do_not_take_over_in_time_the_rest_stops_first() {
+  void after_the_drain_timeout_the_remaining_children_stop_and_restart_elsewhere() {
     RebalanceOptions endless = new RebalanceOptions(1, NEVER, NONE, Duration.ofMillis(200));
     ClusterSupervisor a = start("a", endless);
     startDesks(a);
@@ -317,7 +317,7 @@ class DrainTest {
   void nodes_that_leave_all_at_once_do_not_wait_for_each_other() {
     List<ClusterSupervisor> all = List.of(start("a"), start("b"), start("c"));
     startDesks(all.get(0));
-    areAtRest(all.toArray(ClusterSupervisor[]::new));
+    awaitSettled(all.toArray(ClusterSupervisor[]::new));
     Collection<CompletableFuture<Void>> leaving = all.stream()
         .map(node -> CompletableFuture.runAsync(node::close, task -> new Thread(task).start()))
         .toList();
@@ -327,7 +327,7 @@ class DrainTest {
 
   @Test
   void a_node_that_has_not_started_has_nothing_to_drain_or_to_move() {
-    ClusterSupervisor fresh = nodes.make("a", CallOptions.defaults());
+    ClusterSupervisor fresh = nodes.create("a", CallOptions.defaults());
     assertThatThrownBy(() -> fresh.drain().toCompletableFuture().join())
         .hasCauseInstanceOf(NotExecutedException.class);
     assertThatThrownBy(fresh::resume).isInstanceOf(IllegalStateException.class);
@@ -336,15 +336,15 @@ class DrainTest {
   }
 
   @Test
-  void a_node_that_leaves_hands_over_what_it_runs_before_it_stops_anything() {
+  void a_leaving_node_hands_off_its_children_before_it_stops() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     startDesks(a);
-    areAtRest(a, b);
+    awaitSettled(a, b);
     ClusterNode leaving = a.localNode();
     a.close();
     await().atMost(SOON).untilAsserted(() -> assertThat(desks(b)).hasSize(DESKS));
     assertThat(b.nodes()).doesNotContain(leaving);
-    allAnswer(b);
+    assertAllRespond(b);
   }
 }

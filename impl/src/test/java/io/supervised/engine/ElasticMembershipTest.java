@@ -8,7 +8,7 @@ import io.supervised.Durability;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.peer.DatabaseDiscovery;
 import io.supervised.engine.peer.Discovery;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
@@ -36,7 +36,7 @@ class ElasticMembershipTest {
       IntStream.range(0, 12).mapToObj(number -> "c-" + number).toList();
 
   private final TestNodes nodes = new TestNodes(CLUSTER);
-  private final List<NodePorts> places = FreePlaces.draw(4);
+  private final List<NodePorts> places = FreeEndpoints.draw(4);
   private final TestDatabase database = new TestDatabase();
   private volatile boolean outage;
   private int count;
@@ -74,10 +74,10 @@ class ElasticMembershipTest {
   }
 
   @Test
-  void nodes_meet_in_the_database_outlast_its_outage_and_shrink_to_one() {
-    ClusterSupervisor a = registering(0, Patience.START);
+  void nodes_discover_each_other_in_the_database_outlast_its_outage_and_shrink_to_one() {
+    ClusterSupervisor a = registering(0, TestTimeouts.START);
     increment(a);
-    ClusterSupervisor b = registering(1, Patience.START);
+    ClusterSupervisor b = registering(1, TestTimeouts.START);
     assertThat(b.nodes()).hasSize(2);
 
     outage = true;
@@ -89,7 +89,7 @@ class ElasticMembershipTest {
     a.close();
     increment(b);
     b.close();
-    assertThat(registering(2, Patience.START).nodes()).hasSize(1);
+    assertThat(registering(2, TestTimeouts.START).nodes()).hasSize(1);
   }
 
   @Test
@@ -106,7 +106,7 @@ class ElasticMembershipTest {
 
   private static void awaitProblems(ClusterSupervisor node, String... kinds) {
     await()
-        .atMost(Patience.SOON)
+        .atMost(TestTimeouts.SOON)
         .untilAsserted(
             () -> assertThat(node.problems().all().stream().map(Problem::kind).distinct())
                 .containsExactly(kinds));
@@ -116,7 +116,7 @@ class ElasticMembershipTest {
     return start(
         number,
         new ClusterOptions(
-                CLUSTER, new HostsDiscovery(places.get(number), list), 16, false, Patience.START)
+                CLUSTER, new HostsDiscovery(places.get(number), list), 16, false, TestTimeouts.START)
             .with(SharedSecret.of("known-to-these-hosts", CLUSTER, Clock.systemUTC())));
   }
 

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** What counts as the same child, from whichever nodes it is started. */
+/** Equality of child specifications, regardless of the node that starts them. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("proves:operations")
 @Tag("nodes")
@@ -56,11 +56,11 @@ class EqualSpecificationsTest {
         List.of(
             "io.supervised.engine.EqualSpecificationsTest$Known",
             "io.supervised.engine.EqualSpecificationsTest$Brooding"));
-    a = nodes.make("a", calls, Desk.BEAN);
-    b = nodes.make("b", calls, Desk.BEAN);
+    a = nodes.create("a", calls, Desk.BEAN);
+    b = nodes.create("b", calls, Desk.BEAN);
     a.start();
     b.start();
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
   }
 
   @AfterAll
@@ -70,15 +70,15 @@ class EqualSpecificationsTest {
 
   record Known(String text) implements Serializable {}
 
-  /** Compares itself with another one only once it is told to go on. */
+  /** Blocks in {@code equals} until it is released. */
   record Brooding(String text) implements Serializable {
 
-    static final CountDownLatch GO_ON = new CountDownLatch(1);
+    static final CountDownLatch RELEASED = new CountDownLatch(1);
 
     @Override
     public boolean equals(@Nullable Object other) {
       try {
-        GO_ON.await();
+        RELEASED.await();
       } catch (InterruptedException stop) {
         Thread.currentThread().interrupt();
       }
@@ -111,7 +111,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void values_that_take_their_time_to_compare_hold_up_nobody_else() {
+  void slow_comparisons_of_arguments_do_not_block_other_starts() {
     a.startChild(desk("brooding", new Brooding("x")));
     List<CompletionStage<?>> waiting = new ArrayList<>();
     for (int number = 0; number < MORE_THAN_THREADS_FOR_REPLIES; number++) {
@@ -122,7 +122,7 @@ class EqualSpecificationsTest {
         b.startChild(desk("beside-" + number, "EUR"));
       }
     } finally {
-      Brooding.GO_ON.countDown();
+      Brooding.RELEASED.countDown();
     }
     assertThat(waiting).allSatisfy(each -> assertThat(each).failsWithin(SOON));
   }
@@ -138,7 +138,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void who_finds_a_child_there_already_is_told_which_node_is_responsible() {
+  void a_repeated_start_reports_the_responsible_node() {
     for (int number = 0; number < 20; number++) {
       String name = "there-" + number;
       a.startChild(desk(name, "EUR"));
@@ -150,7 +150,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void of_two_that_start_one_name_at_once_one_finds_the_child_of_the_other() {
+  void one_of_two_concurrent_equal_starts_finds_the_child_already_started() {
     for (int number = 0; number < 20; number++) {
       String name = "raced-" + number;
       CompletionStage<List<StartResult>> there = startOn(a, desk(name, "EUR"));
@@ -164,7 +164,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void of_two_that_start_different_children_by_one_name_one_is_refused() {
+  void one_of_two_concurrent_conflicting_starts_is_refused() {
     for (int number = 0; number < 20; number++) {
       String name = "fought-over-" + number;
       CompletionStage<List<StartResult>> there = startOn(a, desk(name, "EUR"));
@@ -185,7 +185,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void a_child_is_started_without_waiting_and_a_refusal_comes_later_too() {
+  void an_asynchronous_start_reports_success_and_conflict_through_its_stage() {
     Child<Desk> child =
         b.startChildAsync(desk("later", "EUR")).toCompletableFuture().join();
     String currency = child.call(Desk::currency);
@@ -197,7 +197,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void a_generated_name_is_that_of_one_child() {
+  void a_generated_name_identifies_one_child() {
     ChildSpec<Desk> spec = ChildSpec.of(Desk.class).argument("EUR").build();
     Child<Desk> child = a.startChild(spec);
     assertThat(child.name()).isEqualTo(spec.name());
@@ -225,7 +225,7 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void lists_tell_what_children_were_started_from() {
+  void listings_include_the_specifications() {
     ChildSpec<Desk> spec = ChildSpec.of(Desk.class)
         .named("listed")
         .argument("EUR")
@@ -244,8 +244,8 @@ class EqualSpecificationsTest {
   }
 
   @Test
-  void an_argument_that_can_not_be_read_here_fails_who_asks_for_it_and_no_list() {
-    ClusterSupervisor c = nodes.start("c", Desk.BEAN); // which may not read what the others may
+  void an_unreadable_argument_fails_access_to_the_specification_but_not_the_listing() {
+    ClusterSupervisor c = nodes.start("c", Desk.BEAN); // has a narrower list of allowed classes
     a.startChild(desk("secret", new Known("x")));
     await().atMost(SOON).until(() -> c.find("secret").isPresent());
     ChildInfo child = c.children().stream()

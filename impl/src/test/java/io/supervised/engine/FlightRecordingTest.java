@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -42,7 +42,7 @@ class FlightRecordingTest {
   }
 
   @Test
-  void a_recording_shows_calls_a_crash_and_a_take_over(@TempDir Path folder) throws IOException {
+  void a_recording_shows_calls_a_crash_and_a_failover(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("flight.jfr");
     try (Recording recording = new Recording()) {
       recording.enable("supervised.Call").withoutThreshold();
@@ -52,7 +52,7 @@ class FlightRecordingTest {
       assertThatIllegalStateException()
           .isThrownBy(() -> first.child(Pilot.class, "pilot").run(Pilot::fall));
       ClusterSupervisor second = nodes.start("second", PILOT);
-      await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(first, second)));
+      await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(first, second)));
       ClusterSupervisor host = first.localChildren().isEmpty() ? second : first;
       ClusterSupervisor other = host == first ? second : first;
       FaultInjection.crash(host);
@@ -61,7 +61,7 @@ class FlightRecordingTest {
       nodes.close();
       recording.dump(file);
     }
-    assertThat(shown(file))
+    assertThat(readEvents(file))
         .contains(
             "NodeUp first",
             "NodeUp second",
@@ -75,14 +75,14 @@ class FlightRecordingTest {
   }
 
   /** Other tests record as well, since they run in this JVM too. */
-  private static List<String> shown(Path file) throws IOException {
+  private static List<String> readEvents(Path file) throws IOException {
     return RecordingFile.readAllEvents(file).stream()
         .filter(event -> event.getEventType().getCategoryNames().contains("Supervised"))
-        .map(FlightRecordingTest::words)
+        .map(FlightRecordingTest::describe)
         .toList();
   }
 
-  private static String words(RecordedEvent event) {
+  private static String describe(RecordedEvent event) {
     String type = event.getEventType().getName().replace("supervised.", "");
     return switch (type) {
       case "Call" ->

@@ -1,7 +1,7 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.PATIENT;
-import static io.supervised.engine.Patience.START;
+import static io.supervised.engine.TestTimeouts.LONG_DEADLINE;
+import static io.supervised.engine.TestTimeouts.START;
 
 import io.supervised.ChildContext;
 import io.supervised.engine.bean.InstanceFactory;
@@ -13,7 +13,7 @@ import io.supervised.engine.peer.LocalDiscovery;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A bean whose children take all memory when they are told to, and the process that has little of it. */
+/** A bean whose children exhaust the heap on request, and the main class of a process with a small heap. */
 class HeapBomb {
 
   static final SupervisedBean BEAN = new SupervisedBean(
@@ -42,7 +42,7 @@ class HeapBomb {
     ClusterOptions options = new ClusterOptions(
         "heap-test", new LocalDiscovery(port, TestPorts.NODES), 64, false, START);
     ClusterSupervisor node = new ClusterSupervisor(
-        Configuration.defaults().in(options).with(PATIENT).named(name),
+        Configuration.defaults().in(options).with(LONG_DEADLINE).named(name),
         List.of(BEAN),
         SupervisorListener.NONE,
         HeapBomb.class.getClassLoader());

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A child takes all memory of its process, which has 64 MB, again and again. */
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
+/** A child repeatedly exhausts the 64 MB heap of its process. */
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 @Tag("proves:crashes")
 @Tag("processes")
 class HeapBombTest {
@@ -44,7 +44,7 @@ class HeapBombTest {
   }
 
   @Test
-  void its_node_survives_or_is_replaced_and_its_neighbours_answer() throws IOException {
+  void the_node_survives_or_is_replaced_and_the_other_children_respond() throws IOException {
     small = start("small");
     await().atMost(SOON).until(() -> here.nodes().size() == 2);
     Child<HeapBomb> bomb = here.startChild(ChildSpec.of(HeapBomb.class)

@@ -1,12 +1,12 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
-import io.supervised.engine.TestNodes.Diary;
+import io.supervised.engine.TestNodes.RecordingListener;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.format.FormatGate;
@@ -29,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinRefusedTest {
 
   private final TestNodes nodes = new TestNodes("refusal-test");
-  private final Diary diary = new Diary();
+  private final RecordingListener recorder = new RecordingListener();
 
   @BeforeEach
   void a_cluster_of_one() {
-    nodes.start("first", nodes.options(), diary);
+    nodes.start("first", nodes.options(), recorder);
   }
 
   @AfterEach
@@ -51,20 +51,20 @@ class JoinRefusedTest {
         .hasMessageContaining("SUPV00020")
         .hasMessageContaining("supervised.segments is 128 here and 64 there")
         .hasMessageContaining("node 'first'");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
   @Test
-  void a_peer_with_another_range_of_ports_is_refused_by_that_name() {
+  void a_peer_with_another_port_range_is_refused_with_the_name_of_that_setting() {
     ClusterOptions ours = nodes.options();
-    int port = ours.discovery().places().get(0).port();
+    int port = ours.discovery().endpoints().get(0).port();
     ClusterOptions other = new ClusterOptions(
         ours.name(), new LocalDiscovery(port, TestPorts.NODES - 1), 64, false, ours.startTimeout());
     assertThatThrownBy(() -> nodes.start("second", other, SupervisorListener.NONE))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("supervised.transport.port-range is 127.0.0.1:" + port + "-")
         .hasMessageNotContaining("supervised.quorum.size");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
   @Test
@@ -75,7 +75,7 @@ class JoinRefusedTest {
     assertThatThrownBy(() -> nodes.start("second", other, SupervisorListener.NONE))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("supervised.registry is distributed here and replicated there");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
   @Test
@@ -88,7 +88,7 @@ class JoinRefusedTest {
     assertThatThrownBy(() -> nodes.start("second", other, SupervisorListener.NONE))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("supervised.segments is 128");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
   @Test
@@ -96,16 +96,16 @@ class JoinRefusedTest {
     assertThatThrownBy(() -> nodes.start("first"))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("supervised.node.name 'first'");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
   @Test
-  void a_peer_that_takes_other_nodes_for_eligible_is_refused() {
+  void a_peer_with_other_eligible_nodes_is_refused() {
     assertThatThrownBy(
             () -> nodes.start("second", new PlacementOptions(Set.of(), Set.of("second"))))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("supervised.nodes.eligible is second here and all there");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
   @Test
@@ -117,15 +117,15 @@ class JoinRefusedTest {
     assertThatThrownBy(() -> nodes.start(older))
         .isInstanceOf(StartupException.class)
         .hasMessageContainingAll("SUPV00020", "supervised.cluster.format-level");
-    theFirstNodeIsUndisturbed();
+    assertFirstNodeUndisturbed();
   }
 
-  /** Nobody hears of the one that was refused, and the next one may join. */
-  private void theFirstNodeIsUndisturbed() {
+  /** No event reports the refused node, and the next node can join. */
+  private void assertFirstNodeUndisturbed() {
     nodes.start("third");
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(diary.entries()).isEqualTo(List.of("up first", "up third")));
+            () -> assertThat(recorder.entries()).isEqualTo(List.of("up first", "up third")));
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.StoredCounter.add;
 import static io.supervised.engine.StoredCounter.read;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +44,7 @@ class LateHostTest implements SupervisorListener {
 
   @ParameterizedTest
   @EnumSource(names = {"EACH_CALL", "HANDOFF"})
-  void its_states_replace_unchanged_ones_and_exactly_the_lost_ones_are_reported(
+  void the_states_of_a_late_host_replace_unchanged_ones_and_exactly_the_lost_ones_are_reported(
       Durability durability) {
     ClusterSupervisor first = start("early", durability);
     ClusterSupervisor last = start("late", durability);

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A node without a store and with 96 MB of heap, beside a large one. */
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 @Tag("processes")
 class MemoryLimitTest {
 
@@ -58,7 +58,7 @@ class MemoryLimitTest {
   }
 
   @Test
-  void all_nodes_refuse_new_children_while_their_replicas_fill_it() throws IOException {
+  void all_nodes_refuse_new_children_while_replicas_fill_the_heap_of_one() throws IOException {
     int port = TestPorts.draw();
     try (ClusterSupervisor large = start("large", port)) {
       Process small = new ProcessBuilder(
@@ -75,7 +75,7 @@ class MemoryLimitTest {
           .redirectOutput(folder.resolve("small.log").toFile())
           .start();
       try {
-        await().atMost(Patience.START).until(() -> large.nodes().size() == 2);
+        await().atMost(TestTimeouts.START).until(() -> large.nodes().size() == 2);
         List<String> started = new ArrayList<>();
         assertThatThrownBy(() -> {
               while (started.size() < 1_000) {
@@ -108,13 +108,13 @@ class MemoryLimitTest {
 
   private static ClusterSupervisor start(String name, int port) {
     ClusterOptions options = new ClusterOptions(
-        "memory-limit-test", new LocalDiscovery(port, TestPorts.NODES), 8, false, Patience.START);
+        "memory-limit-test", new LocalDiscovery(port, TestPorts.NODES), 8, false, TestTimeouts.START);
     ClusterSupervisor node = new ClusterSupervisor(
-        Configuration.defaults().in(options).with(Patience.PATIENT).named(name),
+        Configuration.defaults().in(options).with(TestTimeouts.LONG_DEADLINE).named(name),
         List.of(
             new SupervisedBean(
                     "ballast", Ballast.class, 0, false, false, InstanceFactory.of(Ballast::new))
-                .keeping(
+                .withState(
                     StateRules.of(Ballast.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
                         .orElseThrow()),
             StoredCounter.bean(Durability.EACH_CALL)),

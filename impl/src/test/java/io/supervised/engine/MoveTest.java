@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Children that are told where to run, on real nodes in one JVM. */
+/** Explicit moves of children, on real nodes in one JVM. */
 @Tag("proves:move")
 @Tag("nodes")
 class MoveTest {
@@ -53,7 +53,7 @@ class MoveTest {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     ClusterSupervisor c = start("c");
-    meet(a, b, c);
+    awaitCluster(a, b, c);
     a.startChild(counter("x"));
     Caller caller = new Caller(c.child(StrictCounter.class, "x"));
     CompletableFuture<List<Integer>> calls = CompletableFuture.supplyAsync(caller::call);
@@ -95,7 +95,7 @@ class MoveTest {
   void a_moved_child_runs_elsewhere_while_its_node_is_away() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
-    meet(a, b);
+    awaitCluster(a, b);
     a.startChild(counter("x")).run(counter -> counter.next(1));
     a.move("x", "b");
     runsOn(a, "x", "b");
@@ -110,10 +110,10 @@ class MoveTest {
   }
 
   @Test
-  void the_child_of_a_bean_moves_and_keeps_its_number() {
+  void a_declared_child_moves_and_keeps_its_index() {
     ClusterSupervisor a = start("a", many());
     ClusterSupervisor b = start("b", many());
-    meet(a, b);
+    awaitCluster(a, b);
     for (String node : List.of("a", "b", "a")) {
       b.move("many-2", node);
       runsOn(a, "many-2", node);
@@ -127,10 +127,10 @@ class MoveTest {
   }
 
   @Test
-  void what_is_asked_of_it_afterwards_finds_it_where_it_is() {
+  void later_operations_find_a_moved_child() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
-    meet(a, b);
+    awaitCluster(a, b);
     a.startChild(counter("x"));
     a.move("x", "b");
     assertThat(a.startChildren(List.of(counter("x"), bound("x", "b"))))
@@ -146,11 +146,11 @@ class MoveTest {
   }
 
   @Test
-  void the_death_of_the_node_that_it_leaves_does_not_keep_it() {
+  void a_move_completes_if_the_source_node_dies() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     ClusterSupervisor c = start("c");
-    meet(a, b, c);
+    awaitCluster(a, b, c);
     a.startChild(bound("x", "a")).run(counter -> counter.next(1));
     CompletableFuture<Void> move = moveWhileItIsBusy(c, "a", "b");
     CompletableFuture<Void> death = CompletableFuture.runAsync(() -> FaultInjection.crash(a));
@@ -160,15 +160,15 @@ class MoveTest {
     int second = c.child(StrictCounter.class, "x").within(SOON).call(counter -> counter.next(2));
     assertThat(second).isEqualTo(2);
     assertThat(death).succeedsWithin(SOON);
-    await().atMost(SOON).until(move::isDone); // in whatever way
+    await().atMost(SOON).until(move::isDone); // with any outcome
   }
 
   @Test
-  void the_death_of_the_node_that_it_goes_to_sends_it_to_another_one() {
+  void a_child_moves_to_another_node_if_the_target_node_dies() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     ClusterSupervisor c = start("c");
-    meet(a, b, c);
+    awaitCluster(a, b, c);
     a.startChild(bound("x", "a")).run(counter -> counter.next(1));
     CompletableFuture<Void> move = moveWhileItIsBusy(c, "a", "b");
     FaultInjection.crash(b);
@@ -182,7 +182,7 @@ class MoveTest {
     runsOn(c, "x", "b");
   }
 
-  /** It has been decided, but the child has not stopped. */
+  /** Returns once the move is decided, while the child has not stopped yet. */
   private CompletableFuture<Void> moveWhileItIsBusy(ClusterSupervisor by, String from, String to) {
     runsOn(by, "x", from);
     by.child(StrictCounter.class, "x").cast(StrictCounter::hold);
@@ -198,33 +198,33 @@ class MoveTest {
   }
 
   @Test
-  void a_move_within_the_child_does_not_wait_for_it() {
+  void a_move_from_within_the_child_does_not_wait_for_the_child() {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
-    meet(a, b);
+    awaitCluster(a, b);
     Child<StrictCounter> child = a.startChild(bound("x", "a"));
     runsOn(a, "x", "a");
-    StrictCounter.AROUND.put("x", () -> a.move("x", "b"));
+    StrictCounter.ACTIONS.put("x", () -> a.move("x", "b"));
     child.within(SOON).run(StrictCounter::act);
     runsOn(a, "x", "b");
   }
 
   @Test
-  void a_move_by_the_work_loop_of_the_child_is_told_of_although_the_loop_is_interrupted() {
-    ClusterSupervisor a = start("a", wanderers());
-    ClusterSupervisor b = start("b", wanderers());
-    meet(a, b);
-    CompletableFuture<Boolean> told = new CompletableFuture<>();
-    StrictCounter.AROUND.put("x", () -> {
+  void a_move_by_the_work_loop_of_the_child_returns_normally_although_the_loop_is_interrupted() {
+    ClusterSupervisor a = start("a", selfMovers());
+    ClusterSupervisor b = start("b", selfMovers());
+    awaitCluster(a, b);
+    CompletableFuture<Boolean> returned = new CompletableFuture<>();
+    StrictCounter.ACTIONS.put("x", () -> {
       try {
         a.move("x", "b");
-        told.complete(true);
+        returned.complete(true);
       } catch (RuntimeException failed) {
-        told.completeExceptionally(failed);
+        returned.completeExceptionally(failed);
       }
     });
-    a.startChild(ChildSpec.of(Wanderer.class).named("x").onNode("a").build());
-    assertThat(told).succeedsWithin(SOON);
+    a.startChild(ChildSpec.of(SelfMover.class).named("x").onNode("a").build());
+    assertThat(returned).succeedsWithin(SOON);
     runsOn(a, "x", "b");
   }
 
@@ -232,7 +232,7 @@ class MoveTest {
   void a_child_of_a_named_supervisor_moves() {
     ClusterSupervisor a = nodes.start("a", Map.of("orders", Optional.empty()), counters());
     ClusterSupervisor b = nodes.start("b", Map.of("orders", Optional.empty()), counters());
-    meet(a, b);
+    awaitCluster(a, b);
     Supervisor orders = a.named("orders");
     orders.startChild(counter("x"));
     orders.move("x", "b");
@@ -243,41 +243,41 @@ class MoveTest {
   }
 
   @Test
-  void what_can_not_be_moved_is_refused_with_what_to_do() {
+  void an_impossible_move_is_refused_with_advice() {
     PlacementOptions eligible = new PlacementOptions(Set.of("big"), Set.of("a", "b"));
     ClusterSupervisor a = nodes.start("a", eligible, counters(), guards());
     ClusterSupervisor b = nodes.start("b", eligible, counters(), guards());
     ClusterSupervisor c = nodes.start("c", eligible, counters(), guards());
-    meet(a, b, c);
+    awaitCluster(a, b, c);
     a.startChild(counter("x"));
     a.startChild(ChildSpec.of(StrictCounter.class).named("only").onlyOn("a").build());
     a.startChild(ChildSpec.of(StrictCounter.class).named("big").withLabel("big").build());
     a.startChild(ChildSpec.of(StrictCounter.class).named("near").nearTo("big").build());
-    refuses(a, "nobody", "b", NoSuchChildException.class, "nobody");
-    refuses(a, "x", "nowhere", IllegalArgumentException.class, "SUPV00056", "nowhere");
-    refuses(a, "x", "c", IllegalArgumentException.class, "SUPV00057", "a,b");
-    refuses(a, "guard@a", "b", IllegalArgumentException.class, "SUPV00059");
-    refuses(a, "only", "b", IllegalArgumentException.class, "SUPV00060");
-    refuses(a, "big", "b", IllegalArgumentException.class, "SUPV00060");
-    refuses(a, "near", "b", IllegalArgumentException.class, "SUPV00060");
+    assertRefused(a, "nobody", "b", NoSuchChildException.class, "nobody");
+    assertRefused(a, "x", "nowhere", IllegalArgumentException.class, "SUPV00056", "nowhere");
+    assertRefused(a, "x", "c", IllegalArgumentException.class, "SUPV00057", "a,b");
+    assertRefused(a, "guard@a", "b", IllegalArgumentException.class, "SUPV00059");
+    assertRefused(a, "only", "b", IllegalArgumentException.class, "SUPV00060");
+    assertRefused(a, "big", "b", IllegalArgumentException.class, "SUPV00060");
+    assertRefused(a, "near", "b", IllegalArgumentException.class, "SUPV00060");
     a.startChild(ChildSpec.of(StrictCounter.class).named("beside").nearTo("x").build());
-    refuses(a, "x", "b", IllegalArgumentException.class, "SUPV00061", "beside");
+    assertRefused(a, "x", "b", IllegalArgumentException.class, "SUPV00061", "beside");
     a.terminateChild("beside");
     a.terminateChild("only");
     var unused = b.drain();
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> refuses(a, "x", "b", IllegalArgumentException.class, "SUPV00058", "resume"));
+            () -> assertRefused(a, "x", "b", IllegalArgumentException.class, "SUPV00058", "resume"));
     a.terminateChild("x");
-    refuses(a, "x", "a", NoSuchChildException.class, "x");
+    assertRefused(a, "x", "a", NoSuchChildException.class, "x");
     b.resume();
     b.close();
     await().atMost(SOON).until(() -> a.nodes().size() == 2);
-    refuses(a, "big", "b", IllegalArgumentException.class, "SUPV00060");
+    assertRefused(a, "big", "b", IllegalArgumentException.class, "SUPV00060");
   }
 
-  private static void refuses(
+  private static void assertRefused(
       Supervisor asked, String child, String node, Class<?> type, String... words) {
     assertThatThrownBy(() -> asked.move(child, node))
         .isInstanceOf(type)
@@ -292,7 +292,7 @@ class MoveTest {
     return nodes.start(name, PlacementOptions.defaults(), bean);
   }
 
-  private static void meet(ClusterSupervisor... all) {
+  private static void awaitCluster(ClusterSupervisor... all) {
     await()
         .atMost(SOON)
         .until(() -> List.of(all).stream().allMatch(node -> node.nodes().size() == all.length));
@@ -317,10 +317,10 @@ class MoveTest {
     return bean("counter", 1, false);
   }
 
-  private static SupervisedBean wanderers() {
+  private static SupervisedBean selfMovers() {
     InstanceFactory factory =
-        self -> InstanceFactory.of(() -> new Wanderer(self)).create(self);
-    return new SupervisedBean("wanderer", Wanderer.class, 1, false, false, factory);
+        self -> InstanceFactory.of(() -> new SelfMover(self)).create(self);
+    return new SupervisedBean("wanderer", SelfMover.class, 1, false, false, factory);
   }
 
   private SupervisedBean many() {
@@ -335,7 +335,7 @@ class MoveTest {
     InstanceFactory factory =
         self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self);
     return new SupervisedBean(name, StrictCounter.class, instances, false, autoStart, factory)
-        .keeping(StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+        .withState(StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
             .orElseThrow());
   }
 
@@ -347,7 +347,7 @@ class MoveTest {
     return numbers;
   }
 
-  /** Calls one child again and again. */
+  /** Calls one child repeatedly. */
   private static final class Caller {
 
     private final Child<StrictCounter> child;
@@ -377,18 +377,18 @@ class MoveTest {
     }
   }
 
-  /** Acts once, and waits for its end. */
-  static class Wanderer {
+  /** Runs its action once, then blocks until it is stopped. */
+  static class SelfMover {
 
     private final ChildContext self;
 
-    Wanderer(ChildContext self) {
+    SelfMover(ChildContext self) {
       this.self = self;
     }
 
     @Run
     void roam() throws InterruptedException {
-      Runnable what = StrictCounter.AROUND.remove(self.name());
+      Runnable what = StrictCounter.ACTIONS.remove(self.name());
       if (what != null) {
         what.run();
       }

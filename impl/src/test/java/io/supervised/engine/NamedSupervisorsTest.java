@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 @Tag("nodes")
 class NamedSupervisorsTest {
 
-  private static final Duration HASTE = Duration.ofMillis(300);
+  private static final Duration SHORT_DEADLINE = Duration.ofMillis(300);
 
   private final TestNodes nodes = new TestNodes("supervisors-test");
   private ClusterSupervisor a;
@@ -44,7 +44,7 @@ class NamedSupervisorsTest {
   void start_two_nodes() {
     a = start("a");
     b = start("b");
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     orders = a.named("orders");
     bills = b.named("bills");
   }
@@ -57,7 +57,7 @@ class NamedSupervisorsTest {
   private ClusterSupervisor start(String name) {
     return nodes.start(
         name,
-        Map.of("orders", Optional.empty(), "bills", Optional.empty(), "hasty", Optional.of(HASTE)),
+        Map.of("orders", Optional.empty(), "bills", Optional.empty(), "hasty", Optional.of(SHORT_DEADLINE)),
         Desk.BEAN);
   }
 
@@ -65,7 +65,7 @@ class NamedSupervisorsTest {
     return ChildSpec.of(Desk.class).named(name).argument("EUR").build();
   }
 
-  private static void active(Supervisor supervisor, String name) {
+  private static void awaitActive(Supervisor supervisor, String name) {
     await()
         .atMost(SOON)
         .until(() -> supervisor
@@ -75,7 +75,7 @@ class NamedSupervisorsTest {
   }
 
   @Test
-  void one_name_is_a_child_in_each_of_them() {
+  void the_same_name_is_a_separate_child_in_each_supervisor() {
     for (Supervisor each : List.of(a, orders, bills)) {
       Child<Desk> child = each.startChild(desk("desk"));
       assertThat(child.name()).isEqualTo("desk");
@@ -84,7 +84,7 @@ class NamedSupervisorsTest {
       assertThat(name).isEqualTo("desk");
     }
     for (Supervisor each : List.of(b, b.named("orders"), a.named("bills"))) {
-      active(each, "desk");
+      awaitActive(each, "desk");
       int things = each.child(Desk.class, "desk").call(Desk::things);
       assertThat(things).isEqualTo(1);
       assertThat(each.children()).extracting(ChildInfo::name).containsOnlyOnce("desk");
@@ -102,14 +102,14 @@ class NamedSupervisorsTest {
   }
 
   @Test
-  void what_is_asked_of_one_is_answered_with_its_names() {
+  void a_supervisor_answers_queries_with_its_own_names() {
     assertThat(orders.startChildren(List.of(desk("x"), desk("a:b"))))
         .extracting(StartResult::name)
         .containsExactly("x", "a:b");
     orders.startChild(
         ChildSpec.of(Desk.class).named("near").argument("EUR").nearTo("x").build());
-    active(orders, "near");
-    active(orders, "x");
+    awaitActive(orders, "near");
+    awaitActive(orders, "x");
     assertThat(orders.nodeFor("near")).isEqualTo(orders.nodeFor("x"));
     assertThat(orders.specOf("near"))
         .contains(
@@ -128,8 +128,8 @@ class NamedSupervisorsTest {
   @Test
   void an_instance_is_known_to_its_supervisor_alone_and_only_where_it_runs() {
     orders.startChild(desk("known here"));
-    active(orders, "known here");
-    active(b.named("orders"), "known here");
+    awaitActive(orders, "known here");
+    awaitActive(b.named("orders"), "known here");
     Object instance = requireNonNull(Desk.LAST.get("known here"));
     ClusterSupervisor host = orders.isMine("known here") ? a : b;
     ClusterSupervisor other = host == a ? b : a;
@@ -143,20 +143,20 @@ class NamedSupervisorsTest {
   }
 
   @Test
-  void the_one_without_a_name_does_not_reach_into_others() {
+  void the_unnamed_supervisor_cannot_access_children_of_named_ones() {
     orders.startChild(desk("mine"));
     assertThatThrownBy(() -> a.terminateChild("orders:mine"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("SUPV00043");
     a.startChild(desk("other:mine"));
-    active(a, "other:mine");
+    awaitActive(a, "other:mine");
     assertThatThrownBy(() -> a.named("unknown"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("SUPV00042");
   }
 
   @Test
-  void one_may_have_a_deadline_of_its_own() {
+  void a_named_supervisor_may_have_its_own_deadline() {
     ChildSpec<Desk> waiting =
         ChildSpec.of(Desk.class).named("waiting").argument("EUR").onlyOn("c").build();
     List<Supervisor> hasty = List.of(a.named("hasty"), b.named("hasty"));
@@ -167,7 +167,7 @@ class NamedSupervisorsTest {
     });
     Supervisor responsible =
         hasty.stream().filter(each -> each.isMine("waiting")).findFirst().orElseThrow();
-    Child<Desk> child = responsible.child(Desk.class, "waiting"); // no call is on its way elsewhere
+    Child<Desk> child = responsible.child(Desk.class, "waiting"); // so the call is not sent to another node
     assertThatThrownBy(() -> child.call(Desk::name))
         .isInstanceOf(NotExecutedException.class)
         .hasMessageContaining("300ms");

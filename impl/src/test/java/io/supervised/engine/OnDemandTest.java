@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -41,7 +41,7 @@ class OnDemandTest {
   private static final int CARTS = 40;
   private static final int CALLS = 5;
   private static final int DIARIES = 10;
-  private static final Duration LONG_UNUSED = Duration.ofSeconds(3);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
   private static final Map<String, Optional<Duration>> ORDERS = Map.of("orders", Optional.empty());
 
   /** A cart has an interface, too. */
@@ -59,7 +59,7 @@ class OnDemandTest {
     }
   }
 
-  /** Sleeps when nobody writes into it. */
+  /** Is passivated when idle. */
   static class Diary {
     @Keep
     private int pages;
@@ -70,7 +70,7 @@ class OnDemandTest {
     }
   }
 
-  /** Rings by a timetable, also if it has to be woken for it. */
+  /** Rings on a cron schedule, even if it must be reactivated for that. */
   static class Bell {
     @Keep
     private int rung;
@@ -96,16 +96,16 @@ class OnDemandTest {
               made.incrementAndGet();
               return new Basket();
             }))
-        .under(BeanPolicy.DEFAULT.starting(
-            new OnDemand(Pattern.compile("cart-\\d+"), Optional.of(LONG_UNUSED), false)));
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
+            new OnDemand(Pattern.compile("cart-\\d+"), Optional.of(IDLE_TIMEOUT), false)));
     SupervisedBean diary = new SupervisedBean(
             "diary", Diary.class, 1, false, false, InstanceFactory.of(Diary::new))
-        .under(BeanPolicy.DEFAULT.starting(
-            new OnDemand(Pattern.compile("diary-\\d+"), Optional.of(LONG_UNUSED), true)))
-        .keeping(StateRules.of(Diary.class, Durability.HANDOFF, LONG_UNUSED, 0).orElseThrow());
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
+            new OnDemand(Pattern.compile("diary-\\d+"), Optional.of(IDLE_TIMEOUT), true)))
+        .withState(StateRules.of(Diary.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
     a = nodes.start("a", ORDERS, bean, diary);
     b = nodes.start("b", ORDERS, bean, diary);
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
   }
 
   @AfterEach
@@ -114,7 +114,7 @@ class OnDemandTest {
   }
 
   @Test
-  void each_starts_once_however_many_call_it_at_the_same_moment() {
+  void a_child_starts_once_under_concurrent_first_calls() {
     List<CompletableFuture<Integer>> calls = new ArrayList<>();
     for (int call = 0; call < CALLS; call++) {
       for (int cart = 0; cart < CARTS; cart++) {
@@ -132,9 +132,9 @@ class OnDemandTest {
   }
 
   @Test
-  void each_starts_although_the_node_that_is_responsible_for_its_name_may_lack_the_bean() {
+  void a_child_starts_even_if_the_responsible_node_lacks_the_bean() {
     ClusterSupervisor c = nodes.start("c", ORDERS);
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b, c)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b, c)));
     for (int cart = 0; cart < CARTS; cart++) {
       int items = a.child(Basket.class, "cart-" + cart).call(Basket::add);
       assertThat(items).isEqualTo(1);
@@ -144,13 +144,13 @@ class OnDemandTest {
   }
 
   @Test
-  void those_that_sleep_wake_with_their_state_although_such_a_node_has_come() {
+  void passivated_children_reactivate_with_their_state_after_a_node_without_the_bean_joins() {
     List<String> names =
         IntStream.range(0, DIARIES).mapToObj(number -> "diary-" + number).toList();
     names.forEach(name -> a.child(Diary.class, name).call(Diary::write));
     await().atMost(SOON).until(() -> a.children().isEmpty());
     ClusterSupervisor c = nodes.start("c", ORDERS);
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b, c)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b, c)));
     for (String name : names) {
       int pages = b.child(Diary.class, name).call(Diary::write);
       assertThat(pages).as(name).isEqualTo(2);
@@ -158,34 +158,34 @@ class OnDemandTest {
   }
 
   @Test
-  void a_tick_wakes_those_that_sleep() throws Exception {
+  void a_cron_tick_reactivates_a_passivated_child() throws Exception {
     Method ring = Bell.class.getDeclaredMethod("ring");
     ring.setAccessible(true);
-    AtomicInteger lives = new AtomicInteger();
+    AtomicInteger activations = new AtomicInteger();
     InstanceFactory bells = InstanceFactory.of(() -> {
-      lives.incrementAndGet();
+      activations.incrementAndGet();
       return new Bell();
     });
     SupervisedBean bean = new SupervisedBean("bell", Bell.class, 1, false, false, bells)
-        .under(BeanPolicy.DEFAULT.starting(
-            new OnDemand(Pattern.compile("bell"), Optional.of(LONG_UNUSED), true)))
-        .running(List.of(new CronMethod(ring, OnDemandTest::nextRound, Missed.RUN_ONCE)))
-        .keeping(StateRules.of(Bell.class, Durability.HANDOFF, LONG_UNUSED, 0).orElseThrow());
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
+            new OnDemand(Pattern.compile("bell"), Optional.of(IDLE_TIMEOUT), true)))
+        .withCrons(List.of(new CronMethod(ring, OnDemandTest::nextRound, Missed.RUN_ONCE)))
+        .withState(StateRules.of(Bell.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
     ClusterSupervisor c = nodes.start("c", ORDERS, bean);
     c.child(Bell.class, "bell").run(Bell::rung);
-    await().atMost(SOON).untilAsserted(() -> assertThat(lives).hasValueGreaterThan(3));
+    await().atMost(SOON).untilAsserted(() -> assertThat(activations).hasValueGreaterThan(3));
     int rung = c.child(Bell.class, "bell").call(Bell::rung);
     assertThat(rung).isGreaterThan(1);
   }
 
-  /** So seldom that a child sleeps in between. */
+  /** Infrequent enough for the child to be passivated between ticks. */
   private static Optional<Instant> nextRound(Instant after) {
-    long round = LONG_UNUSED.multipliedBy(3).toSeconds();
+    long round = IDLE_TIMEOUT.multipliedBy(3).toSeconds();
     return Optional.of(Instant.ofEpochSecond((after.getEpochSecond() / round + 1) * round));
   }
 
   @Test
-  void one_that_nobody_uses_for_long_ends_and_others_go_on() {
+  void an_idle_child_terminates_and_others_keep_running() {
     a.child(Basket.class, "cart-1").run(Basket::add);
     a.child(Basket.class, "cart-2").run(Basket::add);
     AtomicInteger calls = new AtomicInteger(1);
@@ -200,7 +200,7 @@ class OnDemandTest {
   }
 
   @Test
-  void many_that_nobody_uses_end_together_and_others_start_meanwhile() {
+  void many_idle_children_terminate_together_while_others_start() {
     for (int cart = 0; cart < MANY; cart++) {
       a.child(Basket.class, "cart-" + cart).run(Basket::add);
     }
@@ -215,7 +215,7 @@ class OnDemandTest {
   }
 
   @Test
-  void one_that_sleeps_wakes_with_its_state_wherever_it_is_called() {
+  void a_passivated_child_reactivates_with_its_state_on_a_call_from_any_node() {
     for (int page = 1; page <= 3; page++) {
       for (int number = 0; number < DIARIES; number++) {
         ClusterSupervisor caller = (page + number) % 2 == 0 ? a : b;
@@ -233,7 +233,7 @@ class OnDemandTest {
   }
 
   @Test
-  void one_that_is_terminated_while_it_sleeps_is_over() {
+  void terminating_a_passivated_child_discards_its_state() {
     a.child(Diary.class, "diary-1").run(Diary::write);
     await().atMost(SOON).until(() -> a.find("diary-1").isEmpty());
     assertThat(b.terminateChild("diary-1")).isTrue();
@@ -243,7 +243,7 @@ class OnDemandTest {
   }
 
   @Test
-  void a_name_that_there_can_not_be_starts_nothing() {
+  void a_name_that_does_not_match_the_pattern_starts_nothing() {
     for (ClusterSupervisor node : List.of(a, b)) {
       assertThatThrownBy(() -> node.child(Basket.class, "cart-x").call(Basket::add))
           .isInstanceOf(NoSuchChildException.class);
@@ -252,7 +252,7 @@ class OnDemandTest {
   }
 
   @Test
-  void names_are_those_that_users_of_a_named_supervisor_know() {
+  void the_pattern_applies_to_names_within_a_named_supervisor() {
     Supervisor orders = a.named("orders");
     assertThat(orders.child(Basket.class, "cart-1").<Integer, RuntimeException>call(Basket::add))
         .isEqualTo(1);
@@ -262,7 +262,7 @@ class OnDemandTest {
   }
 
   @Test
-  void after_its_end_the_next_call_starts_another_one() {
+  void the_next_call_after_a_termination_starts_a_new_child() {
     assertThat(a.child(Basket.class, "cart-1").<Integer, RuntimeException>call(Basket::add))
         .isEqualTo(1);
     assertThat(b.terminateChild("cart-1")).isTrue();

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 class OneWayCallsTest {
 
-  private static final CallOptions HASTY =
+  private static final CallOptions SHORT_DEADLINE =
       new CallOptions(Duration.ofSeconds(1), 10_000, 4 << 20, List.of());
   private static final List<Integer> BACKLOG = IntStream.range(0, 1_000).boxed().toList();
 
   private final TestNodes nodes = new TestNodes("one-way-test");
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final List<Integer> sent = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final AtomicInteger blocked = new AtomicInteger();
@@ -80,7 +80,7 @@ class OneWayCallsTest {
   private ClusterSupervisor start(String name) {
     SupervisedBean bean = new SupervisedBean(
         "mailer", Mailer.class, 1, false, false, InstanceFactory.of(() -> new Mailer(this)));
-    return nodes.start(nodes.configuration().with(HASTY).named(name), bean);
+    return nodes.start(nodes.configuration().with(SHORT_DEADLINE).named(name), bean);
   }
 
   @AfterEach
@@ -160,7 +160,7 @@ class OneWayCallsTest {
 
   private static void outlastTheDeadline(ClusterSupervisor node) {
     assertThatThrownBy(
-            () -> mailer(node).within(HASTY.deadline().multipliedBy(2)).run(Mailer::ping))
+            () -> mailer(node).within(SHORT_DEADLINE.deadline().multipliedBy(2)).run(Mailer::ping))
         .isInstanceOf(SupervisedException.class);
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +10,7 @@ import io.supervised.ChildSpec;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
-import io.supervised.engine.LedgerProcess.Ledger;
+import io.supervised.engine.RecordingProcess.Ledger;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Processes are killed while children are started and ended: what was acknowledged holds. */
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
+/** Processes are killed while children are started and terminated: acknowledged operations last. */
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 @Tag("proves:operations")
 @Tag("processes")
 class OperationsUnderKillTest {
@@ -32,19 +32,19 @@ class OperationsUnderKillTest {
   private static final int KILLS = 2;
 
   @Test
-  void acknowledged_starts_and_ends_outlive_whoever_carried_them_out(@TempDir Path folder)
+  void acknowledged_starts_and_terminations_survive_the_node_that_executed_them(@TempDir Path folder)
       throws Exception {
-    try (LedgerProcesses cluster = new LedgerProcesses(folder, 3, 0)) {
-      User user = new User(cluster.here());
+    try (ProcessCluster cluster = new ProcessCluster(folder, 3, 0)) {
+      User user = new User(cluster.localNode());
       user.start();
       for (int kill = 0; kill < KILLS; kill++) {
-        user.goesOn();
+        user.awaitProgress();
         cluster.killOne();
-        user.goesOn();
+        user.awaitProgress();
       }
       user.end();
       assertThat(user.unknown)
-          .hasSizeLessThanOrEqualTo(KILLS); // one operation is under way at a time
+          .hasSizeLessThanOrEqualTo(KILLS); // one operation is in flight at a time
       Set<String> ended = new HashSet<>(user.ended);
       Set<String> running = new TreeSet<>(user.started);
       running.removeAll(ended);
@@ -52,19 +52,19 @@ class OperationsUnderKillTest {
       assertThat(running).isNotEmpty();
       assertThat(ended).isNotEmpty();
       for (String name : running) {
-        Child<Ledger> child = cluster.here().child(Ledger.class, name);
+        Child<Ledger> child = cluster.localNode().child(Ledger.class, name);
         String answer = child.call(Ledger::name);
         assertThat(answer).isEqualTo(name);
       }
       for (String name : ended) {
-        assertThat(cluster.here().find(name)).isEmpty();
-        assertThatThrownBy(() -> cluster.here().child(Ledger.class, name).call(Ledger::name))
+        assertThat(cluster.localNode().find(name)).isEmpty();
+        assertThatThrownBy(() -> cluster.localNode().child(Ledger.class, name).call(Ledger::name))
             .isInstanceOf(NoSuchChildException.class);
       }
     }
   }
 
-  /** Starts one child after the other, and ends every third. */
+  /** Starts children one by one, and terminates every third. */
   private static final class User extends Thread {
 
     private final ClusterSupervisor node;
@@ -72,7 +72,7 @@ class OperationsUnderKillTest {
     private final Set<String> ended = ConcurrentHashMap.newKeySet();
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
     private final AtomicInteger round = new AtomicInteger();
-    private volatile boolean over;
+    private volatile boolean stopped;
 
     User(ClusterSupervisor node) {
       super("user");
@@ -81,7 +81,7 @@ class OperationsUnderKillTest {
 
     @Override
     public void run() {
-      while (!over) {
+      while (!stopped) {
         String name = "page-" + round.get();
         try {
           node.startChild(ChildSpec.of(Ledger.class).named(name).build());
@@ -98,14 +98,14 @@ class OperationsUnderKillTest {
       }
     }
 
-    /** Waits until some more operations have ended. */
-    void goesOn() {
+    /** Waits until some more operations have completed. */
+    void awaitProgress() {
       int before = round.get();
       await().atMost(SOON).until(() -> round.get() > before + 30);
     }
 
     void end() throws InterruptedException {
-      over = true;
+      stopped = true;
       join();
     }
   }

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +11,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
@@ -131,7 +131,7 @@ class PartitionedStateTest {
   }
 
   @Test
-  void four_of_six_nodes_that_stop_at_once_hand_their_copies_over() throws Exception {
+  void four_of_six_nodes_that_stop_at_once_hand_off_their_copies() throws Exception {
     ClusterOptions options = copies(2);
     List<ClusterSupervisor> all =
         IntStream.range(0, 6).mapToObj(number -> start("n" + number, options)).toList();
@@ -149,7 +149,7 @@ class PartitionedStateTest {
 
   @Test
   void nodes_that_stop_hand_their_copies_to_a_node_that_has_no_quorum_without_them() {
-    List<NodePorts> hosts = FreePlaces.draw(3);
+    List<NodePorts> hosts = FreeEndpoints.draw(3);
     List<ClusterOptions> listed = hosts.stream()
         .map(host -> new ClusterOptions(
                 "partitioned-hosts",
@@ -173,7 +173,7 @@ class PartitionedStateTest {
 
   private static void fill(List<ClusterSupervisor> all) {
     NAMES.forEach(name -> StoredCounter.add(all.get(0), name, 100));
-    await().atMost(SOON).until(() -> TestNodes.areAtRest(all, NAMES));
+    await().atMost(SOON).until(() -> TestNodes.areSettled(all, NAMES));
   }
 
   private static List<String> childrenOf(ClusterSupervisor node) {
@@ -213,7 +213,7 @@ class PartitionedStateTest {
   }
 
   private static Node node(ClusterSupervisor supervisor) {
-    return supervisor.slot.present().orElseThrow();
+    return supervisor.slot.current().orElseThrow();
   }
 
   private ClusterOptions copies(int copies) {

@@ -1,12 +1,12 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.problem.ProblemList;
-import io.supervised.engine.tls.Authority;
+import io.supervised.engine.tls.TestCertificateAuthority;
 import io.supervised.engine.tls.PemFiles;
 import io.supervised.engine.tls.ServerCertificate;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProblemListTest {
 
   private final TestNodes nodes = new TestNodes("problem-list-test");
-  private final LogBook log = new LogBook("");
+  private final LogCapture log = new LogCapture("");
 
   @AfterEach
   void stop() {
@@ -35,7 +35,7 @@ class ProblemListTest {
   void a_death_is_one_warning_and_a_problem_until_the_node_is_back() {
     ClusterSupervisor a = nodes.start("a");
     ClusterSupervisor b = nodes.start("b");
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     FaultInjection.crash(b);
     await().atMost(SOON).until(() -> a.problems().affectedByKind().containsKey("node-missing"));
     ClusterSupervisor back = nodes.start("b");
@@ -49,9 +49,9 @@ class ProblemListTest {
   @Test
   void each_node_lists_the_problems_of_all_and_a_missing_node_once(@TempDir Path folder)
       throws Exception {
-    Authority authority = new Authority("company");
+    TestCertificateAuthority authority = new TestCertificateAuthority("company");
     PemFiles files = authority.files(
-        folder, authority.issue("localhost", Authority.pair("EC"), Authority.A_DAY));
+        folder, authority.issue("localhost", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
     ClusterSupervisor a = nodes.start("a");
     ClusterSupervisor b = nodes.start(
         new AdminOptions(
@@ -80,7 +80,7 @@ class ProblemListTest {
   void a_node_without_quorum_reports_that_and_the_silent_members() {
     ClusterSupervisor a = nodes.start("a");
     ClusterSupervisor b = nodes.start("b");
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     FaultInjection.cutOff(b);
     await().atMost(SOON).until(() -> a.problems().affectedByKind().containsKey("no-quorum"));
     assertThat(a.problems().silentNodes()).containsExactly("b");

@@ -282,7 +282,7 @@ final class ReleasedBank implements AutoCloseable {
             .named("only"),
         List.of(
             bean("account", Account.class, Account::new, false)
-                .under(BeanPolicy.DEFAULT.starting(accounts)),
+                .withPolicy(BeanPolicy.DEFAULT.withOnDemand(accounts)),
             bean("savings", Savings.class, Savings::new, false),
             bean("office", Office.class, Office::new, true),
             bean("archive", Archive.class, self -> new Archive(), true)),
@@ -298,7 +298,7 @@ final class ReleasedBank implements AutoCloseable {
     InstanceFactory instances =
         self -> InstanceFactory.of(() -> constructor.apply(self)).create(self);
     return new SupervisedBean(name, type, 1, false, autoStart, instances)
-        .keeping(
+        .withState(
             StateRules.of(type, Durability.EACH_CALL, Duration.ofHours(1), 0).orElseThrow());
   }
 
@@ -325,16 +325,16 @@ final class ReleasedBank implements AutoCloseable {
           .forEach(number -> account(name).pay("key-" + number, Payment.number(number)));
       account(name).report(office(), "delivered");
     }
-    await().atMost(Patience.SOON).until(() -> office().call(Office::notices).size() == 2);
+    await().atMost(TestTimeouts.SOON).until(() -> office().call(Office::notices).size() == 2);
     office().run(Office::close);
     for (String name : ACCOUNTS) {
       account(name).report(office(), "first");
       account(name).report(office(), "second");
     }
     await()
-        .atMost(Patience.SOON)
+        .atMost(TestTimeouts.SOON)
         .until(() -> office().call(Office::reminders).get(0).parked());
-    await().atMost(Patience.SOON).until(() -> node.countPassivatedChildren() == 1);
+    await().atMost(TestTimeouts.SOON).until(() -> node.countPassivatedChildren() == 1);
   }
 
   @Override

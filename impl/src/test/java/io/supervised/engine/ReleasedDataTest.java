@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.ReleasedBank.ACCOUNTS;
 import static io.supervised.engine.ReleasedBank.KEYS;
 import static io.supervised.engine.ReleasedBank.WRITTEN;

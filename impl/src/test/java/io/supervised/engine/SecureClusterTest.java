@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +9,7 @@ import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.event.SupervisorListener;
-import io.supervised.engine.tls.Authority;
+import io.supervised.engine.tls.TestCertificateAuthority;
 import io.supervised.engine.tls.CertificateFiles;
 import io.supervised.engine.tls.Credentials;
 import io.supervised.engine.tls.PemFiles;
@@ -49,15 +49,15 @@ class SecureClusterTest {
       return "hello";
     }
 
-    /** Who has called, and what proves it. */
-    String spy() {
+    /** Returns the calling node and the identity in its certificate. */
+    String describeCaller() {
       return self.caller()
           .map(caller -> caller.node() + " as " + caller.certificate().orElse("itself"))
           .orElse("nobody");
     }
   }
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final TestNodes nodes = new TestNodes("secure-test");
   private final ExecutorService caller = Executors.newSingleThreadExecutor();
 
@@ -80,7 +80,7 @@ class SecureClusterTest {
   }
 
   @Test
-  void nodes_with_one_secret_call_each_other_and_take_over_from_the_dead() {
+  void nodes_with_the_same_secret_call_each_other_and_fail_over() {
     ClusterSupervisor a = start("a", SECRET);
     ClusterSupervisor b = start("b", SECRET);
     ClusterSupervisor c = start("c", SECRET);
@@ -108,18 +108,18 @@ class SecureClusterTest {
   }
 
   @Test
-  void a_child_knows_who_has_called_it() {
+  void a_child_knows_its_caller() {
     ClusterSupervisor a = start("a", SECRET);
     ClusterSupervisor b = start("b", SECRET);
     ClusterSupervisor host = a.localChildren().contains("door") ? a : b;
     ClusterSupervisor other = host == a ? b : a;
     String name = other.localNode().name();
-    assertThat(other.child(Door.class, "door").call(Door::spy)).isEqualTo(name + " as " + name);
-    assertThat(host.child(Door.class, "door").call(Door::spy))
+    assertThat(other.child(Door.class, "door").call(Door::describeCaller)).isEqualTo(name + " as " + name);
+    assertThat(host.child(Door.class, "door").call(Door::describeCaller))
         .isEqualTo(host.localNode().name() + " as itself");
   }
 
-  /** As an operator does it: the new secret behind the old one, before it, alone. */
+  /** Follows the operator's procedure: the new secret after the old one, then before it, then alone. */
   @Test
   void a_secret_is_changed_under_load_without_a_failed_call(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("secret");
@@ -135,8 +135,8 @@ class SecureClusterTest {
   @Test
   void certificates_are_renewed_under_load_without_a_failed_call(@TempDir Path folder)
       throws Exception {
-    Authority old = new Authority("old");
-    Authority next = new Authority("next");
+    TestCertificateAuthority old = new TestCertificateAuthority("old");
+    TestCertificateAuthority next = new TestCertificateAuthority("next");
     PemFiles files = old.files(folder, issued(old));
     changeUnderLoad(
         new CertificateFiles(files, List.of(), List.of()),
@@ -149,14 +149,14 @@ class SecureClusterTest {
         () -> trust(files, next));
   }
 
-  private static Authority.Issued issued(Authority authority) throws GeneralSecurityException {
-    return authority.issue("shop", Authority.pair("EC"), Authority.A_DAY);
+  private static TestCertificateAuthority.Issued issued(TestCertificateAuthority authority) throws GeneralSecurityException {
+    return authority.issue("shop", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY);
   }
 
-  private static void trust(PemFiles files, Authority... authorities) throws Exception {
+  private static void trust(PemFiles files, TestCertificateAuthority... authorities) throws Exception {
     StringBuilder all = new StringBuilder();
-    for (Authority authority : authorities) {
-      all.append(Authority.pem("CERTIFICATE", authority.certificate.getEncoded()));
+    for (TestCertificateAuthority authority : authorities) {
+      all.append(TestCertificateAuthority.pem("CERTIFICATE", authority.certificate.getEncoded()));
     }
     Files.writeString(files.trust(), all);
   }
@@ -191,7 +191,7 @@ class SecureClusterTest {
   }
 
   @Test
-  void nodes_with_different_secrets_are_different_clusters_and_say_so() {
+  void nodes_with_different_secrets_form_separate_clusters_and_log_it() {
     ClusterSupervisor ours = start("ours", SECRET);
     ClusterSupervisor theirs = start("theirs", "what-other-nodes-know");
     assertThat(ours.nodes()).hasSize(1);

@@ -10,7 +10,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.DatabaseDiscovery;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.store.Store;
@@ -38,7 +38,7 @@ class SharedDatabaseTest {
 
   private static final String CLUSTER = "shared-database-test";
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final TestNodes nodes = new TestNodes(CLUSTER);
   private final TestDatabase production = new TestDatabase();
   private final TestDatabase staging = new TestDatabase();
@@ -72,7 +72,7 @@ class SharedDatabaseTest {
 
   @Test
   void a_node_that_finds_the_members_in_a_copied_table_is_refused() throws SQLException {
-    List<NodePorts> places = FreePlaces.draw(2);
+    List<NodePorts> places = FreeEndpoints.draw(2);
     ClusterSupervisor member = start("member", registering(places.get(0), production));
     copyToStaging();
 
@@ -83,13 +83,13 @@ class SharedDatabaseTest {
 
   @Test
   void a_copy_that_starts_while_the_original_is_stopped_forgets_its_addresses() throws Exception {
-    List<NodePorts> places = FreePlaces.draw(2);
+    List<NodePorts> places = FreeEndpoints.draw(2);
     ClusterSupervisor member = start("member", registering(places.get(0), production));
     copyToStaging();
     member.close();
     ClusterSupervisor tester = start("tester", registering(places.get(1), staging));
     StoredCounter.add(tester, "c-test", 1);
-    await().atMost(Patience.SOON).until(() -> !log.with("SUPV03119").isEmpty());
+    await().atMost(TestTimeouts.SOON).until(() -> !log.with("SUPV03119").isEmpty());
 
     ClusterSupervisor restarted = start("member", registering(places.get(0), production));
 
@@ -110,10 +110,10 @@ class SharedDatabaseTest {
     ClusterSupervisor without = start("without", nodes.configuration());
     StoredCounter.add(without, "c-1", 1);
     ClusterSupervisor with = start("with", storing(production));
-    await().atMost(Patience.SOON).until(() -> kinds(with).contains("store-mixed"));
+    await().atMost(TestTimeouts.SOON).until(() -> kinds(with).contains("store-mixed"));
 
     without.close();
-    await().atMost(Patience.SOON).until(() -> kinds(with).isEmpty());
+    await().atMost(TestTimeouts.SOON).until(() -> kinds(with).isEmpty());
     assertThat(StoredCounter.read(with, "c-1")).isEqualTo(1);
   }
 
@@ -144,7 +144,7 @@ class SharedDatabaseTest {
         place, new JdbcNodeTable(database::source, CLUSTER), Duration.ofMinutes(10));
     return nodes
         .configuration()
-        .in(new ClusterOptions(CLUSTER, discovery, 16, true, Patience.START)
+        .in(new ClusterOptions(CLUSTER, discovery, 16, true, TestTimeouts.START)
             .with(SharedSecret.of("the-same-in-all-environments", CLUSTER, Clock.systemUTC())));
   }
 
@@ -156,7 +156,7 @@ class SharedDatabaseTest {
             OptionalInt.empty(),
             true,
             false,
-            Optional.of(new JdbcTieBreaker(database::source, CLUSTER, Patience.SOON))));
+            Optional.of(new JdbcTieBreaker(database::source, CLUSTER, TestTimeouts.SOON))));
   }
 
   private ClusterSupervisor start(String name, Configuration configuration) {

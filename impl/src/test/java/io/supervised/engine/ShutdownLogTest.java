@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 @Tag("processes")
 class ShutdownLogTest {
 

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-/** How much of a simulation runs: all of it, or as much as {@code -Dsimulation.percent} says. */
+/** Scales simulations by {@code -Dsimulation.percent}, which defaults to 100. */
 public final class SimulationSize {
 
   private static final int PERCENT = Integer.getInteger("simulation.percent", 100);

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.StoredCounter.add;
 import static io.supervised.engine.StoredCounter.read;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What callers see, and what is stored, while nodes cannot write to their database. */
+/** Call outcomes and stored data while nodes cannot write to their database. */
 @Tag("proves:store")
 @Tag("nodes")
 class StoreOutageTest {
@@ -58,7 +58,7 @@ class StoreOutageTest {
   void callers_learn_whether_a_call_ran_and_no_retry_is_acknowledged_without_the_store() {
     ClusterSupervisor a = start("a", true);
     ClusterSupervisor b = start("b", true);
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     List<String> names = namesOn(b, "b");
     String stored = names.get(0);
     String changed = names.get(1);
@@ -97,7 +97,7 @@ class StoreOutageTest {
     assertThatThrownBy(() -> a.terminateChild("order"))
         .isInstanceOf(StoreUnavailableException.class);
     recover("a");
-    assertThat(EntryCodec.read("order", rows().get("order")).orElseThrow().runs())
+    assertThat(EntryCodec.read("order", rows().get("order")).orElseThrow().shouldRun())
         .isFalse();
   }
 
@@ -106,7 +106,7 @@ class StoreOutageTest {
   void another_node_stores_what_a_node_could_not(boolean failingNodeEndsFirst) {
     ClusterSupervisor a = start("a", false);
     ClusterSupervisor b = start("b", false);
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     List<String> names = namesOn(b, "b");
     down.add("b");
     names.forEach(name -> add(a, name, 1));

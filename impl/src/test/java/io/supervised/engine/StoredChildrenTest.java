@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,11 +49,11 @@ class StoredChildrenTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void all_come_back_with_their_states_and_later_tokens_after_all_nodes_were_killed_at_once(
+  void children_recover_with_their_states_and_higher_tokens_after_all_nodes_crash(
       boolean distributed) {
     ClusterSupervisor a = start("a", distributed);
     ClusterSupervisor b = start("b", distributed);
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
     names()
         .forEach(
             name -> a.startChild(ChildSpec.of(StrictCounter.class).named(name).build()));
@@ -74,7 +74,7 @@ class StoredChildrenTest {
   }
 
   @Test
-  void those_that_only_one_node_has_stored_come_back_when_it_joins_others_that_run_already() {
+  void children_that_only_one_node_has_stored_recover_when_it_joins_a_running_cluster() {
     ClusterSupervisor first = start("first", "disk-1", false);
     names()
         .forEach(name ->
@@ -115,7 +115,7 @@ class StoredChildrenTest {
             false,
             false,
             self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self))
-        .keeping(StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+        .withState(StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
             .orElseThrow());
     Configuration configuration = nodes.configuration();
     return nodes.start(configuration.in(options.with(store)).named(name), counters);

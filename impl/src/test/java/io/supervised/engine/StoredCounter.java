@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 
 import io.supervised.Durability;
 import io.supervised.ReadOnly;
@@ -22,9 +22,9 @@ class StoredCounter implements Stateful<Integer> {
   static SupervisedBean bean(Durability durability) {
     return new SupervisedBean(
             "counter", StoredCounter.class, 1, false, false, InstanceFactory.of(StoredCounter::new))
-        .under(BeanPolicy.DEFAULT.starting(
+        .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
             new OnDemand(Pattern.compile("c-.*"), Optional.empty(), false)))
-        .keeping(StateRules.of(StoredCounter.class, durability, Duration.ofSeconds(1), 0)
+        .withState(StateRules.of(StoredCounter.class, durability, Duration.ofSeconds(1), 0)
             .orElseThrow());
   }
 

@@ -1,7 +1,7 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.PATIENT;
-import static io.supervised.engine.Patience.START;
+import static io.supervised.engine.TestTimeouts.LONG_DEADLINE;
+import static io.supervised.engine.TestTimeouts.START;
 
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
@@ -37,7 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
-/** A process with one of three nodes that store what their children do; it has them count until it is killed. */
+/** A process with one of three nodes that have a store. It increments counters until it is killed. */
 final class StoredProcess {
 
   static final int NODES = 3;
@@ -47,7 +47,7 @@ final class StoredProcess {
   private static final int SEGMENTS = 64;
   private static final Duration BACKOFF = Duration.ofMillis(20);
 
-  /** They wait for each other, since the one that was killed last may have answered alone. */
+  /** The nodes wait for each other, because the one that was killed last may have acknowledged calls alone. */
   private static final OwnershipOptions OWNERSHIP = new OwnershipOptions(
       Duration.ofSeconds(3),
       OptionalInt.empty(),
@@ -60,12 +60,12 @@ final class StoredProcess {
   private StoredProcess() {}
 
   /**
-   * Runs the node of that number, which has a directory or the URL of a database, where nodes can be at so many ports from that one on; each answer
-   * is written to the file.
+   * Runs a node. The arguments are its number, its directory or database URL, the first port of the cluster, and the file to which
+   * each reply is written.
    */
   public static void main(String[] arguments) throws IOException {
     int number = Integer.parseInt(arguments[0]);
-    FailurePolicy policy = new FailurePolicy(Boolean.getBoolean("refuse"), Patience.SOON);
+    FailurePolicy policy = new FailurePolicy(Boolean.getBoolean("refuse"), TestTimeouts.SOON);
     ClusterSupervisor node =
         node(number, store(arguments[1]).with(policy), Integer.parseInt(arguments[2]));
     node.start();
@@ -115,11 +115,11 @@ final class StoredProcess {
     return new ClusterSupervisor(
         Configuration.defaults()
             .in(options.with(store))
-            .with(PATIENT)
+            .with(LONG_DEADLINE)
             .with(OWNERSHIP)
             .named("node-" + number),
         List.of(new SupervisedBean("counter", Counter.class, 1, false, false, counters)
-            .keeping(eachCall)),
+            .withState(eachCall)),
         SupervisorListener.NONE,
         StoredProcess.class.getClassLoader());
   }

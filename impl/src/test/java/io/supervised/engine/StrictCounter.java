@@ -7,16 +7,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
-/** A child that counts in steps of one only, and does on the way what a test wants of it. */
+/** A child that accepts only consecutive numbers, and runs actions that a test supplies. */
 class StrictCounter implements Stateful<StrictCounter.Page> {
 
   record Page(int last) {}
 
-  /** Names of those that are held up. */
+  /** Names of the children that are blocked. */
   static final Set<String> HOLDING = ConcurrentHashMap.newKeySet();
 
-  /** What each is to do, by name. */
-  static final Map<String, Runnable> AROUND = new ConcurrentHashMap<>();
+  /** The action of each child, by name. */
+  static final Map<String, Runnable> ACTIONS = new ConcurrentHashMap<>();
 
   private final ChildContext self;
   private final CountDownLatch released;
@@ -41,13 +41,13 @@ class StrictCounter implements Stateful<StrictCounter.Page> {
   }
 
   void act() {
-    Runnable what = AROUND.remove(self.name());
-    if (what != null) {
-      what.run();
+    Runnable action = ACTIONS.remove(self.name());
+    if (action != null) {
+      action.run();
     }
   }
 
-  /** Holds up until the test is over. */
+  /** Blocks until the test releases it. */
   void hold() throws InterruptedException {
     HOLDING.add(self.name());
     try {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The table of the documentation that says what becomes of children, row by row. */
+/** Reads the documentation's table of supervision outcomes. */
 final class SupervisionTable {
 
   private static final Path DOCUMENT = Path.of("..", "docs", "guides", "supervision.md");
@@ -18,7 +18,7 @@ final class SupervisionTable {
 
   private SupervisionTable() {}
 
-  /** What happens, and what follows for a child of each type. */
+  /** An event and its outcome for each restart type. */
   record Row(String event, Map<Restart, String> outcomes) {
 
     private static Row of(String line) {

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -33,8 +33,8 @@ class SupervisionTableTest {
 
   private final TestNodes nodes = new TestNodes("table-test");
   private final Map<Restart, Token> before = new EnumMap<>(Restart.class);
-  private final ClusterSupervisor a = nodes.start("a", Patient.BEAN);
-  private ClusterSupervisor b = nodes.start("b", Patient.BEAN);
+  private final ClusterSupervisor a = nodes.start("a", FailingBean.BEAN);
+  private ClusterSupervisor b = nodes.start("b", FailingBean.BEAN);
   private boolean gone;
   private int round;
 
@@ -46,12 +46,12 @@ class SupervisionTableTest {
   void start_a_child_of_each_type_on_b() {
     round++;
     if (gone) {
-      b = nodes.start("b", Patient.BEAN);
+      b = nodes.start("b", FailingBean.BEAN);
       gone = false;
     }
     await().atMost(SOON).until(() -> a.nodes().size() == 2);
     for (Restart type : Restart.values()) {
-      a.startChild(ChildSpec.of(Patient.class)
+      a.startChild(ChildSpec.of(FailingBean.class)
           .named(name(type))
           .restart(type)
           .onNode("b")
@@ -70,16 +70,16 @@ class SupervisionTableTest {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void what_the_documentation_says_of_this_is_so(Row row) {
-    happens(row.event());
+  void each_event_has_the_documented_outcome(Row row) {
+    trigger(row.event());
     row.outcomes()
         .forEach((type, outcome) -> await()
             .atMost(SOON)
             .untilAsserted(() ->
-                assertThat(whatBecameOf(type)).as("%s: %s", row.event(), type).isEqualTo(outcome)));
+                assertThat(outcomeOf(type)).as("%s: %s", row.event(), type).isEqualTo(outcome)));
   }
 
-  private void happens(String event) {
+  private void trigger(String event) {
     switch (event) {
       case "work loop returns" ->
         each(type -> child(type).call(child -> {
@@ -131,13 +131,13 @@ class SupervisionTableTest {
     gone = true;
   }
 
-  private interface Deed {
-    void to(Restart type);
+  private interface Action {
+    void applyTo(Restart type);
   }
 
-  private static void each(Deed deed) {
+  private static void each(Action action) {
     for (Restart type : Restart.values()) {
-      deed.to(type);
+      action.applyTo(type);
     }
   }
 
@@ -152,17 +152,17 @@ class SupervisionTableTest {
 
   private void answer(Restart type) {
     assertThatThrownBy(() -> child(type).call(child -> {
-          child.answer();
+          child.throwApplicationException();
           return 0;
         }))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThat(child(type).call(Patient::token))
+    assertThat(child(type).call(FailingBean::token))
         .isEqualTo(requireNonNull(before.get(type)).toString());
   }
 
-  /** Its next instance can't be made, and the one after that can: what follows the second end is what counts. */
+  /** The next construction fails and the one after it succeeds; the outcome of the second exit is what counts. */
   private void failToStart(Restart type) {
-    Patient.doom(name(type));
+    FailingBean.failNextStart(name(type));
     a.restartChild(name(type));
   }
 
@@ -172,7 +172,7 @@ class SupervisionTableTest {
       crash(type); // waits until it runs again
     }
     String outcome = type == Restart.TEMPORARY ? "terminated" : "given up";
-    await().atMost(SOON).until(() -> whatBecameOf(type).equals(outcome));
+    await().atMost(SOON).until(() -> outcomeOf(type).equals(outcome));
   }
 
   private void giveUpAndRestart(Restart type) {
@@ -182,7 +182,7 @@ class SupervisionTableTest {
     }
   }
 
-  private String whatBecameOf(Restart type) {
+  private String outcomeOf(Restart type) {
     Optional<ChildInfo> child = found(type);
     if (child.isEmpty()) {
       return "terminated";
@@ -204,8 +204,8 @@ class SupervisionTableTest {
     return a.find(name(type));
   }
 
-  private Child<Patient> child(Restart type) {
-    return a.child(Patient.class, name(type));
+  private Child<FailingBean> child(Restart type) {
+    return a.child(FailingBean.class, name(type));
   }
 
   private String name(Restart type) {

@@ -1,7 +1,7 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.PATIENT;
-import static io.supervised.engine.Patience.START;
+import static io.supervised.engine.TestTimeouts.LONG_DEADLINE;
+import static io.supervised.engine.TestTimeouts.START;
 
 import io.supervised.ClusterNode;
 import io.supervised.RestartLimit;
@@ -31,15 +31,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Several nodes of one cluster in this JVM, on ports of their own. */
 public final class TestNodes implements AutoCloseable {
 
-  /** Of children that are given up after three restarts also if a slow machine takes its time for them. */
-  static final BeanPolicy GIVEN_UP_SOME_TIME = new BeanPolicy(
+  /** A policy that gives up after three restarts, even if they take long on a slow machine. */
+  static final BeanPolicy THREE_RESTARTS = new BeanPolicy(
       BeanPolicy.DEFAULT.restart(),
       new RestartLimit(3, Duration.ofMinutes(5)),
       Optional.empty(),
       Set.of());
 
-  /** Of beans whose methods throw what they like, as answers. */
-  static final BeanPolicy NOTHING_IS_A_CRASH = new BeanPolicy(
+  /** A policy that treats every exception as an application exception. */
+  static final BeanPolicy NEVER_CRASHES = new BeanPolicy(
       BeanPolicy.DEFAULT.restart(),
       BeanPolicy.DEFAULT.limit(),
       Optional.empty(),
@@ -59,12 +59,12 @@ public final class TestNodes implements AutoCloseable {
         new ClusterOptions(cluster, new LocalDiscovery(port, TestPorts.NODES), 64, false, START);
   }
 
-  /** In that cluster, with calls and orders that are late on no machine. */
+  /** A configuration for that cluster, with a deadline that calls and operations meet on any machine. */
   private static Configuration configuration(ClusterOptions cluster) {
-    return Configuration.defaults().in(cluster).with(PATIENT);
+    return Configuration.defaults().in(cluster).with(LONG_DEADLINE);
   }
 
-  /** Of a node of this cluster. */
+  /** The configuration of a node of this cluster. */
   public Configuration configuration() {
     return configuration(options);
   }
@@ -73,8 +73,8 @@ public final class TestNodes implements AutoCloseable {
     return options;
   }
 
-  /** Ends a node with the others. */
-  void own(ClusterSupervisor node) {
+  /** Registers a node to be closed with the others. */
+  void register(ClusterSupervisor node) {
     started.add(node);
   }
 
@@ -82,13 +82,13 @@ public final class TestNodes implements AutoCloseable {
     return start(name, options, SupervisorListener.NONE, beans);
   }
 
-  /** A node that can be seen and steered from outside. */
+  /** Starts a node with an admin endpoint. */
   public ClusterSupervisor start(AdminOptions admin, String name, SupervisedBean... beans) {
     return start(configuration(options).with(admin).named(name), beans);
   }
 
-  /** A node that is yet to be started, and ended with the others. */
-  ClusterSupervisor make(String name, CallOptions calls, SupervisedBean... beans) {
+  /** Creates an unstarted node, which is closed with the others. */
+  ClusterSupervisor create(String name, CallOptions calls, SupervisedBean... beans) {
     ClusterSupervisor node = new ClusterSupervisor(
         configuration(options).with(calls).named(name),
         List.of(beans),
@@ -106,7 +106,7 @@ public final class TestNodes implements AutoCloseable {
     return start(configuration(options).with(rebalance).named(name), beans);
   }
 
-  /** A node with named supervisors, each with a deadline or the usual one. */
+  /** Starts a node with named supervisors, each with its own deadline or the default. */
   ClusterSupervisor start(
       String name, Map<String, Optional<Duration>> supervisors, SupervisedBean... beans) {
     return start(configuration(options).with(supervisors).named(name), beans);
@@ -130,14 +130,14 @@ public final class TestNodes implements AutoCloseable {
     return node;
   }
 
-  /** Whether each of these nodes finds each child where it belongs, so that none is about to move. */
-  static boolean areAtRest(Collection<ClusterSupervisor> nodes, Collection<String> children) {
+  /** Whether each of these nodes finds each child on its preferred node, so that none is about to move. */
+  static boolean areSettled(Collection<ClusterSupervisor> nodes, Collection<String> children) {
     return nodes.stream()
-        .allMatch(node -> children.stream().allMatch(child -> isWhereItBelongs(node, child)));
+        .allMatch(node -> children.stream().allMatch(child -> isOnPreferredNode(node, child)));
   }
 
   /** Whether each of these nodes knows all of them and sees each with its share, so that nothing is about to move. */
-  public static boolean haveTheirShares(Collection<ClusterSupervisor> nodes) {
+  public static boolean areBalanced(Collection<ClusterSupervisor> nodes) {
     return nodes.stream()
         .allMatch(node -> node.nodes().size() == nodes.size() && seesAllShares(node, nodes.size()));
   }
@@ -155,7 +155,7 @@ public final class TestNodes implements AutoCloseable {
     return owners.size() == nodes;
   }
 
-  private static boolean isWhereItBelongs(ClusterSupervisor node, String child) {
+  private static boolean isOnPreferredNode(ClusterSupervisor node, String child) {
     Optional<ClusterNode> where = node.whereIs(child);
     return where.isPresent()
         && where.equals(node.explain(child).candidates().stream().findFirst());
@@ -166,12 +166,12 @@ public final class TestNodes implements AutoCloseable {
     started.forEach(ClusterSupervisor::close);
   }
 
-  /** Remembers what it hears, as words. */
-  public static final class Diary implements SupervisorListener {
+  /** Records events as strings. */
+  public static final class RecordingListener implements SupervisorListener {
 
     private final List<String> entries = Collections.synchronizedList(new ArrayList<>());
 
-    /** What was heard so far. */
+    /** The events so far. */
     public List<String> entries() {
       return List.of(entries.toArray(String[]::new));
     }

@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Draws ports of 127.0.0.1 for nodes of tests. Nobody else draws them while this JVM runs: no other test, and no other build.
+ * Reserves ports of 127.0.0.1 for test nodes. No other test or build can reserve them while this JVM runs.
  *
- * <p>A range has ten ports that follow each other, those 100 above them for the data grid, and those 200 above them for connections. Whoever
- * listens at the last of these has the range, so the operating system gives it back when the JVM ends, however it ends. Ten ranges interlock in
+ * <p>A range has ten consecutive ports, those 100 above them for the data grid, and those 200 above them for connections. The process that
+ * listens on the last of these owns the range, so the operating system releases it when the JVM ends, however it ends. Ten ranges interlock in
  * each block of 300 ports. All lie below the ports that systems give to outgoing connections.
  */
 public final class TestPorts {
 
-  /** So many nodes have room in a range, and the port behind them, at which they start in turn. */
+  /** The number of nodes in a range. The port after theirs is the one at which they start in turn. */
   public static final int NODES = 9;
 
   private static final int LOWEST = 20_000;
@@ -35,13 +35,13 @@ public final class TestPorts {
 
   private TestPorts() {}
 
-  /** The first port of a range in which nobody listens. */
+  /** Reserves a free range, and returns its first port. */
   public static synchronized int draw() {
     for (int tried = 0; tried < RANGES; tried++) {
       int range = NEXT.getAndUpdate(last -> (last + 1) % RANGES);
       int first =
           LOWEST + range / RANGES_OF_BLOCK * LEVELS * LEVEL + range % RANGES_OF_BLOCK * WIDTH;
-      if (isHeldNow(first)) {
+      if (tryReserve(first)) {
         return first;
       }
     }
@@ -49,7 +49,7 @@ public final class TestPorts {
         + " on are all ports free: too many tests run at once");
   }
 
-  private static boolean isHeldNow(int first) {
+  private static boolean tryReserve(int first) {
     int[] ports = IntStream.range(0, LEVELS * WIDTH)
         .map(number -> first + number / WIDTH * LEVEL + number % WIDTH)
         .toArray();
@@ -62,7 +62,7 @@ public final class TestPorts {
       }
       lock.close();
     } catch (IOException held) {
-      // by somebody else
+      // by another test or process
     }
     return false;
   }

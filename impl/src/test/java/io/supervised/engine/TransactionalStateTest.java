@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -160,7 +160,7 @@ class TransactionalStateTest {
     Store store = Store.in(() -> enlisting, options.name(), options.segments(), Clock.systemUTC());
     SupervisedBean bean = SupervisedBean.of(
             "ledger", Ledger.class, InstanceFactory.of(() -> new Ledger(this)))
-        .keeping(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+        .withState(StateRules.of(Ledger.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
             .orElseThrow());
     return nodes.start(nodes.configuration().in(options.with(store)).with(admin).named(name), bean);
   }

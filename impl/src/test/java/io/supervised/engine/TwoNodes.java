@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Child;
@@ -30,7 +30,7 @@ final class TwoNodes implements AutoCloseable {
   /**
    * Two members of a cluster.
    *
-   * @param beans makes the beans of a node, which may ask for it once it runs
+   * @param beans creates the beans of a node, which may get that node from the supplier once it runs
    */
   TwoNodes(
       String cluster,
@@ -56,7 +56,7 @@ final class TwoNodes implements AutoCloseable {
         beans.apply(() -> itself[0]),
         SupervisorListener.NONE,
         TwoNodes.class.getClassLoader());
-    nodes.own(itself[0]);
+    nodes.register(itself[0]);
     itself[0].start();
     return itself[0];
   }
@@ -64,13 +64,13 @@ final class TwoNodes implements AutoCloseable {
   /** A bean whose children are started by {@link #startChild}. */
   static SupervisedBean template(Class<?> type, InstanceFactory factory) {
     return new SupervisedBean(type.getSimpleName(), type, 1, false, false, factory)
-        .under(TestNodes.NOTHING_IS_A_CRASH);
+        .withPolicy(TestNodes.NEVER_CRASHES);
   }
 
   /** Starts a child on the host, and waits until both nodes know that it runs. */
   void startChild(Class<?> type, String name) {
     ChildSpec<?> spec = ChildSpec.of(type).named(name).onlyOn("a").build();
-    await() // the deadline of the node may be short, and to ask again does no harm
+    await() // the node's deadline may be short, and a retry is harmless
         .atMost(SOON)
         .ignoreException(OutcomeUnknownException.class)
         .until(() -> host.startChild(spec).name().equals(name));
@@ -91,29 +91,29 @@ final class TwoNodes implements AutoCloseable {
     return List.of(host, other);
   }
 
-  /** The ways of a call: on the child's node in the caller's thread, there in another thread, and from the other node. */
-  List<Way> ways() {
+  /** The routes of a call: local in the caller's thread, local in another thread, and remote. */
+  List<CallRoute> routes() {
     return List.of(
-        new Way("direct", host, false),
-        new Way("queued", host, true),
-        new Way("remote", other, false));
+        new CallRoute("direct", host, false),
+        new CallRoute("queued", host, true),
+        new CallRoute("remote", other, false));
   }
 
-  record Way(String name, ClusterSupervisor node, boolean queued) {
+  record CallRoute(String name, ClusterSupervisor node, boolean queued) {
 
     <T> @Nullable Object ask(Class<T> type, String child, Child.Call<T, ?, ?> call) {
       Child<T> asked = node.child(type, child);
       try {
         return queued ? asked.callAsync(call).toCompletableFuture().get() : asked.call(call);
       } catch (ExecutionException failed) {
-        throw Way.<RuntimeException>asItIs(failed.getCause());
+        throw CallRoute.<RuntimeException>sneakyThrow(failed.getCause());
       } catch (Exception failed) {
-        throw Way.<RuntimeException>asItIs(failed);
+        throw CallRoute.<RuntimeException>sneakyThrow(failed);
       }
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private static <X extends Throwable> X asItIs(@Nullable Throwable thrown) throws X {
+    private static <X extends Throwable> X sneakyThrow(@Nullable Throwable thrown) throws X {
       throw (X) thrown;
     }
 

@@ -3,31 +3,31 @@ package io.supervised.engine;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Has some classes of ours once more, and does not find a library that they use if it is there. */
+/** A class loader that reloads some of our classes and hides an optional library from them. */
 public final class WithoutLibrary extends ClassLoader {
 
-  private final String library;
-  private final String ours;
+  private final String hiddenPrefix;
+  private final String reloadedPrefix;
 
   /**
-   * A loader beside the one of the tests.
+   * Creates a child of the tests' class loader.
    *
-   * @param library how the names of the hidden classes begin
-   * @param ours how those of the classes begin that are to miss them
+   * @param hiddenPrefix the name prefix of the hidden classes
+   * @param reloadedPrefix the name prefix of the classes that are reloaded without them
    */
-  public WithoutLibrary(String library, String ours) {
+  public WithoutLibrary(String hiddenPrefix, String reloadedPrefix) {
     super(WithoutLibrary.class.getClassLoader());
-    this.library = library;
-    this.ours = ours;
+    this.hiddenPrefix = hiddenPrefix;
+    this.reloadedPrefix = reloadedPrefix;
   }
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (name.startsWith(library)) {
+    if (name.startsWith(hiddenPrefix)) {
       throw new ClassNotFoundException(name);
     }
     Class<?> known = findLoadedClass(name);
-    if (known != null || !name.startsWith(ours)) {
+    if (known != null || !name.startsWith(reloadedPrefix)) {
       return known == null ? super.loadClass(name, resolve) : known;
     }
     byte[] code = codeOf(name);

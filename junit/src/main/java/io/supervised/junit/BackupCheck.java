@@ -153,7 +153,7 @@ public final class BackupCheck {
           types.isEmpty() ? BackupCheck.class.getClassLoader() : types.get(0).getClassLoader();
       AllowList classes = AllowList.of(
               Stream.concat(types.stream(), Stream.of(Registrar.class)).toList(), allowed)
-          .withExceptionsBeside(types)
+          .withExceptionsInArchivesOf(types)
           .withExceptions(types.stream()
               .flatMap(type -> Stream.of(annotation(type).keepOn()))
               .toList());
@@ -164,7 +164,7 @@ public final class BackupCheck {
 
     private void add(Class<?> type) {
       Supervised annotation = annotation(type);
-      List<String> objections = StateRules.objections(type);
+      List<String> objections = StateRules.definitionErrors(type);
       if (!objections.isEmpty()) {
         throw new IllegalArgumentException(type.getName() + ": " + String.join("; ", objections));
       }
@@ -194,7 +194,7 @@ public final class BackupCheck {
     void check(SavedChild child) {
       Optional<String> recorded = UnclaimedStates.beanOf(child.readEntry());
       recorded.ifPresent(bean -> beanOfChild.put(child.name(), bean));
-      Snapshot record = child.readState().map(DesiredState.Kept::state).orElse(Snapshot.NONE);
+      Snapshot record = child.readState().map(DesiredState.SavedState::state).orElse(Snapshot.NONE);
       if (record.isNone()) {
         return;
       }
@@ -296,7 +296,7 @@ public final class BackupCheck {
     /** Release d8b219a did not record the bean of a passivated child. */
     private String bestFit(Snapshot state) {
       TreeMap<Double, String> byFit = new TreeMap<>(Map.of(0.0, "unknown"));
-      beans.forEach((name, rules) -> byFit.putIfAbsent(rules.fit(state, codec), name));
+      beans.forEach((name, rules) -> byFit.putIfAbsent(rules.matchScore(state, codec), name));
       return byFit.lastEntry().getValue();
     }
 

@@ -109,7 +109,7 @@ public final class TestNode {
 
   /** Whether this node sees no pending moves. */
   boolean isAtRest() {
-    return supervisor.isAtRest();
+    return supervisor.isBalanced();
   }
 
   /** Whether this node considers the other one a member. */

@@ -52,7 +52,7 @@ final class LocalNode implements Node {
     InstanceFactory factory = self ->
         InstanceFactory.of(() -> new Counter(self, departures, arrivals)).create(self);
     return new SupervisedBean("counter", Counter.class, 1, false, false, factory)
-        .keeping(StateRules.of(Counter.class, Durability.HANDOFF, Duration.ofSeconds(1), 0)
+        .withState(StateRules.of(Counter.class, Durability.HANDOFF, Duration.ofSeconds(1), 0)
             .orElseThrow());
   }
 

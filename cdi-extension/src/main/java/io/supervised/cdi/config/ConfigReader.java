@@ -163,7 +163,7 @@ public final class ConfigReader {
 
   /** Adds the settings that the admin endpoint shows. Called after all keys were read, since the values of unknown keys stay hidden. */
   public Configuration withSettings(Configuration node) {
-    return node.admin().isOpen() ? node.with(node.admin().showing(keys.given())) : node;
+    return node.admin().isEnabled() ? node.with(node.admin().withSettings(keys.given())) : node;
   }
 
   /** Warns of each key under {@code supervised.*} that was never read. Called last. */

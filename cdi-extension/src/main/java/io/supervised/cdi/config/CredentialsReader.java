@@ -4,7 +4,7 @@ import io.supervised.engine.peer.Discovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.tls.CertificateFiles;
 import io.supervised.engine.tls.Credentials;
-import io.supervised.engine.tls.KeyStores;
+import io.supervised.engine.tls.KeyStoreFiles;
 import io.supervised.engine.tls.PemFiles;
 import io.supervised.engine.tls.ServerCertificate;
 import io.supervised.engine.tls.SharedSecret;
@@ -52,7 +52,7 @@ final class CredentialsReader {
     path(SECRET_FILE).ifPresent(file -> ways.add(SharedSecret.in(file, cluster, clock)));
     List<String> peers = peers();
     List<String> hosts =
-        discovery.places().stream().map(NodePorts::host).distinct().toList();
+        discovery.endpoints().stream().map(NodePorts::host).distinct().toList();
     forms().forEach(form -> ways.add(new CertificateFiles(form, peers, hosts)));
     if (ways.size() > 1) {
       keys.problem(
@@ -81,14 +81,14 @@ final class CredentialsReader {
     Optional<String> secret = keys.raw(SECRET);
     boolean quoted = secret.filter(CredentialsReader::isQuoted).isPresent();
     if (quoted || !secret.map(SharedSecret::isLongEnough).orElse(true)) {
-      keys.problem(SECRET, secret.orElseThrow(), SharedSecret.FORM);
+      keys.problem(SECRET, secret.orElseThrow(), SharedSecret.REQUIREMENTS);
       return Optional.empty();
     }
     return secret;
   }
 
-  private List<CertificateFiles.Form> forms() {
-    List<CertificateFiles.Form> forms = new ArrayList<>();
+  private List<CertificateFiles.Format> forms() {
+    List<CertificateFiles.Format> forms = new ArrayList<>();
     List<Path> pem = together(CERTIFICATE, KEY, TRUST);
     if (!pem.isEmpty()) {
       forms.add(new PemFiles(pem.get(0), pem.get(1), pem.get(2)));
@@ -97,7 +97,7 @@ final class CredentialsReader {
     String ofKeys = password(KEY_STORE);
     String ofTrust = password(TRUST_STORE);
     if (!stores.isEmpty()) {
-      forms.add(new KeyStores(stores.get(0), ofKeys, stores.get(1), ofTrust));
+      forms.add(new KeyStoreFiles(stores.get(0), ofKeys, stores.get(1), ofTrust));
     }
     return forms;
   }

@@ -22,13 +22,13 @@ final class OnDemandReader {
   /** Applies the bean's settings to the annotated rules. */
   OnDemand rules(String bean, OnDemand annotated) {
     String prefix = "supervised.bean." + bean + ".";
-    String after = prefix + (annotated.sleeps() ? "passivate-after" : "expire-after");
+    String after = prefix + (annotated.passivates() ? "passivate-after" : "expire-after");
     Optional<Duration> unused = annotated
-        .unused()
+        .idleTimeout()
         .map(usual -> keys.duration(after, SECOND, YEAR, "a duration from 1s to 365d", usual));
-    int mostAwake = annotated.sleeps()
-        ? keys.number(prefix + "max-active", 1, Integer.MAX_VALUE, annotated.mostAwake())
-        : annotated.mostAwake();
-    return new OnDemand(annotated.names(), unused, annotated.sleeps(), mostAwake);
+    int mostAwake = annotated.passivates()
+        ? keys.number(prefix + "max-active", 1, Integer.MAX_VALUE, annotated.maxActive())
+        : annotated.maxActive();
+    return new OnDemand(annotated.names(), unused, annotated.passivates(), mostAwake);
   }
 }

@@ -97,15 +97,15 @@ final class OwnershipReader {
               QUORUM, value, "no value, since " + TransportReader.DATA_SOURCE + " is set"));
       return OptionalInt.empty();
     }
-    if (discovery.changes() && keys.raw(QUORUM).isEmpty()) {
+    if (discovery.isDynamic() && keys.raw(QUORUM).isEmpty()) {
       keys.problem(
           QUORUM,
           "",
           "a majority of the maximum number of nodes, such as 2 for 3 nodes, since"
               + " supervised.transport.dns is set");
     }
-    int least = discovery.changes() ? 2 : 1;
-    int most = discovery.changes() ? MOST_PODS : discovery.places().size();
+    int least = discovery.isDynamic() ? 2 : 1;
+    int most = discovery.isDynamic() ? MOST_PODS : discovery.endpoints().size();
     return keys.optionalNumber(QUORUM, least, most)
         .map(OptionalInt::of)
         .orElse(OptionalInt.empty());

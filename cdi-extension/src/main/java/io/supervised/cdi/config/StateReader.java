@@ -25,7 +25,7 @@ final class StateReader {
 
   int maxSize() {
     return keys.number(
-        "supervised.state.max-size", SMALLEST, LARGEST, SupervisionOptions.USUAL_STATE);
+        "supervised.state.max-size", SMALLEST, LARGEST, SupervisionOptions.DEFAULT_MAX_STATE);
   }
 
   /** The bean's key overrides the annotation. The default for all beans applies if the annotation has its default value. */

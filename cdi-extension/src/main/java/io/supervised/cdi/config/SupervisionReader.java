@@ -51,8 +51,8 @@ final class SupervisionReader {
     return new SupervisionOptions(
         backoff(defaults.backoff()),
         new StuckCallLimits(
-            limit("supervised.call.stuck-after", defaults.patience().stuckAfter()),
-            limit("supervised.call.abandon-after", defaults.patience().abandonAfter())),
+            limit("supervised.call.stuck-after", defaults.stuckCallLimits().stuckAfter()),
+            limit("supervised.call.abandon-after", defaults.stuckCallLimits().abandonAfter())),
         threads(defaults.threads()),
         serverExecutor(lenders),
         new StateReader(keys).maxSize(),
@@ -107,9 +107,9 @@ final class SupervisionReader {
 
   private Backoff backoff(Backoff usual) {
     String key = "supervised.restart.backoff-min";
-    Duration first = keys.duration(key, SHORTEST, DAY, UP_TO_A_DAY, usual.first());
+    Duration first = keys.duration(key, SHORTEST, DAY, UP_TO_A_DAY, usual.initial());
     Duration longest = keys.duration(
-        "supervised.restart.backoff-max", SHORTEST, DAY, UP_TO_A_DAY, usual.longest());
+        "supervised.restart.backoff-max", SHORTEST, DAY, UP_TO_A_DAY, usual.max());
     if (first.compareTo(longest) > 0) {
       keys.problem(
           key,
@@ -138,7 +138,7 @@ final class SupervisionReader {
         limit(bean, annotated.limit(), saysMostRestarts),
         shutdownTimeout(bean, annotated.shutdownTimeout()),
         annotated.keepOn(),
-        annotated.place(),
+        annotated.groupPosition(),
         rebalance(bean, annotated.rebalance()),
         annotated.onDemand().map(usual -> new OnDemandReader(keys).rules(bean, usual)));
   }

@@ -145,7 +145,7 @@ final class TransportReader {
       keys.problem(
           CredentialsReader.SECRET,
           "",
-          SharedSecret.FORM + ". Or set " + INSECURE
+          SharedSecret.REQUIREMENTS + ". Or set " + INSECURE
               + "=true on a trusted network: messages are then neither encrypted nor authenticated");
     }
   }

@@ -167,7 +167,7 @@ public final class CallContexts {
     public List<String> capture(String child, boolean direct) {
       List<String> trace = traces.capture(child, direct);
       // The engine's own commands must not depend on application code.
-      if (RegistrarNames.isOne(child) || participants().isEmpty()) {
+      if (RegistrarNames.isRegistrar(child) || participants().isEmpty()) {
         return trace;
       }
       return new CallContext(currentIdentity(), participants().propagators().capture(), trace)

@@ -5,7 +5,7 @@ import io.supervised.Strategy;
 import io.supervised.Supervised;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.GroupPlace;
+import io.supervised.engine.bean.GroupPosition;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.bean.RebalanceRule;
 import io.supervised.engine.text.Durations;
@@ -97,7 +97,7 @@ public final class AnnotatedPolicy {
     return annotation.maxRestarts() != Supervised.AS_CONFIGURED;
   }
 
-  private static Optional<GroupPlace> place(Supervised annotation, Consumer<String> objections) {
+  private static Optional<GroupPosition> place(Supervised annotation, Consumer<String> objections) {
     String group = annotation.group();
     if (group.isEmpty()) {
       if (annotation.strategy() != Strategy.ONE_FOR_ONE || annotation.order() != 0) {
@@ -109,7 +109,7 @@ public final class AnnotatedPolicy {
       objections.accept(
           "its group '" + group + "' must consist of " + ConfigReader.NAME_FORM + "; change it");
     }
-    return Optional.of(new GroupPlace(group, annotation.strategy(), annotation.order()));
+    return Optional.of(new GroupPosition(group, annotation.strategy(), annotation.order()));
   }
 
   private static RestartLimit limit(Supervised annotation, Consumer<String> objections) {

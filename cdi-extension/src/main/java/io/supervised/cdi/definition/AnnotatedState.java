@@ -27,7 +27,7 @@ public record AnnotatedState(
 
   /** Reports each invalid value to {@code objections}, and uses the default in its place. */
   public Optional<StateRules> rules(Consumer<String> objections) {
-    StateRules.objections(type).forEach(objections);
+    StateRules.definitionErrors(type).forEach(objections);
     if (annotation.stateVersion() < 0) {
       objections.accept(
           "has the stateVersion " + annotation.stateVersion() + "; make it 0 or more");

@@ -1,7 +1,7 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.cdi.definition.CalendarField.Values;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * The times of an EJB calendar expression, which no syntax of cron-utils covers. Daylight saving time is handled as in {@link
  * CronTimetable}: unless the expression selects every hour, a skipped time is due at the end of the gap and a repeated time is due once.
  */
-final class CalendarTimetable implements Timetable {
+final class CalendarTimetable implements TickSchedule {
 
   private static final int LAST_YEAR = 9999;
 

@@ -1,7 +1,7 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Cron;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import io.supervised.engine.stub.AnnotatedMethods;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;
@@ -27,7 +27,7 @@ final class CronMapper implements ScheduleMapper {
     Cron cron = method.getAnnotation(Cron.class);
     String annotation = "has @Cron(" + Schedules.quote(cron.value(), expression) + ")";
     try {
-      Timetable times =
+      TickSchedule times =
           CronTimetable.of(expression, zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone));
       if (times.next(Instant.EPOCH).isEmpty()) {
         schedules.reject(method, annotation + ", a date that does not exist: correct it");

@@ -7,7 +7,7 @@ import com.cronutils.model.field.CronFieldName;
 import com.cronutils.model.field.expression.Always;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * The times of a cron expression in a time zone; the only class that needs cron-utils. A time of day that daylight saving time skips is due
  * at the end of the gap, unless the expression selects every hour.
  */
-public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) implements Timetable {
+public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) implements TickSchedule {
 
   /**
    * Parses an expression in crontab syntax.
@@ -28,12 +28,12 @@ public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) im
    * @throws IllegalArgumentException if it is malformed
    * @throws NoClassDefFoundError if cron-utils is missing
    */
-  public static Timetable of(String expression, ZoneId zone) {
+  public static TickSchedule of(String expression, ZoneId zone) {
     return of(expression, CronType.UNIX, zone);
   }
 
   /** Reads an expression in the given syntax. */
-  public static Timetable of(String expression, CronType syntax, ZoneId zone) {
+  public static TickSchedule of(String expression, CronType syntax, ZoneId zone) {
     CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(syntax));
     Cron cron = parser.parse(expression);
     boolean hourly = cron.retrieve(CronFieldName.HOUR).getExpression() instanceof Always;

@@ -1,7 +1,7 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Cron.Missed;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import io.supervised.engine.stub.AnnotatedMethods;
 import jakarta.ejb.Schedule;
 import java.lang.reflect.Method;
@@ -41,7 +41,7 @@ final class EjbScheduleMapper implements ScheduleMapper {
         schedule.year());
     String zone = schedule.timezone().strip();
     try {
-      Timetable times = new CalendarTimetable(
+      TickSchedule times = new CalendarTimetable(
           fields, zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone, ZoneId.SHORT_IDS));
       if (times.next(Instant.EPOCH).isEmpty()) {
         Schedules.ignore(method, "has @Schedule with a date that does not exist: correct it");

@@ -5,7 +5,7 @@ import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.bean.TimedMethod;
 import io.supervised.engine.bean.TimerRules;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import io.supervised.engine.stub.AnnotatedMethods;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -85,14 +85,14 @@ public final class Schedules {
    *
    * @param expression identifies the schedule, so that a change is detected
    */
-  public void at(Method method, Timetable times, Cron.Missed missed, String expression) {
+  public void at(Method method, TickSchedule times, Cron.Missed missed, String expression) {
     method.setAccessible(true);
     CronMethod other = crons.get(method);
     if (other == null) {
       crons.put(method, new CronMethod(method, times, missed, expression));
     } else if (other.missed() == missed) {
-      Timetable both =
-          after -> Stream.concat(other.times().next(after).stream(), times.next(after).stream())
+      TickSchedule both =
+          after -> Stream.concat(other.schedule().next(after).stream(), times.next(after).stream())
               .min(Comparator.naturalOrder());
       crons.put(
           method, new CronMethod(method, both, missed, other.expression() + "; " + expression));
@@ -120,6 +120,6 @@ public final class Schedules {
 
   /** Replaces the schedules of a bean. */
   public SupervisedBean applyTo(SupervisedBean bean) {
-    return bean.scheduled(timers, List.copyOf(crons.values()));
+    return bean.withSchedules(timers, List.copyOf(crons.values()));
   }
 }

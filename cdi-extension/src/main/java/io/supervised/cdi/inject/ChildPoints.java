@@ -61,7 +61,7 @@ public final class ChildPoints {
           "Child needs the bean class or one of its interfaces as type argument, as in"
               + " Child<Cart>");
     }
-    List<String> objections = type.isInterface() ? List.of() : StubRules.objections(type);
+    List<String> objections = type.isInterface() ? List.of() : StubRules.definitionErrors(type);
     if (!objections.isEmpty()) {
       return Optional.of(String.join("; ", objections));
     }

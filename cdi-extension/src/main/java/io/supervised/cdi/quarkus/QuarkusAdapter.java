@@ -69,7 +69,7 @@ final class QuarkusAdapter implements ContainerAdapter {
       }
       for (Method method : methods) {
         if (told.add(Map.entry(observer.getBeanClass(), method))) {
-          supervisor.get().tell(observer.getBeanClass(), method, event);
+          supervisor.get().deliverEvent(observer.getBeanClass(), method, event);
         }
       }
     }

@@ -7,7 +7,7 @@ import io.supervised.cdi.definition.CronTimetable;
 import io.supervised.cdi.definition.ScheduleMapper;
 import io.supervised.cdi.definition.Schedules;
 import io.supervised.cdi.definition.SupervisedAnnotations;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import io.supervised.engine.stub.AnnotatedMethods;
 import io.supervised.engine.text.Durations;
 import java.lang.reflect.Method;
@@ -100,7 +100,7 @@ record ScheduledMapper(Config config, Instant started) implements ScheduleMapper
     if (expression.isEmpty() || zone.isEmpty() || delayed.isEmpty()) {
       return;
     }
-    Timetable times = periodic ? every(expression.get()) : cron(expression.get(), zone.get());
+    TickSchedule times = periodic ? every(expression.get()) : cron(expression.get(), zone.get());
     Duration delay = scheduled.delay() > 0 || delayed.get().isEmpty()
         ? Duration.of(scheduled.delay(), scheduled.delayUnit().toChronoUnit())
         : duration(delayed.get());
@@ -113,7 +113,7 @@ record ScheduledMapper(Config config, Instant started) implements ScheduleMapper
   }
 
   /** Ticks are multiples of the period since the epoch, so that a failover neither postpones nor repeats one. */
-  private static Timetable every(String period) {
+  private static TickSchedule every(String period) {
     long millis = duration(period).toMillis();
     if (millis < 1) {
       throw new IllegalArgumentException("every = \"" + period + "\" is below 1 ms");
@@ -121,8 +121,8 @@ record ScheduledMapper(Config config, Instant started) implements ScheduleMapper
     return after -> Optional.of(Instant.ofEpochMilli((after.toEpochMilli() / millis + 1) * millis));
   }
 
-  private Timetable cron(String expression, String zone) {
-    Timetable times = CronTimetable.of(
+  private TickSchedule cron(String expression, String zone) {
+    TickSchedule times = CronTimetable.of(
         expression,
         CronType.valueOf(setting("cron-type", "quartz")),
         zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone));

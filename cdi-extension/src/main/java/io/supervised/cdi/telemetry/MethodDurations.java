@@ -39,7 +39,7 @@ final class MethodDurations {
   SupervisedBean of(SupervisedBean bean) {
     Map<Method, Attributes> methods = new ConcurrentHashMap<>();
     InstanceFactory real = bean.factory();
-    return bean.made(child -> {
+    return bean.withFactory(child -> {
       Instance instance = real.create(child);
       DoubleHistogram present = histogram;
       if (present == null) {

@@ -60,7 +60,7 @@ final class MethodTraces implements ContextPropagation {
   SupervisedBean of(SupervisedBean bean) {
     Map<Method, Traced> methods = new ConcurrentHashMap<>();
     InstanceFactory real = bean.factory();
-    return bean.made(child -> {
+    return bean.withFactory(child -> {
       InstanceFactory.Instance instance = real.create(child);
       Tracing present = tracing;
       return present == null
@@ -122,7 +122,7 @@ final class MethodTraces implements ContextPropagation {
     }
 
     @Override
-    public void left() {
+    public void methodReturned() {
       scope.close();
     }
 

@@ -2,7 +2,7 @@ package io.supervised.cdi.telemetry;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Tracer;
-import io.supervised.engine.event.Arrival;
+import io.supervised.engine.event.ChildArrival;
 import io.supervised.engine.event.ForwardingListener;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
@@ -23,14 +23,14 @@ record MoveTraces(Supplier<@Nullable Tracer> tracer, SupervisorListener next)
       AttributeKey.stringKey("supervised.move.reason");
 
   @Override
-  public void childMoved(Arrival arrival) {
+  public void childMoved(ChildArrival arrival) {
     Tracer present = tracer.get();
     if (present != null) {
       ChildEvent child = arrival.event().child();
       present
           .spanBuilder("move " + child.bean())
           .setNoParent()
-          .setStartTimestamp(arrival.begun())
+          .setStartTimestamp(arrival.startedAt())
           .setAttribute(Telemetry.BEAN, child.bean())
           .setAttribute(FROM, arrival.event().from().name())
           .setAttribute(TO, child.node().name())

@@ -26,7 +26,7 @@ class AdminReaderTest {
 
   @Test
   void there_is_no_endpoint_unless_a_port_is_given() {
-    assertThat(read(Map.of()).isOpen()).isFalse();
+    assertThat(read(Map.of()).isEnabled()).isFalse();
     assertThat(read(Map.of("supervised.admin.port", "17700")))
         .isEqualTo(new AdminOptions(17700, "127.0.0.1", Optional.empty(), false));
     assertThat(problems).isEmpty();
@@ -69,7 +69,7 @@ class AdminReaderTest {
     ConfigReader reader = TestSettings.reader(new TestSettings(given));
     Configuration node = reader.node();
     reader.instances("cart", 1);
-    assertThat(reader.withSettings(node).admin().given())
+    assertThat(reader.withSettings(node).admin().configured())
         .hasSize(7)
         .extracting(Setting::value)
         .containsOnly("17700", "3", "(secret)", "(unknown key)");

@@ -154,7 +154,7 @@ class ConfigReaderTest {
     OwnershipOptions ownership = node.ownership();
     assertThat(ownership.lease()).isEqualTo(Duration.ofMillis(800));
     assertThat(ownership.quorum()).hasValue(3);
-    assertThat(ownership.patience()).isZero();
+    assertThat(ownership.waitForSilent()).isZero();
     assertThat(ownership.tieBreaker()).isPresent();
     assertThat(ownership.trustsRefusals()).isFalse();
     assertThat(ownership.available()).isTrue();
@@ -198,7 +198,7 @@ class ConfigReaderTest {
     assertThat(reader.node().cluster().discovery())
         .isInstanceOfSatisfying(
             DnsDiscovery.class,
-            dns -> assertThat(dns.places()).contains(new NodePorts("127.0.0.1", 17_800)));
+            dns -> assertThat(dns.endpoints()).contains(new NodePorts("127.0.0.1", 17_800)));
     assertThat(reader.problems()).isEmpty();
     values.put("supervised.transport.hosts", "127.0.0.1");
     reader.node();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.tls.CertificateFiles;
 import io.supervised.engine.tls.Credentials;
-import io.supervised.engine.tls.KeyStores;
+import io.supervised.engine.tls.KeyStoreFiles;
 import io.supervised.engine.tls.PemFiles;
 import io.supervised.engine.tls.SharedSecret;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class CredentialsReaderTest {
     values.put("supervised.transport.tls.trust-store", "trust.p12");
     assertThat(read())
         .contains(new CertificateFiles(
-            new KeyStores(Path.of("keys.p12"), "one", Path.of("trust.p12"), ""),
+            new KeyStoreFiles(Path.of("keys.p12"), "one", Path.of("trust.p12"), ""),
             List.of(),
             List.of("127.0.0.1")));
     assertThat(reader.problems()).isEmpty();

@@ -33,7 +33,7 @@ class OnDemandReaderTest {
   @Test
   void a_key_changes_when_children_end() {
     values.put("supervised.bean.cart.expire-after", "PT2S");
-    assertThat(reader.rules("cart", ENDS).unused()).contains(Duration.ofSeconds(2));
+    assertThat(reader.rules("cart", ENDS).idleTimeout()).contains(Duration.ofSeconds(2));
   }
 
   @Test

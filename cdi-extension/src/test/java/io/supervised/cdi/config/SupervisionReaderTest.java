@@ -58,7 +58,7 @@ class SupervisionReaderTest {
             new StuckCallLimits(Optional.empty(), Optional.of(Duration.ofMinutes(2))),
             ThreadKind.PLATFORM,
             Optional.empty(),
-            SupervisionOptions.USUAL_STATE,
+            SupervisionOptions.DEFAULT_MAX_STATE,
             Duration.ofHours(1),
             90));
     assertThat(reader.problems()).isEmpty();
@@ -131,7 +131,7 @@ class SupervisionReaderTest {
   void the_rule_for_moves_is_that_of_the_annotation_unless_it_says_nothing(
       String annotated, String usual, String result) {
     values.put("supervised.defaults.rebalance", usual);
-    BeanPolicy policy = BeanPolicy.DEFAULT.moving(rule(annotated));
+    BeanPolicy policy = BeanPolicy.DEFAULT.withRebalance(rule(annotated));
     assertThat(reader.policy("cart", policy, false).rebalance()).isEqualTo(rule(result));
     values.put("supervised.bean.cart.rebalance", "when-idle");
     assertThat(reader.policy("cart", policy, false).rebalance()).isEqualTo(RebalanceRule.WHEN_IDLE);

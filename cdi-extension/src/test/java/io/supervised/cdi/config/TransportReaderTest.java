@@ -23,7 +23,7 @@ class TransportReaderTest {
   void a_data_source_implies_partitioned_state_and_a_tie_breaker() {
     values.put("supervised.transport.data-source", "shop");
     Configuration node = reader.node();
-    assertThat(node.cluster().discovery().places())
+    assertThat(node.cluster().discovery().endpoints())
         .containsExactly(new NodePorts("127.0.0.4", 17_800));
     assertThat(node.cluster().distributed()).isTrue();
     assertThat(node.ownership().tieBreaker()).isPresent();

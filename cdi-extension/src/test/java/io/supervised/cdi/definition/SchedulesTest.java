@@ -10,7 +10,7 @@ import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.bean.TimedMethod;
 import io.supervised.engine.bean.TimerRules;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Timer;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class SchedulesTest {
     assertThat(bean.timers())
         .extracting(TimedMethod::period)
         .containsExactly(Duration.ofSeconds(5));
-    assertThat(bean.crons().get(0).times().next(NOON))
+    assertThat(bean.crons().get(0).schedule().next(NOON))
         .contains(Instant.parse("2026-11-26T02:00:00Z"));
     assertThat(bean.crons().get(0).tickKey()).isEqualTo("nightly 0 3 * * * Europe/Berlin");
     assertThat(errors).isEmpty();
@@ -66,7 +66,7 @@ class SchedulesTest {
             read(Configured.class, Map.of("poll", "OFF", "nightly", "disabled")).hasOwnWork())
         .isFalse();
     assertThat(errors).isEmpty();
-    assertThat(TimerRules.objections(Configured.class)).isEmpty();
+    assertThat(TimerRules.definitionErrors(Configured.class)).isEmpty();
   }
 
   @Test
@@ -109,9 +109,9 @@ class SchedulesTest {
   void ejb_schedules_of_a_method_are_merged() {
     assertThat(read(Migrated.class, Map.of()).crons()).singleElement().satisfies(twice -> {
       assertThat(twice.missed()).isEqualTo(Cron.Missed.SKIP);
-      Instant first = twice.times().next(NOON).orElseThrow();
+      Instant first = twice.schedule().next(NOON).orElseThrow();
       assertThat(first).isEqualTo("2026-11-25T18:00:00Z");
-      assertThat(twice.times().next(first)).contains(Instant.parse("2026-11-26T06:00:00Z"));
+      assertThat(twice.schedule().next(first)).contains(Instant.parse("2026-11-26T06:00:00Z"));
     });
   }
 
@@ -149,7 +149,7 @@ class SchedulesTest {
       """)
   void calendar_expressions_have_their_ejb_meaning(
       String fields, OffsetDateTime after, OffsetDateTime next) {
-    Timetable times = new CalendarTimetable(List.of(fields.split(";")), ZoneId.of("Europe/Berlin"));
+    TickSchedule times = new CalendarTimetable(List.of(fields.split(";")), ZoneId.of("Europe/Berlin"));
     assertThat(times.next(after.toInstant())).contains(next.toInstant());
   }
 

@@ -98,7 +98,7 @@ class ScheduledMapperTest {
         .applyTo(new SupervisedBean("bean", bean, 1, false, true, InstanceFactory.of(Object::new)))
         .crons()
         .stream()
-        .map(cron -> cron.name() + " " + cron.times().next(START).orElseThrow())
+        .map(cron -> cron.name() + " " + cron.schedule().next(START).orElseThrow())
         .toList();
   }
 }

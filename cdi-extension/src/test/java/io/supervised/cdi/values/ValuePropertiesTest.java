@@ -25,7 +25,7 @@ import io.supervised.engine.state.InstanceState;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateJson;
 import io.supervised.engine.state.StateRules;
-import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.StateOwner;
 import io.supervised.engine.state.UnreadableStateException;
 import jakarta.inject.Inject;
 import java.lang.reflect.InvocationTargetException;
@@ -119,7 +119,7 @@ class ValuePropertiesTest {
   }
 
   /** A vault of one release, without a node. */
-  private static final class Release implements Subject {
+  private static final class Release implements StateOwner {
     final Vault vault = new Vault();
     final StateRules rules =
         StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();

@@ -9,6 +9,6 @@ public final class AdminCommand {
 
   /** Runs a command, and exits with one of the {@link io.supervised.engine.admin.cli.ExitCodes}. */
   public static void main(String[] arguments) {
-    System.exit(CommandRunner.run(Terminal.isThere(), System.out, System.err, arguments));
+    System.exit(CommandRunner.run(Terminal.isAttached(), System.out, System.err, arguments));
   }
 }

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.AdminServer;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.options.AdminOptions;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class AdminEndpoint implements AutoCloseable {
    * @param loader the context class loader of all threads
    */
   public static Optional<AdminEndpoint> open(
-      AdminOptions options, Optional<SSLContext> tls, Routes routes, ClassLoader loader) {
+      AdminOptions options, Optional<SSLContext> tls, AdminRouteTable routes, ClassLoader loader) {
     try {
       AdminEndpoint endpoint =
           new AdminEndpoint(new AdminServer(options, tls, routes, loader, System::nanoTime));

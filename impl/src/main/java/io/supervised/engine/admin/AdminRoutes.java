@@ -6,7 +6,7 @@ import static io.supervised.engine.admin.http.Permission.TOKEN;
 
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,13 @@ public final class AdminRoutes {
   private AdminRoutes() {}
 
   /** Returns a table to which the caller may add further routes. */
-  public static Routes of(AdminContext node) {
+  public static AdminRouteTable of(AdminContext node) {
     return of(node, child -> Map.of());
   }
 
   /** The same, with further fields in the explanation of a child. */
-  public static Routes of(AdminContext node, Function<String, Map<String, Object>> details) {
-    Routes routes = new Routes();
+  public static AdminRouteTable of(AdminContext node, Function<String, Map<String, Object>> details) {
+    AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));
     for (String script : List.of(
@@ -42,9 +42,9 @@ public final class AdminRoutes {
     routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
-    ChildCounts census = new ChildCounts(node.supervisor(), System::nanoTime);
-    StatusReport status = new StatusReport(node, census);
-    Reports reports = new Reports(node, census);
+    ChildCounter counts = new ChildCounter(node.supervisor(), System::nanoTime);
+    StatusReport status = new StatusReport(node, counts);
+    AdminReports reports = new AdminReports(node, counts);
     routes.get("/api/status", READ, request -> Response.of(status.status()));
     routes.get("/api/problems", READ, request -> Response.of(status.problems()));
     routes.get("/api/beans", READ, request -> Response.of(reports.beans()));

@@ -2,7 +2,7 @@ package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.backup.BackupContext;
 import io.supervised.engine.backup.ClusterBackup;
 import io.supervised.engine.backup.ClusterRestore;
@@ -16,7 +16,7 @@ public final class BackupRoutes {
 
   private BackupRoutes() {}
 
-  public static void addTo(Routes routes, BackupContext node) {
+  public static void addTo(AdminRouteTable routes, BackupContext node) {
     ClusterRestore restores = new ClusterRestore(node);
     routes.get(
         "/api/backup",
@@ -25,7 +25,7 @@ public final class BackupRoutes {
             Response.stream("application/octet-stream", ClusterBackup.prepare(node)::writeTo));
     routes.post(
         "/api/restore",
-        request -> result(restores.restore(request.body(), Flags.isSet(request, "replace"))),
+        request -> result(restores.restore(request.body(), BooleanParameters.isSet(request, "replace"))),
         "replace");
     routes.get("/api/restore", Permission.READ, request -> progress(restores.progress()));
   }

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import io.supervised.engine.admin.RecentEvents.Occurrence;
+import io.supervised.engine.admin.RecentEvents.RecordedEvent;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,65 +20,65 @@ final class ChildHistory {
 
   /** The node events that affect the node's children. */
   private static final Set<String> CAUSES = Set.of(
-      EventRecorder.STOOD_STILL,
+      EventRecorder.PAUSED,
       EventRecorder.QUORUM_LOST,
-      EventRecorder.LEAVES,
+      EventRecorder.LEAVING,
       EventRecorder.NODE_DOWN);
 
   /** A failover may be recorded before the node event that caused it. */
-  private static final Duration TOLD_LATE = Duration.ofSeconds(2);
+  private static final Duration MAX_REPORT_DELAY = Duration.ofSeconds(2);
 
-  private final List<Occurrence> events;
+  private final List<RecordedEvent> events;
   private final List<Change> changes = new ArrayList<>();
   private String node = ""; // runs the child; empty if none does
-  private String left = ""; // the node that ran it last
+  private String lastNode = ""; // the node that ran it last
   private Instant since = Instant.MIN; // when it started there
   private boolean frozen; // resumes with its paused node, unless a stop is recorded
 
   /** An event after which the child ran elsewhere or nowhere, or again on the same node. */
-  private record Change(Occurrence event, String node, String left, Instant since) {}
+  private record Change(RecordedEvent event, String node, String lastNode, Instant since) {}
 
-  private ChildHistory(List<Occurrence> events) {
+  private ChildHistory(List<RecordedEvent> events) {
     this.events = events;
-    events.forEach(this::follow);
+    events.forEach(this::apply);
   }
 
-  private void follow(Occurrence event) {
+  private void apply(RecordedEvent event) {
     boolean here = event.node().equals(node);
-    switch (event.what()) {
-      case "started" -> become(event.node(), event);
+    switch (event.kind()) {
+      case "started" -> changeNode(event.node(), event);
       case "moved" -> {
         if (!here) {
-          become(event.node(), event);
+          changeNode(event.node(), event);
         }
       }
-      case EventRecorder.WENT_ON -> {
-        if (frozen && event.node().equals(left)) {
-          become(left, event);
+      case EventRecorder.RESUMED -> {
+        if (frozen && event.node().equals(lastNode)) {
+          changeNode(lastNode, event);
         }
       }
-      case EventRecorder.STOOD_STILL,
+      case EventRecorder.PAUSED,
           EventRecorder.QUORUM_LOST,
           EventRecorder.NODE_DOWN,
           "stopped",
           "crashed",
           "given up" -> {
         if (here) { // ignores late events of nodes that the child has left
-          become("", event);
+          changeNode("", event);
         }
-        if (event.node().equals(left)) {
-          frozen = here && event.what().equals(EventRecorder.STOOD_STILL);
+        if (event.node().equals(lastNode)) {
+          frozen = here && event.kind().equals(EventRecorder.PAUSED);
         }
       }
       default -> {}
     }
   }
 
-  private void become(String next, Occurrence event) {
-    changes.add(new Change(event, next, left, since));
+  private void changeNode(String next, RecordedEvent event) {
+    changes.add(new Change(event, next, lastNode, since));
     node = next;
     if (!next.isEmpty()) {
-      left = next;
+      lastNode = next;
       since = event.at();
       frozen = false;
     }
@@ -90,7 +90,7 @@ final class ChildHistory {
    *
    * @throws IllegalArgumentException if the text has neither form
    */
-  static Instant moment(String text, Instant now) {
+  static Instant parseTime(String text, Instant now) {
     try {
       if (text.contains("T")) {
         return Instant.parse(text);
@@ -108,28 +108,28 @@ final class ChildHistory {
    *
    * @param events of the child, and of nodes and the quorum, oldest first
    */
-  static Map<String, Object> at(Instant moment, List<Occurrence> events) {
-    Map<String, Object> told = new LinkedHashMap<>();
-    told.put("at", moment);
-    new ChildHistory(events).tell(moment, told);
-    return told;
+  static Map<String, Object> at(Instant moment, List<RecordedEvent> events) {
+    Map<String, Object> report = new LinkedHashMap<>();
+    report.put("at", moment);
+    new ChildHistory(events).describe(moment, report);
+    return report;
   }
 
-  private void tell(Instant moment, Map<String, Object> told) {
+  private void describe(Instant moment, Map<String, Object> report) {
     List<Change> before =
         changes.stream().filter(change -> !change.event().at().isAfter(moment)).toList();
     if (before.isEmpty()) {
-      told.put("because", unknown());
+      report.put("because", unknown());
     } else {
       Change last = before.get(before.size() - 1);
-      told.put("node", last.node().isEmpty() ? "none" : last.node());
-      told.put("since", last.event().at());
-      told.put("because", why(last));
+      report.put("node", last.node().isEmpty() ? "none" : last.node());
+      report.put("since", last.event().at());
+      report.put("because", explain(last));
     }
     if (before.size() < changes.size()) {
       Change next = changes.get(before.size());
-      told.put("until", next.event().at());
-      told.put("then", why(next));
+      report.put("until", next.event().at());
+      report.put("then", explain(next));
     }
   }
 
@@ -141,13 +141,13 @@ final class ChildHistory {
   }
 
   /** Describes the event, and the events of the child's previous node that explain it. */
-  private String why(Change change) {
-    Instant latest = change.event().at().plus(TOLD_LATE);
+  private String explain(Change change) {
+    Instant latest = change.event().at().plus(MAX_REPORT_DELAY);
     return Stream.concat(
             Stream.of(change.event()),
             events.stream()
-                .filter(event -> CAUSES.contains(event.what())
-                    && event.node().equals(change.left())
+                .filter(event -> CAUSES.contains(event.kind())
+                    && event.node().equals(change.lastNode())
                     && event.at().isAfter(change.since())
                     && !event.at().isAfter(latest)))
         .map(ChildHistory::text)
@@ -155,15 +155,15 @@ final class ChildHistory {
         .collect(Collectors.joining("; "));
   }
 
-  private static String text(Occurrence event) {
-    return switch (event.what()) {
+  private static String text(RecordedEvent event) {
+    return switch (event.kind()) {
       case EventRecorder.NODE_DOWN -> "node " + event.node() + " " + event.detail();
-      case EventRecorder.LEAVES, EventRecorder.STOOD_STILL ->
-        "node " + event.node() + " " + event.what() + " " + event.detail();
+      case EventRecorder.LEAVING, EventRecorder.PAUSED ->
+        "node " + event.node() + " " + event.kind() + " " + event.detail();
       case EventRecorder.QUORUM_LOST ->
         "node " + event.node() + " lost the quorum: " + event.detail();
       default ->
-        event.what() + " on " + event.node()
+        event.kind() + " on " + event.node()
             + (event.detail().isEmpty() ? "" : ": " + event.detail());
     };
   }

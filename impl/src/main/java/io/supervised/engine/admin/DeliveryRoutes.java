@@ -4,7 +4,7 @@ import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.DeliveryList;
@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
  */
 public record DeliveryRoutes(ClusterOperator cluster, int segments) {
 
-  public void addTo(Routes routes) {
+  public void addTo(AdminRouteTable routes) {
     routes.get("/api/parked", Permission.READ, this::parked);
     routes.post("/api/parked/retry", request -> sweep(request, false), "child", "bean", "all");
     routes.post("/api/parked/discard", request -> sweep(request, true), "child", "bean", "all");
@@ -35,7 +35,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
   }
 
   private Response parked(Request request) {
-    int limit = Reports.limit(request.parameters());
+    int limit = AdminReports.limit(request.parameters());
     Map<String, Map<String, Integer>> answers = cluster.survey(node -> node.parked(limit + 1));
     Map<String, Integer> children = new TreeMap<>();
     answers.values().forEach(children::putAll);
@@ -51,7 +51,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
 
   /** The selection is explicit, so that a missing or empty name cannot discard the deliveries of all children. */
   private Response sweep(Request request, boolean discard) {
-    boolean all = Flags.isSet(request, "all");
+    boolean all = BooleanParameters.isSet(request, "all");
     if (request.parameters().size() != 1 || (!all && request.optional("all").isPresent())) {
       throw RepairMessages.MESSAGES.noSelection();
     }
@@ -77,7 +77,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
 
   private Response list(Request request) {
     DeliveryList deliveries =
-        cluster.deliveries(request.required("name"), Reports.limit(request.parameters()));
+        cluster.deliveries(request.required("name"), AdminReports.limit(request.parameters()));
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("total", deliveries.total());
     report.put("parked", deliveries.parked());

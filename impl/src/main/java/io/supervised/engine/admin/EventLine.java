@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import io.supervised.engine.admin.RecentEvents.Occurrence;
+import io.supervised.engine.admin.RecentEvents.RecordedEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,25 +13,25 @@ final class EventLine {
 
   private EventLine() {}
 
-  static String of(Occurrence event) {
+  static String of(RecordedEvent event) {
     return String.join(
         SEPARATOR,
         Long.toString(event.at().toEpochMilli()),
-        event.what(),
+        event.kind(),
         event.child().orElse(""),
         event.node(),
-        event.life().toString(),
+        event.subjectId().toString(),
         event.detail().replace(SEPARATOR, " "));
   }
 
   /** Parses a line; empty if this version cannot read it. */
-  static Optional<Occurrence> read(String line) {
+  static Optional<RecordedEvent> read(String line) {
     List<String> field = List.of(line.split(SEPARATOR, -1));
     if (field.size() < FIELDS) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new Occurrence(
+      return Optional.of(new RecordedEvent(
           0,
           Instant.ofEpochMilli(Long.parseLong(field.get(0))),
           field.get(1),
@@ -39,7 +39,7 @@ final class EventLine {
           field.get(3),
           field.get(5),
           field.get(4)));
-    } catch (NumberFormatException notOne) {
+    } catch (NumberFormatException malformed) {
       return Optional.empty();
     }
   }

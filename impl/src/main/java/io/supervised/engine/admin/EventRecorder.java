@@ -1,8 +1,8 @@
 package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.Departure;
-import io.supervised.engine.event.EventMemory;
+import io.supervised.engine.event.DepartureKind;
+import io.supervised.engine.event.EventHistory;
 import io.supervised.engine.event.ForwardingListener;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
@@ -21,14 +21,14 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
     implements ForwardingListener {
 
   static final String NODE_DOWN = "node down";
-  static final String LEAVES = "leaves";
+  static final String LEAVING = "leaves";
   static final String QUORUM_LOST = "quorum lost";
   static final String QUORUM_REGAINED = "quorum regained";
-  static final String STOOD_STILL = "stood still";
-  static final String WENT_ON = "went on";
+  static final String PAUSED = "stood still";
+  static final String RESUMED = "went on";
 
   /** The events that only the affected node observes. */
-  static final Set<String> OWN = Set.of(QUORUM_LOST, QUORUM_REGAINED, STOOD_STILL, WENT_ON);
+  static final Set<String> OWN = Set.of(QUORUM_LOST, QUORUM_REGAINED, PAUSED, RESUMED);
 
   private static final double MILLIS = 1_000;
 
@@ -39,26 +39,26 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   }
 
   @Override
-  public void nodeDown(ClusterNode node, Departure how) {
-    events.add(NODE_DOWN, node, how.text());
-    next.nodeDown(node, how);
+  public void nodeDown(ClusterNode node, DepartureKind departure) {
+    events.add(NODE_DOWN, node, departure.text());
+    next.nodeDown(node, departure);
   }
 
   @Override
-  public void nodeLeaves(ClusterNode node) {
-    events.add(LEAVES, node, "or is drained");
-    next.nodeLeaves(node);
+  public void nodeLeaving(ClusterNode node) {
+    events.add(LEAVING, node, "or is drained");
+    next.nodeLeaving(node);
   }
 
   @Override
-  public void stoodStill(ClusterNode self, Duration time) {
+  public void resumedAfterPause(ClusterNode self, Duration time) {
     events.add(
-        STOOD_STILL,
+        PAUSED,
         self,
         String.format(Locale.ROOT, "for %.1f s", time.toMillis() / MILLIS),
         time);
-    events.add(WENT_ON, self, "");
-    next.stoodStill(self, time);
+    events.add(RESUMED, self, "");
+    next.resumedAfterPause(self, time);
   }
 
   @Override
@@ -84,7 +84,7 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   }
 
   @Override
-  public EventMemory memory() {
+  public EventHistory history() {
     return events;
   }
 

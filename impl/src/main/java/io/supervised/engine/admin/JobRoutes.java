@@ -3,7 +3,7 @@ package io.supervised.engine.admin;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.operator.ClusterOperator;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The routes that list {@code @Every} and {@code @Cron} methods, and run one immediately. */
 public record JobRoutes(ClusterOperator cluster) {
 
-  public void addTo(Routes routes) {
+  public void addTo(AdminRouteTable routes) {
     routes.get("/api/jobs", Permission.READ, this::list);
     AdminRoutes.CHILD_PATHS.forEach(
         child -> routes.post(child + "/run", this::run, "name", "method"));
@@ -30,7 +30,7 @@ public record JobRoutes(ClusterOperator cluster) {
   }
 
   private Response list(Request request) {
-    int limit = Reports.limit(request.parameters());
+    int limit = AdminReports.limit(request.parameters());
     String name = request.optional("name").orElse("");
     Map<String, List<JobStatus>> answers = cluster.survey(node -> node.jobs(name, limit + 1));
     List<Map<String, Object>> rows = rows(answers);

@@ -3,7 +3,7 @@ package io.supervised.engine.admin;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.lock.LockTable.HeldLock;
 import java.time.Duration;
@@ -19,7 +19,7 @@ public final class LockRoutes {
 
   private LockRoutes() {}
 
-  public static void addTo(Routes routes, LockTable locks) {
+  public static void addTo(AdminRouteTable routes, LockTable locks) {
     routes.get("/api/locks", Permission.READ, request -> list(locks.held()));
     routes.get(
         "/api/locks/{name}",

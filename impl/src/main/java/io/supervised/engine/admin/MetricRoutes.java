@@ -3,7 +3,7 @@ package io.supervised.engine.admin;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.ClusterHistory;
 import io.supervised.engine.metrics.LatencyHistogram;
@@ -12,7 +12,7 @@ import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.problem.MissingNode;
-import io.supervised.engine.store.StoreFigures;
+import io.supervised.engine.store.StoreMetrics;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class MetricRoutes {
     this.cluster = cluster;
   }
 
-  public void addTo(Routes routes) {
+  public void addTo(AdminRouteTable routes) {
     routes.get("/api/nodes", Permission.READ, request -> nodes());
     routes.get("/api/methods", Permission.READ, this::methods);
     routes.get("/api/history", Permission.READ, request -> history());
@@ -81,7 +81,7 @@ public final class MetricRoutes {
   private List<Map<String, Object>> stores() {
     List<Map<String, Object>> rows = new ArrayList<>();
     cluster.activity().forEach((node, activity) -> {
-      StoreFigures store = activity.store();
+      StoreMetrics store = activity.store();
       if (store != null) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("node", node);
@@ -90,7 +90,7 @@ public final class MetricRoutes {
         row.put("failing", store.failing());
         row.put(
             "writeLatencyMillis",
-            Traffic.rounded(store.writeLatency().toNanos() / 1e6, THREE_DECIMALS));
+            TrafficReport.rounded(store.writeLatency().toNanos() / 1e6, THREE_DECIMALS));
         row.put("backlog", store.backlog());
         rows.add(row);
       }
@@ -99,7 +99,7 @@ public final class MetricRoutes {
   }
 
   private Response methods(Request request) {
-    int limit = Reports.limit(request.parameters());
+    int limit = AdminReports.limit(request.parameters());
     Map<String, List<MethodCalls>> answers = metrics(NodeOperator::methods);
     Map<List<String>, LatencyHistogram> sums = new LinkedHashMap<>();
     answers.values().stream()
@@ -115,7 +115,7 @@ public final class MetricRoutes {
           Map<String, Object> row = new LinkedHashMap<>();
           row.put("bean", method.getKey().get(0));
           row.put("method", method.getKey().get(1));
-          row.putAll(Traffic.fields(method.getValue()));
+          row.putAll(TrafficReport.fields(method.getValue()));
           return row;
         })
         .toList();
@@ -136,11 +136,11 @@ public final class MetricRoutes {
   private static Map<String, Object> row(ClusterHistory.Point point, Instant now) {
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("at", now.minus(point.age()).truncatedTo(ChronoUnit.SECONDS));
-    row.put("callsPerSecond", Traffic.rounded(point.calls().calls(), THREE_DECIMALS));
-    row.put("failedPerSecond", Traffic.rounded(point.calls().failed(), THREE_DECIMALS));
-    row.put("unansweredPerSecond", Traffic.rounded(point.unanswered(), THREE_DECIMALS));
-    row.put("meanMillis", Traffic.rounded(point.calls().meanMillis(), THREE_DECIMALS));
-    row.put("p99Millis", point.calls().millisOf(Traffic.P99));
+    row.put("callsPerSecond", TrafficReport.rounded(point.calls().calls(), THREE_DECIMALS));
+    row.put("failedPerSecond", TrafficReport.rounded(point.calls().failed(), THREE_DECIMALS));
+    row.put("unansweredPerSecond", TrafficReport.rounded(point.unanswered(), THREE_DECIMALS));
+    row.put("meanMillis", TrafficReport.rounded(point.calls().meanMillis(), THREE_DECIMALS));
+    row.put("p99Millis", point.calls().millisOf(TrafficReport.P99));
     return row;
   }
 

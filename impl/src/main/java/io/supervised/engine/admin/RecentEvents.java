@@ -1,7 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.EventMemory;
+import io.supervised.engine.event.EventHistory;
 import io.supervised.event.ChildEvent;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,22 +21,22 @@ import java.util.stream.Stream;
  * The recent events of the whole cluster as this node received them, including those of departed nodes. Events learned from other nodes are
  * kept separately, for queries about the past. Thread-safe.
  */
-public final class RecentEvents implements EventMemory {
+public final class RecentEvents implements EventHistory {
 
   /** A few megabytes at most, and hours of history in a typical cluster. */
-  static final int MOST = 10_000;
+  static final int MAX_EVENTS = 10_000;
 
   /** Small, because these events are sent to other nodes. */
-  private static final int MOST_LOCAL = 1_000;
+  private static final int MAX_LOCAL_EVENTS = 1_000;
 
-  private static final int HEARD_WITHIN_SECONDS = 10;
+  private static final int DUPLICATE_WINDOW_SECONDS = 10;
 
-  private static final Duration LATEST_NEWS = Duration.ofHours(1);
+  private static final Duration MAX_START_AGE = Duration.ofHours(1);
 
   private final Clock clock;
-  private final Deque<Occurrence> events = new ArrayDeque<>();
-  private final Deque<Occurrence> local = new ArrayDeque<>(); // may overlap with events
-  private List<Occurrence> learned = List.of(); // oldest first; may overlap with events
+  private final Deque<RecordedEvent> events = new ArrayDeque<>();
+  private final Deque<RecordedEvent> local = new ArrayDeque<>(); // may overlap with events
+  private List<RecordedEvent> learned = List.of(); // oldest first; may overlap with events
   private long last;
 
   /** Creates an empty history. */
@@ -49,25 +49,25 @@ public final class RecentEvents implements EventMemory {
    *
    * @param number from 1, without gaps; 0 if it was learned from another node or recorded as local
    * @param at the wall-clock time at which it happened, or else at which the reporting node was notified
-   * @param what the kind of event, as text
-   * @param life the node incarnation or the activation token that it concerns; equal on all nodes for the same event
+   * @param kind the kind of event, as text
+   * @param subjectId the node incarnation or the activation token that it concerns; equal on all nodes for the same event
    */
-  record Occurrence(
+  record RecordedEvent(
       long number,
       Instant at,
-      String what,
+      String kind,
       Optional<String> child,
       String node,
       String detail,
-      Object life) {
+      Object subjectId) {
 
-    Occurrence withTime(Instant time) {
-      return new Occurrence(number, time, what, child, node, detail, life);
+    RecordedEvent withTime(Instant time) {
+      return new RecordedEvent(number, time, kind, child, node, detail, subjectId);
     }
 
     /** Whether only the affected node can report this event. */
     private boolean isOwn() {
-      return EventRecorder.OWN.contains(what);
+      return EventRecorder.OWN.contains(kind);
     }
 
     /**
@@ -75,8 +75,8 @@ public final class RecentEvents implements EventMemory {
      * immediately.
      */
     private List<Object> identity() {
-      long time = isOwn() ? at.toEpochMilli() : at.getEpochSecond() / HEARD_WITHIN_SECONDS;
-      return List.of(what, node, child, life.toString(), child.isPresent() ? 0L : time);
+      long time = isOwn() ? at.toEpochMilli() : at.getEpochSecond() / DUPLICATE_WINDOW_SECONDS;
+      return List.of(kind, node, child, subjectId.toString(), child.isPresent() ? 0L : time);
     }
   }
 
@@ -85,15 +85,15 @@ public final class RecentEvents implements EventMemory {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
 
-  void add(String what, ClusterNode node, String detail) {
-    add(what, node, detail, Duration.ZERO);
+  void add(String kind, ClusterNode node, String detail) {
+    add(kind, node, detail, Duration.ZERO);
   }
 
   /** Records a node event that happened the given duration ago. */
-  void add(String what, ClusterNode node, String detail, Duration ago) {
+  void add(String kind, ClusterNode node, String detail, Duration ago) {
     add(
         now().minusMillis(ago.toMillis()),
-        what,
+        kind,
         Optional.empty(),
         node,
         detail,
@@ -103,7 +103,7 @@ public final class RecentEvents implements EventMemory {
   /** Records a start with the time that the child's node reports, unless that clock is so far off that it would disorder the history. */
   void started(ChildEvent child, Instant since) {
     Instant now = now();
-    boolean plausible = since.isBefore(now) && since.isAfter(now.minus(LATEST_NEWS));
+    boolean plausible = since.isBefore(now) && since.isAfter(now.minus(MAX_START_AGE));
     add(
         plausible ? since.truncatedTo(ChronoUnit.MILLIS) : now,
         "started",
@@ -113,28 +113,28 @@ public final class RecentEvents implements EventMemory {
         child.token());
   }
 
-  void add(String what, ChildEvent child, String detail) {
-    add(now(), what, Optional.of(child.name()), child.node(), detail, child.token());
+  void add(String kind, ChildEvent child, String detail) {
+    add(now(), kind, Optional.of(child.name()), child.node(), detail, child.token());
   }
 
   /** Records an event of a local child. Other nodes may never receive it, because writes during a network partition can be lost. */
-  synchronized void addLocal(String what, ChildEvent child, String detail) {
-    addLocal(new Occurrence(
-        0, now(), what, Optional.of(child.name()), child.node().name(), detail, child.token()));
+  synchronized void addLocal(String kind, ChildEvent child, String detail) {
+    addLocal(new RecordedEvent(
+        0, now(), kind, Optional.of(child.name()), child.node().name(), detail, child.token()));
   }
 
   /** Records the first failure of a method in each hour, so that a frequent timer does not displace the rest of the history. */
   synchronized void runFailed(ClusterNode node, String child, String method, String cause) {
     String run = method + " " + now().truncatedTo(ChronoUnit.HOURS);
     Optional<String> name = Optional.of(child);
-    if (local.stream().noneMatch(known -> known.child().equals(name) && run.equals(known.life()))) {
+    if (local.stream().noneMatch(known -> known.child().equals(name) && run.equals(known.subjectId()))) {
       addLocal(
-          new Occurrence(0, now(), "run failed", name, node.name(), method + ": " + cause, run));
+          new RecordedEvent(0, now(), "run failed", name, node.name(), method + ": " + cause, run));
     }
   }
 
-  private void addLocal(Occurrence event) {
-    if (local.size() == MOST_LOCAL) {
+  private void addLocal(RecordedEvent event) {
+    if (local.size() == MAX_LOCAL_EVENTS) {
       local.removeFirst();
     }
     local.addLast(event);
@@ -142,68 +142,68 @@ public final class RecentEvents implements EventMemory {
 
   private synchronized void add(
       Instant at,
-      String what,
+      String kind,
       Optional<String> child,
       ClusterNode node,
       String detail,
-      Object life) {
-    if (events.size() == MOST) {
+      Object subjectId) {
+    if (events.size() == MAX_EVENTS) {
       events.removeFirst();
     }
     last++;
-    events.addLast(new Occurrence(last, at, what, child, node.name(), detail, life));
+    events.addLast(new RecordedEvent(last, at, kind, child, node.name(), detail, subjectId));
   }
 
   /** The events that follow a number, oldest first, so that a reader can continue from the last one. */
-  synchronized List<Occurrence> after(long number, int limit) {
+  synchronized List<RecordedEvent> after(long number, int limit) {
     return events.stream().filter(event -> event.number() > number).limit(limit).toList();
   }
 
   /** The newest events, oldest first. */
-  synchronized List<Occurrence> latest(int limit) {
+  synchronized List<RecordedEvent> latest(int limit) {
     return after(last - limit, limit);
   }
 
   /** Returns the events of a child together with those of nodes and the quorum: the newest up to the limit, oldest first. */
-  synchronized List<Occurrence> about(String child, int limit) {
+  synchronized List<RecordedEvent> about(String child, int limit) {
     return newest(
         CausalOrder.of(
-            united(known().filter(event -> event.child().map(child::equals).orElse(true)))),
+            deduplicate(known().filter(event -> event.child().map(child::equals).orElse(true)))),
         limit);
   }
 
-  private Stream<Occurrence> known() {
+  private Stream<RecordedEvent> known() {
     return Stream.of(events, local, learned).flatMap(Collection::stream);
   }
 
   /** Removes duplicates, keeping the earliest time of each event; oldest first. */
-  private static List<Occurrence> united(Stream<Occurrence> events) {
+  private static List<RecordedEvent> deduplicate(Stream<RecordedEvent> events) {
     Set<List<Object>> known = new HashSet<>();
     return events
-        .sorted(Comparator.comparing(Occurrence::at))
+        .sorted(Comparator.comparing(RecordedEvent::at))
         .filter(event -> known.add(event.identity()))
         .toList();
   }
 
-  private static List<Occurrence> newest(List<Occurrence> events, int limit) {
+  private static List<RecordedEvent> newest(List<RecordedEvent> events, int limit) {
     return events.subList(Math.max(0, events.size() - limit), events.size());
   }
 
   @Override
   public synchronized List<String> all() {
-    return newest(united(known()), MOST).stream().map(EventLine::of).toList();
+    return newest(deduplicate(known()), MAX_EVENTS).stream().map(EventLine::of).toList();
   }
 
   @Override
   public synchronized List<String> own() {
-    return Stream.concat(events.stream().filter(Occurrence::isOwn), local.stream())
+    return Stream.concat(events.stream().filter(RecordedEvent::isOwn), local.stream())
         .map(EventLine::of)
         .toList();
   }
 
   @Override
-  public synchronized void learn(List<String> lines) {
-    Stream<Occurrence> read = lines.stream().flatMap(line -> EventLine.read(line).stream());
-    learned = List.copyOf(newest(united(Stream.concat(learned.stream(), read)), MOST));
+  public synchronized void merge(List<String> lines) {
+    Stream<RecordedEvent> read = lines.stream().flatMap(line -> EventLine.read(line).stream());
+    learned = List.copyOf(newest(deduplicate(Stream.concat(learned.stream(), read)), MAX_EVENTS));
   }
 }

@@ -6,7 +6,7 @@ import io.supervised.SerializationException;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
 
-  public void addTo(Routes routes) {
+  public void addTo(AdminRouteTable routes) {
     for (String child : AdminRoutes.CHILD_PATHS) {
       routes.get(child + "/state", Permission.TOKEN, this::read, "name");
       routes.post(child + "/state", this::replace, "name", "revision", "dry-run");
@@ -37,7 +37,7 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
 
   private Response replace(Request request) throws IOException {
     String child = request.required("name");
-    boolean dryRun = Flags.isSet(request, "dry-run");
+    boolean dryRun = BooleanParameters.isSet(request, "dry-run");
     JsonState document =
         StateFile.read(request.body(), request.optional("revision"), maxStateBytes);
     Map<String, Object> answer = new LinkedHashMap<>();

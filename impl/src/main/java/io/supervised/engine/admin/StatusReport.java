@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reports the cluster's problems, then its nodes and child counts. Thread-safe. */
-record StatusReport(AdminContext node, ChildCounts census) {
+record StatusReport(AdminContext node, ChildCounter counts) {
 
   /** Longer than the time limit of each node, so that the list is never stale. */
   private static final Duration WAIT = Duration.ofSeconds(2);
@@ -43,7 +43,7 @@ record StatusReport(AdminContext node, ChildCounts census) {
   Map<String, Object> status() {
     Supervisor supervisor = node.supervisor();
     Map<String, Object> status = problems();
-    ChildCounts.Count count = census.take();
+    ChildCounter.Count count = counts.snapshot();
     status.put("cluster", node.cluster());
     status.put("answeredBy", supervisor.localNode().name());
     status.put("quorum", supervisor.hasQuorum());
@@ -57,14 +57,14 @@ record StatusReport(AdminContext node, ChildCounts census) {
     return status;
   }
 
-  private List<Map<String, Object>> nodes(ChildCounts.Count count) {
+  private List<Map<String, Object>> nodes(ChildCounter.Count count) {
     Set<String> drained = node.drainedNodes().get();
     List<Map<String, Object>> rows = new ArrayList<>();
     for (ClusterNode member : node.supervisor().nodes()) {
       Map<String, Object> row = new LinkedHashMap<>();
       row.put("node", member.name());
       row.putAll(
-          count.nodes().getOrDefault(member.name(), new ChildCounts.Tally()).fields());
+          count.nodes().getOrDefault(member.name(), new ChildCounter.Tally()).fields());
       row.put("drained", drained.contains(member.name()));
       rows.add(row);
     }

@@ -8,7 +8,7 @@ final class Terminal {
   private Terminal() {}
 
   @SuppressWarnings("SystemConsoleNull") // from JDK 22, a console need not be a terminal
-  static boolean isThere() {
+  static boolean isAttached() {
     Console console = System.console();
     if (console == null) {
       return false;

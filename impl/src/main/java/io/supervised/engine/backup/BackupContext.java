@@ -4,7 +4,7 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.directory.ChildNames;
 import io.supervised.engine.operation.RegistrarClient;
-import io.supervised.engine.operation.RegistrarClient.Order;
+import io.supervised.engine.operation.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
@@ -49,7 +49,7 @@ public record BackupContext(
   /** Returns the protocol state if this node's replica has every acknowledged write. */
   State requireQuorum() {
     State now = state.get();
-    if (!now.hasQuorum() || !now.informed()) {
+    if (!now.hasQuorum() || !now.isInSync()) {
       throw BackupLog.LOG.noQuorum();
     }
     return now;
@@ -62,12 +62,12 @@ public record BackupContext(
         .toList();
   }
 
-  /** Sends an order, and repeats it while its outcome is unknown or its reply is open. */
-  <R> CompletableFuture<R> order(
-      String registrar, Function<Registrar, CompletionStage<R>> order, Predicate<R> isOpen) {
+  /** Sends a command, and repeats it while its outcome is unknown or its reply is undecided. */
+  <R> CompletableFuture<R> submit(
+      String registrar, Function<Registrar, CompletionStage<R>> command, Predicate<R> isUndecided) {
     return registrars
         .within(DEADLINE)
-        .give(new Order<>("A step of a backup or restore", registrar, order, isOpen));
+        .send(new RegistrarCommand<>("A step of a backup or restore", registrar, command, isUndecided));
   }
 
   /** Asks all members at once and waits. The reply of a member that fails or leaves is empty. */
@@ -76,7 +76,7 @@ public record BackupContext(
     for (Member member : state.get().members()) {
       pending.put(
           member.name(),
-          order(RegistrarNames.at(member.name()), question, reply -> false)
+          submit(RegistrarNames.at(member.name()), question, reply -> false)
               .thenApply(Optional::of)
               .exceptionally(failed -> Optional.empty()));
     }

@@ -1,6 +1,6 @@
 package io.supervised.engine.backup;
 
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.ledger.DeliveryLog;
 import io.supervised.engine.ledger.Ledger;
 import io.supervised.engine.ledger.ReceiptPage;
@@ -46,7 +46,7 @@ final class ChildExporter {
       ChildEntry entry = read(key, name).orElse(null);
       if (entry == null
           || horizon.hides(entry)
-          || (entry.isPassing() && !RestoreOrder.isOccupied(entry))) {
+          || (entry.isTemporary() && !RestoreOrder.isOccupied(entry))) {
         return Optional.empty();
       }
       if (!(entry.desired() instanceof DesiredState.Placed)) {
@@ -72,21 +72,21 @@ final class ChildExporter {
   }
 
   private ChildEntry withReceipts(String name, int segment, ChildEntry state) {
-    UUID life = state.desired().life();
+    UUID startId = state.desired().startId();
     Snapshot whole =
-        ReceiptPage.inline(state.stateOf(life), page -> lookup.page(segment, name, page));
+        ReceiptPage.inline(state.stateOf(startId), page -> lookup.page(segment, name, page));
     return new ChildEntry(
-        new DesiredState.Kept(life, whole), state.decided(), state.written(), null);
+        new DesiredState.SavedState(startId, whole), state.decided(), state.written(), null);
   }
 
   /** A busy child can replace the page of its reminders and messages after its record was read. */
   private static boolean lacksPage(ChildEntry state) {
-    return Ledger.refersToPage(state.stateOf(state.desired().life()));
+    return Ledger.refersToPage(state.stateOf(state.desired().startId()));
   }
 
   private Optional<ChildEntry> read(String key, String name) {
-    Optional<ChildEntry> entry = lookup.registry().entryOrUnread(key);
-    if (entry.filter(ChildEntry::isUnread).isPresent()) {
+    Optional<ChildEntry> entry = lookup.registry().entryOrUnreadable(key);
+    if (entry.filter(ChildEntry::isUnreadable).isPresent()) {
       throw BackupLog.LOG.unreadableEntry(name);
     }
     return entry;
@@ -101,23 +101,23 @@ final class ChildExporter {
   }
 
   private static boolean belongsTo(ChildEntry state, ChildEntry entry) {
-    if (!(state.desired() instanceof DesiredState.Kept kept) || isDeletion(kept)) {
+    if (!(state.desired() instanceof DesiredState.SavedState kept) || isDeletion(kept)) {
       return false;
     }
     return entry.desired() instanceof DesiredState.Ended ended
-        ? ended.operation().equals(DesiredState.Passivated.marker(kept.life()))
-        : entry.desired().life().equals(kept.life());
+        ? ended.operation().equals(DesiredState.Passivated.marker(kept.startId()))
+        : entry.desired().startId().equals(kept.startId());
   }
 
-  private static boolean isDeletion(DesiredState.Kept kept) {
-    return kept.life().equals(DesiredState.NO_OPERATION)
+  private static boolean isDeletion(DesiredState.SavedState kept) {
+    return kept.startId().equals(DesiredState.NO_OPERATION)
         && kept.state().isNone()
-        && kept.state().begun() == Snapshot.DROPPED.begun();
+        && kept.state().lineageRound() == Snapshot.DROPPED.lineageRound();
   }
 
   private static Optional<SavedChild> saved(
       String name, int segment, ChildEntry entry, Optional<ChildEntry> state) {
-    if (segment == Holdings.LOCAL && state.isEmpty()) {
+    if (segment == HeldSegments.LOCAL && state.isEmpty()) {
       return Optional.empty(); // every node starts its own
     }
     int destination =

@@ -16,10 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** Sends restore orders in batches, with a bounded number in flight. Not thread-safe. */
+/** Sends restore commands in batches, with a bounded number in flight. Not thread-safe. */
 final class RestoreBatches {
 
-  private static final int MAX_ORDERS = 100;
+  private static final int MAX_COMMANDS = 100;
   private static final int MAX_IN_FLIGHT = 8;
   private static final int OVERHEAD_BYTES = 400;
   private static final int BYTES_PER_CHAR = 3;
@@ -31,7 +31,7 @@ final class RestoreBatches {
   private String registrar = "";
   private long bytes;
 
-  private record Item(RestoreOrder order, Consumer<Kind> outcome) {}
+  private record Item(RestoreOrder command, Consumer<Kind> outcome) {}
 
   private record Batch(List<Item> items, CompletableFuture<List<Reply>> replies) {}
 
@@ -42,7 +42,7 @@ final class RestoreBatches {
     this.step = step;
   }
 
-  /** An upper estimate of the child's order on the wire. */
+  /** An upper estimate of the child's command on the wire. */
   static long size(SavedChild child) {
     return OVERHEAD_BYTES
         + (long) BYTES_PER_CHAR * child.name().length()
@@ -50,17 +50,17 @@ final class RestoreBatches {
         + child.state().length;
   }
 
-  /** Batches consecutive orders for one registrar, as a backup is sorted by segment. The calling thread later runs {@code outcome}. */
-  void add(String to, RestoreOrder order, Consumer<Kind> outcome) {
-    long size = size(order.child());
+  /** Batches consecutive commands for one registrar, as a backup is sorted by segment. The calling thread later runs {@code outcome}. */
+  void add(String to, RestoreOrder command, Consumer<Kind> outcome) {
+    long size = size(command.child());
     if (!to.equals(registrar)
-        || items.size() == MAX_ORDERS
+        || items.size() == MAX_COMMANDS
         || bytes + size > node.maxCallBytes() / 2) {
       send(MAX_IN_FLIGHT);
     }
     registrar = to;
     bytes += size;
-    items.add(new Item(order, outcome));
+    items.add(new Item(command, outcome));
   }
 
   /** Waits for all replies. */
@@ -70,13 +70,13 @@ final class RestoreBatches {
 
   private void send(int leftInFlight) {
     if (!items.isEmpty()) {
-      List<RestoreOrder> orders = items.stream().map(Item::order).toList();
+      List<RestoreOrder> commands = items.stream().map(Item::command).toList();
       inFlight.add(new Batch(
           List.copyOf(items),
-          node.order(
+          node.submit(
               registrar,
-              holder -> step.apply(holder, orders),
-              replies -> replies.stream().anyMatch(ChildOperations::isOpen))));
+              holder -> step.apply(holder, commands),
+              replies -> replies.stream().anyMatch(ChildOperations::isUnsettled))));
       items.clear();
       bytes = 0;
     }

@@ -1,7 +1,7 @@
 package io.supervised.engine.backup;
 
 import io.supervised.SupervisedException;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.operation.ChildOperations;
 import io.supervised.engine.placement.PlacementGroups;
@@ -117,7 +117,7 @@ final class RestoreRun {
       ask(RegistrarNames.of(from), holder -> holder.terminate(name, id, true));
     }
     long moves = known.map(ChildEntry::moves).orElse(0L) + (from == to ? 0 : 1);
-    loads.add(registrar(child), order(child, moves), outcome -> {
+    loads.add(registrar(child), command(child, moves), outcome -> {
       if (outcome != Kind.DONE) {
         conflict(name);
       } else if (from != to) {
@@ -135,7 +135,7 @@ final class RestoreRun {
     return !replaces(name)
         && !RestoreOrder.isRestored(entry, id)
         && (RestoreOrder.isOccupied(entry)
-            || (mode == Mode.RESUME && entry.runs() && entry.moves() > 0));
+            || (mode == Mode.RESUME && entry.shouldRun() && entry.moves() > 0));
   }
 
   /** An existing lock may be held, and needs nothing from the backup: the restore marker raises its fence. */
@@ -160,23 +160,23 @@ final class RestoreRun {
     if ((child.wasActive() || !child.work().isNone())
         && !lacksNode(child)
         && node.lookup().segmentOf(child.name()) == destination(child)) {
-      activations.add(registrar(child), order(child.withoutState(), 0), outcome -> {});
+      activations.add(registrar(child), command(child.withoutState(), 0), outcome -> {});
     }
   }
 
-  private RestoreOrder order(SavedChild child, long moves) {
+  private RestoreOrder command(SavedChild child, long moves) {
     return new RestoreOrder(
         child, id, replaces(child.name()), moves, summary.trailer().round());
   }
 
   private boolean lacksNode(SavedChild child) {
     String owner = node.names().nodeIn(child.name());
-    return child.segment() == Holdings.LOCAL
+    return child.segment() == HeldSegments.LOCAL
         && (owner == null || node.state().get().memberNamed(owner).isEmpty());
   }
 
   private String registrar(SavedChild child) {
-    return child.segment() == Holdings.LOCAL
+    return child.segment() == HeldSegments.LOCAL
         ? node.names().homeRegistrarOf(child.name())
         : RegistrarNames.of(destination(child));
   }
@@ -198,14 +198,14 @@ final class RestoreRun {
     String constraint = summary.trailer().constraints().get(saved);
     Reply reply = ask(
         node.names().homeRegistrarOf(RegistryKey.GROUPS),
-        holder -> holder.group(constraint, PlacementGroups.MOST));
+        holder -> holder.group(constraint, PlacementGroups.MAX_GROUPS));
     if (reply.kind() != Kind.DONE) {
       throw BackupLog.LOG.tooManyGroups(constraint);
     }
     return reply.asNumber();
   }
 
-  private Reply ask(String registrar, Function<Registrar, CompletionStage<Reply>> order) {
-    return node.await(node.order(registrar, order, ChildOperations::isOpen));
+  private Reply ask(String registrar, Function<Registrar, CompletionStage<Reply>> command) {
+    return node.await(node.submit(registrar, command, ChildOperations::isUnsettled));
   }
 }

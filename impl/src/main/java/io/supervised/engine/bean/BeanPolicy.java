@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param shutdownTimeout how long they may take to stop; empty for the node's setting
  * @param keepOn the exceptions that called methods may throw without crashing the child
- * @param place their position in a group, if any
+ * @param groupPosition their position in a group, if any
  * @param rebalance whether they may be moved for rebalancing
  * @param onDemand the settings for starting an absent child when it is called; empty if that is disabled
  */
@@ -22,7 +22,7 @@ public record BeanPolicy(
     RestartLimit limit,
     Optional<Duration> shutdownTimeout,
     Set<Class<? extends Throwable>> keepOn,
-    Optional<GroupPlace> place,
+    Optional<GroupPosition> groupPosition,
     RebalanceRule rebalance,
     Optional<OnDemand> onDemand) {
 
@@ -61,28 +61,28 @@ public record BeanPolicy(
   }
 
   /** Returns a copy with a position in a group. */
-  public BeanPolicy in(GroupPlace other) {
+  public BeanPolicy withGroupPosition(GroupPosition other) {
     return new BeanPolicy(
         restart, limit, shutdownTimeout, keepOn, Optional.of(other), rebalance, onDemand);
   }
 
   /** Returns a copy with another rebalancing rule. */
-  public BeanPolicy moving(RebalanceRule other) {
-    return new BeanPolicy(restart, limit, shutdownTimeout, keepOn, place, other, onDemand);
+  public BeanPolicy withRebalance(RebalanceRule other) {
+    return new BeanPolicy(restart, limit, shutdownTimeout, keepOn, groupPosition, other, onDemand);
   }
 
   /** Returns a copy for children that start on demand. */
-  public BeanPolicy starting(OnDemand called) {
+  public BeanPolicy withOnDemand(OnDemand settings) {
     return new BeanPolicy(
-        restart, limit, shutdownTimeout, keepOn, place, rebalance, Optional.of(called));
+        restart, limit, shutdownTimeout, keepOn, groupPosition, rebalance, Optional.of(settings));
   }
 
   /** Whether this exception from a called method crashes the child. A failed call to another child is not a crash. */
   public boolean isCrash(Throwable thrown) {
     boolean unchecked = thrown instanceof RuntimeException || thrown instanceof Error;
-    boolean ours = thrown instanceof SupervisedException;
+    boolean fromEngine = thrown instanceof SupervisedException;
     return unchecked
-        && !ours
+        && !fromEngine
         && !isRejection(thrown.getClass())
         && keepOn.stream().noneMatch(kept -> kept.isInstance(thrown));
   }

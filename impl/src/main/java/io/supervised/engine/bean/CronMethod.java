@@ -13,18 +13,18 @@ import java.util.Optional;
  * @param method accessible
  * @param expression identifies the schedule
  */
-public record CronMethod(Method method, Timetable times, Cron.Missed missed, String expression) {
+public record CronMethod(Method method, TickSchedule schedule, Cron.Missed missed, String expression) {
   private static final char SEPARATOR = ' ';
 
   /** A method whose schedule never changes. */
-  public CronMethod(Method method, Timetable times, Cron.Missed missed) {
-    this(method, times, missed, "");
+  public CronMethod(Method method, TickSchedule schedule, Cron.Missed missed) {
+    this(method, schedule, missed, "");
   }
 
   /** The next tick for which a passivated child is activated; it may be in the past. */
   public Optional<Instant> dueTime(Map<String, Instant> ticks, Instant deployed) {
     return missed == Cron.Missed.RUN_ONCE
-        ? lastTick(ticks, deployed).flatMap(times::next)
+        ? lastTick(ticks, deployed).flatMap(schedule::next)
         : Optional.empty();
   }
 

@@ -1,7 +1,7 @@
 package io.supervised.engine.bean;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.StateOwner;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ public interface InstanceFactory {
   Instance create(ChildContext context) throws Exception;
 
   /** One instance of the bean, managed by the supervisor. */
-  interface Instance extends Subject {
+  interface Instance extends StateOwner {
 
     /** Runs a task that belongs to the instance, in the same contexts. */
     default void run(Runnable task) {
@@ -39,22 +39,22 @@ public interface InstanceFactory {
   /** Returns a factory for instances that need only to be constructed. */
   static InstanceFactory of(Supplier<?> constructor) {
     return context -> {
-      Object made = constructor.get();
+      Object created = constructor.get();
       return new Instance() {
         @Override
         public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
             throws IllegalAccessException, InvocationTargetException {
-          return method.invoke(made, arguments);
+          return method.invoke(created, arguments);
         }
 
         @Override
         public Object target() {
-          return made;
+          return created;
         }
 
         @Override
         public boolean is(Object candidate) {
-          return candidate == made;
+          return candidate == created;
         }
 
         @Override

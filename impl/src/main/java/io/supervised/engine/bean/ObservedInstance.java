@@ -16,7 +16,7 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
   public interface Observer {
 
     /** Called on the invoking thread before the method runs. */
-    Run begins(Method method);
+    Run onInvocation(Method method);
   }
 
   /** One invocation of a method. */
@@ -24,7 +24,7 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
   public interface Run {
 
     /** Called when the thread leaves the method; an asynchronous result may still be pending. */
-    default void left() {}
+    default void methodReturned() {}
 
     /** Called on any thread when the result or failure is available. */
     void ended(@Nullable Throwable failure);
@@ -36,7 +36,7 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
     if (method.getDeclaringClass() == Stateful.class) {
       return instance.invoke(method, arguments); // a checkpoint is not a call
     }
-    Run run = observer.begins(method);
+    Run run = observer.onInvocation(method);
     Object result;
     try {
       result = instance.invoke(method, arguments);
@@ -47,10 +47,10 @@ public record ObservedInstance(Instance instance, Observer observer) implements 
       run.ended(failed);
       throw failed;
     } finally {
-      run.left();
+      run.methodReturned();
     }
-    if (result instanceof CompletionStage<?> later) {
-      var unused = later.whenComplete((value, failure) -> run.ended(cause(failure)));
+    if (result instanceof CompletionStage<?> stage) {
+      var unused = stage.whenComplete((value, failure) -> run.ended(cause(failure)));
     } else {
       run.ended(null);
     }

@@ -9,9 +9,9 @@ import java.util.Optional;
  * Decides whether the children of a bean may be moved for rebalancing.
  *
  * @param allowed false if they are never moved for that purpose
- * @param patience the maximum time that a move waits for their work to finish; empty for no limit
+ * @param maxWait the maximum time that a move waits for their work to finish; empty for no limit
  */
-public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
+public record RebalanceRule(boolean allowed, Optional<Duration> maxWait) {
 
   /** The valid values, for messages. */
   public static final String FORMS =
@@ -25,8 +25,8 @@ public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
   private static final Duration YEAR = Duration.ofDays(365);
 
   /** Returns a rule that moves children when they are idle, or after the given wait. */
-  public static RebalanceRule within(Duration patience) {
-    return new RebalanceRule(true, Optional.of(patience));
+  public static RebalanceRule within(Duration maxWait) {
+    return new RebalanceRule(true, Optional.of(maxWait));
   }
 
   /** Parses a rule; empty if the text is invalid. */
@@ -48,7 +48,7 @@ public record RebalanceRule(boolean allowed, Optional<Duration> patience) {
   }
 
   /** Whether a busy child stays on its node when its move has been pending for the given time. */
-  public boolean spares(Duration asked) {
-    return patience.isEmpty() || asked.compareTo(patience.get()) < 0;
+  public boolean waitsForIdle(Duration pendingFor) {
+    return maxWait.isEmpty() || pendingFor.compareTo(maxWait.get()) < 0;
   }
 }

@@ -65,24 +65,24 @@ public record SupervisedBean(
     return new SupervisedBean(name, type, 1, false, true, factory);
   }
 
-  public SupervisedBean times(int instances) {
+  public SupervisedBean withInstances(int instances) {
     return new SupervisedBean(
         name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state);
   }
 
   /** The same bean under another policy. */
-  public SupervisedBean under(BeanPolicy other) {
+  public SupervisedBean withPolicy(BeanPolicy other) {
     return new SupervisedBean(
         name, type, instances, everyNode, autoStart, factory, other, timers, crons, state);
   }
 
   /** The same bean with other cron methods. */
-  public SupervisedBean running(List<CronMethod> other) {
-    return scheduled(timers, other);
+  public SupervisedBean withCrons(List<CronMethod> other) {
+    return withSchedules(timers, other);
   }
 
   /** The same bean with other schedules. */
-  public SupervisedBean scheduled(List<TimedMethod> otherTimers, List<CronMethod> otherCrons) {
+  public SupervisedBean withSchedules(List<TimedMethod> otherTimers, List<CronMethod> otherCrons) {
     return new SupervisedBean(
         name,
         type,
@@ -103,7 +103,7 @@ public record SupervisedBean(
   }
 
   /** The same bean with state. */
-  public SupervisedBean keeping(StateRules other) {
+  public SupervisedBean withState(StateRules other) {
     return new SupervisedBean(
         name,
         type,
@@ -118,7 +118,7 @@ public record SupervisedBean(
   }
 
   /** The same bean with another instance factory. */
-  public SupervisedBean made(InstanceFactory other) {
+  public SupervisedBean withFactory(InstanceFactory other) {
     return new SupervisedBean(
         name, type, instances, everyNode, autoStart, other, policy, timers, crons, state);
   }
@@ -152,10 +152,10 @@ public record SupervisedBean(
     return workLoop().isPresent() || !crons.isEmpty() || !timers.isEmpty();
   }
 
-  /** The {@code @Every} methods that run so often that a child never counts as unused. */
+  /** The {@code @Every} methods that run so often that a child never counts as idle. */
   public List<String> timersThatKeepItActive() {
-    return policy.onDemand().flatMap(OnDemand::unused).stream()
-        .flatMap(unused -> timers.stream().filter(timed -> timed.period().compareTo(unused) <= 0))
+    return policy.onDemand().flatMap(OnDemand::idleTimeout).stream()
+        .flatMap(idleTimeout -> timers.stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
         .map(timed -> timed.method().getName())
         .toList();
   }

@@ -19,8 +19,8 @@ public final class TimerRules {
   /** The valid periods, for messages. */
   public static final String PERIOD_FORM = "a duration from 1ms to 365d, such as 10s or PT10S";
 
-  private static final Duration SHORTEST = Duration.ofMillis(1);
-  private static final Duration LONGEST = Duration.ofDays(365);
+  private static final Duration MIN_PERIOD = Duration.ofMillis(1);
+  private static final Duration MAX_DURATION = Duration.ofDays(365);
 
   private TimerRules() {}
 
@@ -28,19 +28,19 @@ public final class TimerRules {
    * Returns the definition errors in the {@link Every} and {@link Cron} methods of a bean, one sentence each; empty if
    * there are none.
    */
-  public static List<String> objections(Class<?> bean) {
-    List<String> objections = new ArrayList<>();
+  public static List<String> definitionErrors(Class<?> bean) {
+    List<String> definitionErrors = new ArrayList<>();
     AnnotatedMethods.of(bean, Cron.class)
-        .forEach(method -> AnnotatedMethods.checkCallback(method, Cron.class, objections));
+        .forEach(method -> AnnotatedMethods.checkCallback(method, Cron.class, definitionErrors));
     for (Method method : AnnotatedMethods.of(bean, Every.class)) {
       String name = nameOf(method);
-      AnnotatedMethods.checkCallback(method, Every.class, objections);
+      AnnotatedMethods.checkCallback(method, Every.class, definitionErrors);
       String period = method.getAnnotation(Every.class).value();
       if (!hasPlaceholder(period) && !isOff(period) && parsePeriod(period).isEmpty()) {
-        objections.add(name + " has @Every(\"" + period + "\"), which is not " + PERIOD_FORM);
+        definitionErrors.add(name + " has @Every(\"" + period + "\"), which is not " + PERIOD_FORM);
       }
     }
-    return objections;
+    return definitionErrors;
   }
 
   private static String nameOf(Method method) {
@@ -67,19 +67,19 @@ public final class TimerRules {
   }
 
   private static boolean isPeriod(Duration period) {
-    return period.compareTo(SHORTEST) >= 0 && period.compareTo(LONGEST) <= 0;
+    return period.compareTo(MIN_PERIOD) >= 0 && period.compareTo(MAX_DURATION) <= 0;
   }
 
   public static Duration delay(@Nullable Duration delay) {
-    if (delay == null || delay.compareTo(LONGEST) > 0) {
-      throw ChildLog.LOG.noDelay(delay, LONGEST);
+    if (delay == null || delay.compareTo(MAX_DURATION) > 0) {
+      throw ChildLog.LOG.invalidDelay(delay, MAX_DURATION);
     }
     return delay;
   }
 
   public static Duration period(@Nullable Duration period) {
     if (period == null || !isPeriod(period)) {
-      throw ChildLog.LOG.noPeriod(period, SHORTEST, LONGEST);
+      throw ChildLog.LOG.invalidPeriod(period, MIN_PERIOD, MAX_DURATION);
     }
     return period;
   }

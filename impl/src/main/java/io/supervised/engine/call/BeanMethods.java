@@ -56,8 +56,8 @@ final class BeanMethods {
    */
   @Nullable
   Target find(Class<?> bean, long type, long method) {
-    Bean known = of(bean);
-    return known.types().contains(type) ? known.methods().get(method) : null;
+    Bean cached = of(bean);
+    return cached.types().contains(type) ? cached.methods().get(method) : null;
   }
 
   /** Whether {@link #find} succeeds, or the call is a reliable message for a type of the bean, which may have moved. */
@@ -68,10 +68,10 @@ final class BeanMethods {
   }
 
   private Bean of(Class<?> bean) {
-    Bean known = beans.get(bean); // takes no lock
-    if (known == null) {
-      known = beans.computeIfAbsent(bean, Bean::of);
+    Bean cached = beans.get(bean); // takes no lock
+    if (cached == null) {
+      cached = beans.computeIfAbsent(bean, Bean::of);
     }
-    return known;
+    return cached;
   }
 }

@@ -32,7 +32,7 @@ final class BrokenStreams {
   }
 
   /** Removes the streams of callers whose incarnations have ended. */
-  void forget(Collection<NodeId> gone) {
-    gone.forEach(broken::remove);
+  void forget(Collection<NodeId> removedNodes) {
+    removedNodes.forEach(broken::remove);
   }
 }

@@ -15,7 +15,7 @@ import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
 import io.supervised.engine.call.FrameCodec.MalformedFrameException;
-import io.supervised.engine.call.Incoming.Arrival;
+import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.NodeId;
@@ -38,54 +38,54 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private final ChildLocations cluster;
   private final Codec codec;
   private final BeanMethods methods;
-  private final CallOutcomes endings;
+  private final CallOutcomes outcomes;
   private final PeerSessions sessions;
-  private final Incoming incoming;
-  private final Outgoing outgoing;
+  private final IncomingCalls incoming;
+  private final OutgoingCalls outgoing;
   private final DeadlockDetector deadlocks;
   private final CallRouter router;
-  private final LeaveNotice departure;
+  private final LeaveNotice leaveNotice;
   private final AtomicBoolean warned = new AtomicBoolean();
-  private volatile PastReceiver pasts = (from, whole, asking, events) -> {};
+  private volatile HistoryReceiver historyReceiver = (from, complete, replyRequested, events) -> {};
 
   /**
    * Creates the exchange of a node.
    *
    * @param beans the classes of all beans
    * @param chains the call chains in which the code of children runs
-   * @param later runs a task after a delay in milliseconds
-   * @param waiting runs tasks that may block on other processes, each on its own thread
+   * @param scheduler runs a task after a delay in milliseconds
+   * @param blockingExecutor runs tasks that may block on other processes, each on its own thread
    * @param callbacks runs the completion callbacks of calls; never rejects a task and never blocks
    * @param clock monotonic, in nanoseconds
    */
   public CallExchange(
       CallOptions options,
       ChildLocations cluster,
-      Callees children,
+      LocalChildren children,
       Collection<Class<?>> beans,
       CallChains chains,
       Codec codec,
       FrameChannel channel,
-      Later later,
-      Executor waiting,
+      DelayedExecutor scheduler,
+      Executor blockingExecutor,
       Executor callbacks,
       LongSupplier clock) {
     this.cluster = cluster;
     this.codec = codec;
-    this.endings = new CallOutcomes(codec, cluster);
-    this.sessions = new PeerSessions(cluster, to -> new SendQueue(channel, waiting, to), clock);
-    this.departure = new LeaveNotice(cluster, sessions);
+    this.outcomes = new CallOutcomes(codec, cluster);
+    this.sessions = new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
+    this.leaveNotice = new LeaveNotice(cluster, sessions);
     this.methods = new BeanMethods();
     LocalCallContext local =
         new LocalCallContext(children, methods, chains, codec, clock, options.propagation());
-    this.incoming = new Incoming(cluster, local);
-    this.outgoing = new Outgoing(
+    this.incoming = new IncomingCalls(cluster, local);
+    this.outgoing = new OutgoingCalls(
         cluster,
         sessions,
         incoming,
-        endings,
-        later,
-        new CallSweeper(later, this::sweep),
+        outcomes,
+        scheduler,
+        new CallSweeper(scheduler, this::sweep),
         options.outstanding(),
         clock);
     children
@@ -93,13 +93,13 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         .ifPresent(host -> host.deliveries()
             .sendThrough(new MessageTransport(local, outgoing, options.deadline(), callbacks)));
     this.deadlocks =
-        new DeadlockDetector(cluster, chains, sessions, incoming, outgoing, endings, clock);
+        new DeadlockDetector(cluster, chains, sessions, incoming, outgoing, outcomes, clock);
     this.router = new CallRouter(
         cluster,
         local,
         new CallPlans(beans),
         options.deadline(),
-        endings,
+        outcomes,
         outgoing,
         deadlocks,
         callbacks);
@@ -107,38 +107,38 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   /** Runs a task after a delay in milliseconds. */
   @FunctionalInterface
-  public interface Later {
-    void run(int millis, Runnable what);
+  public interface DelayedExecutor {
+    void run(int millis, Runnable task);
   }
 
   /** Receives the event histories of other nodes; must not block. */
   @FunctionalInterface
-  public interface PastReceiver {
+  public interface HistoryReceiver {
 
     /**
      * Receives events from the history of another node.
      *
-     * @param whole whether the events are the complete history
-     * @param asking whether the sender requests the complete history in return
+     * @param complete whether the events are the complete history
+     * @param replyRequested whether the sender requests the complete history in return
      */
-    void receive(NodeId from, boolean whole, boolean asking, List<String> events);
+    void receive(NodeId from, boolean complete, boolean replyRequested, List<String> events);
   }
 
   /** Sets the receiver for the event histories of other nodes. */
-  public void receivePast(PastReceiver receiver) {
-    pasts = receiver;
+  public void setHistoryReceiver(HistoryReceiver receiver) {
+    historyReceiver = receiver;
   }
 
   /**
    * Sends events from this node's history to a member; they are dropped if they cannot be sent.
    *
-   * @param whole whether the events are the complete history
-   * @param asking whether to request the member's complete history in return
+   * @param complete whether the events are the complete history
+   * @param replyRequested whether to request the member's complete history in return
    */
-  public void tellPast(NodeId to, boolean whole, boolean asking, List<String> events) {
-    PeerSession session = sessions.to(to);
+  public void sendHistory(NodeId to, boolean complete, boolean replyRequested, List<String> events) {
+    PeerSession session = sessions.sessionTo(to);
     if (session != null) {
-      sessions.send(session, new Past(whole, asking, events));
+      sessions.send(session, new Past(complete, replyRequested, events));
     }
   }
 
@@ -164,16 +164,16 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   }
 
   /** Retries the waiting calls to a child that has started on this node. */
-  public void started(String child) {
-    outgoing.poke(child);
+  public void onChildStarted(String child) {
+    outgoing.retry(child);
   }
 
   /** Handles ended incarnations: their calls are disregarded, and calls sent to them may or may not have run. */
-  public void gone(Collection<NodeId> nodes) {
+  public void onNodesRemoved(Collection<NodeId> nodes) {
     outgoing.lost(nodes);
-    departure.gone(nodes);
+    leaveNotice.onNodesRemoved(nodes);
     sessions.forget(nodes);
-    incoming.gone(nodes);
+    incoming.onNodesRemoved(nodes);
   }
 
   /**
@@ -184,7 +184,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
    */
   public CompletableFuture<Void> leave() {
     incoming.close();
-    return departure.begin();
+    return leaveNotice.begin();
   }
 
   @Override
@@ -198,62 +198,62 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       }
       return;
     }
-    PeerSession session = sessions.receiving(from, envelope);
+    PeerSession session = sessions.onFrame(from, envelope);
     if (session != null) {
-      take(session, envelope);
+      dispatch(session, envelope);
     }
   }
 
-  private void take(PeerSession session, Envelope envelope) {
+  private void dispatch(PeerSession session, Envelope envelope) {
     CallFrame frame = envelope.frame();
     NodeId from = envelope.from();
     if (frame instanceof Request request) {
-      take(session, request);
+      dispatch(session, request);
     } else if (frame instanceof UnknownRequest request) {
       new RemoteReply(sessions, session, codec, request.id())
           .refused(RefusalReason.UNKNOWN_KIND, Integer.toString(request.kind()));
     } else if (frame instanceof Returned returned) {
-      outgoing.answered(returned.id(), call -> endings.returned(call.child(), returned.result()));
+      outgoing.answered(returned.id(), call -> outcomes.returned(call.child(), returned.result()));
     } else if (frame instanceof Threw threw) {
-      outgoing.answered(threw.id(), call -> endings.threw(call.child(), threw.thrown(), from));
+      outgoing.answered(threw.id(), call -> outcomes.threw(call.child(), threw.thrown(), from));
     } else if (frame instanceof Unsendable unsendable) {
       outgoing.answered(
           unsendable.id(),
-          call -> endings.unsendable(
+          call -> outcomes.unsendable(
               call.child(), unsendable.message(), unsendable.type(), unsendable.path()));
     } else if (frame instanceof Refused refused) {
-      refused(from, refused);
+      onRefused(from, refused);
     } else if (frame instanceof Abandoned abandoned) {
       outgoing.abandoned(abandoned.id());
     } else if (frame instanceof Leaving) {
-      outgoing.left(from);
+      outgoing.onNodeLeft(from);
       sessions.send(session, new LeavingNoted());
     } else if (frame instanceof LeavingNoted) {
-      departure.noted(from);
+      leaveNotice.onAcknowledged(from);
     } else if (frame instanceof Probe probe) {
-      deadlocks.take(from, probe);
+      deadlocks.onProbe(from, probe);
     } else if (frame instanceof Deadlocked deadlocked) {
-      incoming.deadlocked(from, deadlocked.call(), deadlocked.cycle());
+      incoming.onDeadlocked(from, deadlocked.call(), deadlocked.cycle());
     } else if (frame instanceof Settled settled) {
-      incoming.settled(from, settled.stream());
+      incoming.onSettled(from, settled.stream());
 
-    } else if (frame instanceof Past past) {
-      pasts.receive(from, past.whole(), past.asking(), past.events());
+    } else if (frame instanceof Past history) {
+      historyReceiver.receive(from, history.complete(), history.replyRequested(), history.events());
     } else if (frame instanceof Beacon beacon) {
-      beacon(session, beacon);
+      onBeacon(session, beacon);
     }
   }
 
-  private void take(PeerSession session, Request request) {
+  private void dispatch(PeerSession session, Request request) {
     RemoteReply reply = new RemoteReply(sessions, session, codec, request.id());
-    if (!session.here().equals(cluster.self())) {
+    if (!session.self().equals(cluster.self())) {
       reply.refused(RefusalReason.NOT_HERE, ""); // addressed to an earlier incarnation
       return;
     }
     CallFrame.Bytes bytes = request.arguments();
-    incoming.take(
+    incoming.dispatch(
         new Arrival(
-            session.there(),
+            session.peer(),
             request.id(),
             request.child(),
             request.type(),
@@ -266,19 +266,19 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         reply);
   }
 
-  private void refused(NodeId by, Refused refused) {
+  private void onRefused(NodeId by, Refused refused) {
     boolean absent = refused.reason() == RefusalReason.NO_SUCH_CHILD;
-    if (refused.reason().isPassing() || (absent && startsOnDemand(refused.id()))) {
+    if (refused.reason().isTemporary() || (absent && startsOnDemand(refused.id()))) {
       if (refused.reason() == RefusalReason.ELSEWHERE) {
-        outgoing.learn(refused.id(), refused.detail());
+        outgoing.recordLocation(refused.id(), refused.detail());
       }
       outgoing.refused(by, refused.id(), refused.detail());
     } else {
       if (absent) {
-        outgoing.forget(refused.id());
+        outgoing.forgetLocation(refused.id());
       }
       outgoing.answered(
-          refused.id(), call -> endings.refused(call, by, refused.reason(), refused.detail()));
+          refused.id(), call -> outcomes.refused(call, by, refused.reason(), refused.detail()));
     }
   }
 
@@ -293,11 +293,11 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
             bean -> methods.accepts(bean, call.plan().type(), call.plan().key(), call.context()));
   }
 
-  private void beacon(PeerSession session, Beacon beacon) {
-    if (beacon.asking()) {
+  private void onBeacon(PeerSession session, Beacon beacon) {
+    if (beacon.replyRequested()) {
       sessions.send(session, new Beacon(false));
     } else {
-      outgoing.poke(); // calls may be waiting for the peer's clock reading
+      outgoing.retry(); // calls may be waiting for the peer's clock reading
     }
   }
 

@@ -50,9 +50,9 @@ sealed interface CallFrame {
   /**
    * Carries only the sender's timestamp, which every frame has.
    *
-   * @param asking whether the sender requests the receiver's timestamp in return
+   * @param replyRequested whether the sender requests the receiver's timestamp in return
    */
-  record Beacon(boolean asking) implements CallFrame {}
+  record Beacon(boolean replyRequested) implements CallFrame {}
 
   /**
    * Announces that the node runs no more calls. A call that it has not answered before this frame has not run there,
@@ -82,17 +82,17 @@ sealed interface CallFrame {
   /**
    * Events from the sender's event history.
    *
-   * @param whole whether they are its complete history, and not only its own events
-   * @param asking whether the sender requests the receiver's complete history in return
+   * @param complete whether they are its complete history, and not only its own events
+   * @param replyRequested whether the sender requests the receiver's complete history in return
    */
-  record Past(boolean whole, boolean asking, List<String> events) implements CallFrame {}
+  record Past(boolean complete, boolean replyRequested, List<String> events) implements CallFrame {}
 
   /** A slice of a frame; must not be modified. */
   @SuppressWarnings("ArrayRecordComponent") // frames are never compared
   record Bytes(byte[] array, int offset, int length) {
 
-    static Bytes of(byte[] whole) {
-      return new Bytes(whole, 0, whole.length);
+    static Bytes of(byte[] array) {
+      return new Bytes(array, 0, array.length);
     }
   }
 }

@@ -39,13 +39,13 @@ interface CallLog extends BasicLogger {
       id = 174,
       value = "The call to child '%s' did not run: no node accepted it within %s. The child may be"
           + " starting, moving or stopped. Retry, or use a longer deadline")
-  NotExecutedException notTaken(String child, @FormatWith(DurationText.class) Duration deadline);
+  NotExecutedException notAccepted(String child, @FormatWith(DurationText.class) Duration deadline);
 
   @Message(
       id = 175,
       value = "The call to child '%s' did not run: it was still queued on node '%s' when its"
           + " deadline of %s expired. Retry, or use a longer deadline")
-  NotExecutedException notBegun(
+  NotExecutedException notStarted(
       String child, String node, @FormatWith(DurationText.class) Duration deadline);
 
   @Message(
@@ -72,7 +72,7 @@ interface CallLog extends BasicLogger {
       id = 179,
       value = "The call to child '%s' did not run: %d calls from this node to it are already in"
           + " flight. Wait for some to complete, or raise supervised.mailbox.capacity")
-  OverloadedException tooMany(String child, int capacity);
+  OverloadedException tooManyInFlight(String child, int capacity);
 
   @Message(
       id = 180,
@@ -113,7 +113,7 @@ interface CallLog extends BasicLogger {
       id = 199,
       value = "The call to child '%s' did not run: node '%s' runs another version with an"
           + " incompatible call protocol (%s). Retry when all nodes run the same version")
-  NotExecutedException otherBuild(String child, String node, String what);
+  NotExecutedException incompatibleVersion(String child, String node, String what);
 
   @Message(id = 186, value = "The call to child '%s' ran, but its result cannot be serialized: %s")
   String unsendable(String child, String reason);
@@ -122,7 +122,7 @@ interface CallLog extends BasicLogger {
       id = 170,
       value = "The call to child '%s' ran, but this node cannot deserialize its result or"
           + " exception: %s")
-  String unreadableEnd(String child, String reason);
+  String unreadableOutcome(String child, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 187, value = "A cast to child '%s' failed")
@@ -172,10 +172,10 @@ interface CallLog extends BasicLogger {
       id = 196,
       value = "%s has the deadline '%s', which is not a positive duration such as 30s or PT30S."
           + " Correct @Deadline on the method or its type")
-  IllegalArgumentException noDeadline(String method, String deadline);
+  IllegalArgumentException invalidDeadline(String method, String deadline);
 
   @Message(id = 197, value = "%s cannot be supervised: %s")
-  StartupException unfit(String bean, String objections);
+  StartupException invalidBean(String bean, String definitionErrors);
 
   @Message(
       id = 1750,

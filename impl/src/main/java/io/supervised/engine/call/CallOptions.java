@@ -20,7 +20,7 @@ public record CallOptions(
     ContextPropagation propagation) {
 
   /** The cap on durations: effectively unlimited, but small enough for a nanosecond clock. */
-  static final Duration LONGEST = Duration.ofDays(36_500);
+  static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
   public CallOptions {
     allowed = List.copyOf(allowed);
@@ -42,6 +42,6 @@ public record CallOptions(
 
   /** Converts a duration to nanoseconds, capped so that it can be added to a clock reading. */
   public static long nanos(Duration time) {
-    return time.compareTo(LONGEST) < 0 ? time.toNanos() : LONGEST.toNanos();
+    return time.compareTo(MAX_DURATION) < 0 ? time.toNanos() : MAX_DURATION.toNanos();
   }
 }

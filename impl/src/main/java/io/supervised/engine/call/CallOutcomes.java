@@ -33,10 +33,10 @@ final class CallOutcomes {
   /** A result of a child on this node. */
   Outcome copied(String child, @Nullable Object value) {
     try {
-      Object copy = codec.isolated(value, RESULT);
+      Object copy = codec.isolate(value, RESULT);
       return () -> copy;
-    } catch (SerializationException bound) {
-      return unsendable(child, String.valueOf(bound.getMessage()), bound.typeName(), bound.path());
+    } catch (SerializationException failure) {
+      return unsendable(child, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
     }
   }
 
@@ -46,29 +46,29 @@ final class CallOutcomes {
   }
 
   Outcome returned(String child, Bytes result) {
-    return () -> readable(
+    return () -> decodeOrExplain(
         child, () -> codec.decode(result.array(), result.offset(), result.length(), RESULT)[0]);
   }
 
   Outcome threw(String child, Bytes thrown, NodeId by) {
     return () -> {
-      throw readable(
+      throw decodeOrExplain(
           child,
           () -> codec.decodeThrown(
               thrown.array(), thrown.offset(), thrown.length(), cluster.nameOf(by)));
     };
   }
 
-  private static <T extends @Nullable Object> T readable(String child, Supplier<T> end) {
+  private static <T extends @Nullable Object> T decodeOrExplain(String child, Supplier<T> decoder) {
     try {
-      return end.get();
+      return decoder.get();
     } catch (SerializationException unreadable) {
-      SerializationException told = new SerializationException(
-          CallLog.LOG.unreadableEnd(child, String.valueOf(unreadable.getMessage())),
+      SerializationException reported = new SerializationException(
+          CallLog.LOG.unreadableOutcome(child, String.valueOf(unreadable.getMessage())),
           unreadable.typeName(),
           unreadable.path());
-      told.initCause(unreadable.getCause());
-      throw told;
+      reported.initCause(unreadable.getCause());
+      throw reported;
     }
   }
 
@@ -90,7 +90,7 @@ final class CallOutcomes {
     return () -> {
       throw switch (reason) {
         case OVERLOADED -> CallLog.LOG.mailboxFull(child, node);
-        case EXPIRED -> CallLog.LOG.notBegun(child, node, allowed(call));
+        case EXPIRED -> CallLog.LOG.notStarted(child, node, timeout(call));
         case NO_STORE -> CallLog.LOG.storeUnavailable(node);
         case NO_REPLICA -> ReplicaMessages.MESSAGES.noReplica(node);
         case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
@@ -98,7 +98,7 @@ final class CallOutcomes {
         case CYCLE -> CallLog.LOG.cycle(child, detail);
         case WRONG_TYPE -> CallLog.LOG.wrongType(child, detail);
         case UNREADABLE -> CallLog.LOG.unreadable(child, node, detail);
-        case UNKNOWN_KIND, UNKNOWN -> CallLog.LOG.otherBuild(child, node, detail);
+        case UNKNOWN_KIND, UNKNOWN -> CallLog.LOG.incompatibleVersion(child, node, detail);
         case NOT_HERE, NO_LEASE, ELSEWHERE -> new IllegalStateException(reason + " is tried again");
       };
     };
@@ -115,24 +115,24 @@ final class CallOutcomes {
    * The outcome after the deadline has expired or the child has failed to start; {@code host} is null if no node had
    * the call.
    */
-  Outcome late(PendingCall call, @Nullable NodeId host) {
+  Outcome timedOut(PendingCall call, @Nullable NodeId host) {
     Optional<StartFailure> failure = call.startFailure();
     if (host == null && failure.isPresent()) {
       return () -> {
         throw CallLog.LOG.startFailed(call.child(), failure.get().cause());
       };
     }
-    Duration allowed = allowed(call);
+    Duration timeout = timeout(call);
     String node = host == null ? "" : cluster.nameOf(host);
     return () -> {
       throw host == null
-          ? CallLog.LOG.notTaken(call.child(), allowed)
-          : CallLog.LOG.noAnswer(call.child(), node, allowed);
+          ? CallLog.LOG.notAccepted(call.child(), timeout)
+          : CallLog.LOG.noAnswer(call.child(), node, timeout);
     };
   }
 
-  private static Duration allowed(PendingCall call) {
-    return Duration.ofMillis(TimeUnit.NANOSECONDS.toMillis(call.allowed()));
+  private static Duration timeout(PendingCall call) {
+    return Duration.ofMillis(TimeUnit.NANOSECONDS.toMillis(call.timeoutNanos()));
   }
 
   Outcome cycle(PendingCall call, String cycle) {

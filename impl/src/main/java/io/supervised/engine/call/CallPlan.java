@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key by which the host finds the method
  * @param deadline the declared deadline, or null
  * @param oneWay whether a proxy does not wait for it
- * @param later whether it returns a stage, so that the caller does not block
+ * @param returnsStage whether it returns a stage, so that the caller does not block
  * @param receives whether it takes messages
  * @param byReference whether local calls pass values without copying them
  * @param keyParameter the index of its idempotency key, or {@link KeyParameters#NONE}
@@ -29,7 +29,7 @@ record CallPlan(
     long key,
     @Nullable Duration deadline,
     boolean oneWay,
-    boolean later,
+    boolean returnsStage,
     boolean receives,
     boolean byReference,
     int keyParameter) {
@@ -68,6 +68,6 @@ record CallPlan(
   private static Duration parsed(Deadline given, Class<?> type, Method method) {
     return CallRules.duration(given)
         .orElseThrow(() ->
-            CallLog.LOG.noDeadline(type.getTypeName() + "." + method.getName(), given.value()));
+            CallLog.LOG.invalidDeadline(type.getTypeName() + "." + method.getName(), given.value()));
   }
 }

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CallPlans {
 
   private final List<Class<?>> beans;
-  private final Map<Asked, CallPlan> plans = new ConcurrentHashMap<>();
+  private final Map<Key, CallPlan> plans = new ConcurrentHashMap<>();
 
-  private record Asked(Class<?> type, Method method) {}
+  private record Key(Class<?> type, Method method) {}
 
   /** Plans for children of these beans. */
   CallPlans(Collection<Class<?>> beans) {
@@ -23,7 +23,7 @@ final class CallPlans {
   /** Returns the plan of a method that is called through the given type. */
   CallPlan of(Class<?> type, Method method) {
     return plans.computeIfAbsent(
-        new Asked(type, method), asked -> CallPlan.of(type, beanOf(type), method));
+        new Key(type, method), key -> CallPlan.of(type, beanOf(type), method));
   }
 
   /**
@@ -31,10 +31,10 @@ final class CallPlans {
    * has.
    */
   private Class<?> beanOf(Class<?> type) {
-    List<Class<?>> fitting = beans.contains(type)
+    List<Class<?>> candidates = beans.contains(type)
         ? List.of(type)
         : beans.stream().filter(type::isAssignableFrom).toList();
-    return fitting.size() == 1 ? fitting.get(0) : type;
+    return candidates.size() == 1 ? candidates.get(0) : type;
   }
 
   /** Whether a class is annotated as a supervised bean, but is not deployed as one. */

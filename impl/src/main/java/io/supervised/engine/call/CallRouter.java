@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes calls to children, wherever they are. A child that is idle on this node is called in the caller's thread; any other call
- * goes through {@link Outgoing}. Thread-safe.
+ * goes through {@link OutgoingCalls}. Thread-safe.
  */
 public final class CallRouter {
 
@@ -30,8 +30,8 @@ public final class CallRouter {
   private final ChildLocations cluster;
   private final LocalCallContext local;
   private final Duration deadline;
-  private final CallOutcomes endings;
-  private final Outgoing outgoing;
+  private final CallOutcomes outcomes;
+  private final OutgoingCalls outgoing;
   private final DeadlockDetector deadlocks;
   private final Executor callbacks;
   private final CallPlans plans;
@@ -43,15 +43,15 @@ public final class CallRouter {
       LocalCallContext local,
       CallPlans plans,
       Duration deadline,
-      CallOutcomes endings,
-      Outgoing outgoing,
+      CallOutcomes outcomes,
+      OutgoingCalls outgoing,
       DeadlockDetector deadlocks,
       Executor callbacks) {
     this.cluster = cluster;
     this.local = local;
     this.plans = plans;
     this.deadline = deadline;
-    this.endings = endings;
+    this.outcomes = outcomes;
     this.outgoing = outgoing;
     this.deadlocks = deadlocks;
     this.callbacks = callbacks;
@@ -64,7 +64,7 @@ public final class CallRouter {
     this.local = base.local;
     this.plans = base.plans;
     this.deadline = base.deadline;
-    this.endings = base.endings;
+    this.outcomes = base.outcomes;
     this.outgoing = base.outgoing;
     this.deadlocks = base.deadlocks;
     this.callbacks = base.callbacks;
@@ -91,7 +91,7 @@ public final class CallRouter {
 
   /** Returns a router that runs completion callbacks on another executor. */
   public CallRouter completingOn(Executor executor) {
-    return new CallRouter(cluster, local, plans, deadline, endings, outgoing, deadlocks, executor);
+    return new CallRouter(cluster, local, plans, deadline, outcomes, outgoing, deadlocks, executor);
   }
 
   /**
@@ -113,7 +113,7 @@ public final class CallRouter {
       cast(child, type, method, arguments, within);
       return null;
     }
-    return plan.later()
+    return plan.returnsStage()
         ? callAsync(child, type, method, arguments, within)
         : call(child, type, method, arguments, within);
   }
@@ -125,7 +125,7 @@ public final class CallRouter {
 
   /** Whether the method returns a stage, so that the caller does not block. */
   boolean returnsStage(Class<?> type, Method method) {
-    return plans.of(type, method).later();
+    return plans.of(type, method).returnsStage();
   }
 
   /** Whether the method takes messages. */
@@ -158,7 +158,7 @@ public final class CallRouter {
       }
       throw thrown;
     } finally {
-      ended(timer, child, method, failure);
+      recordCompletion(timer, child, method, failure);
     }
   }
 
@@ -169,7 +169,7 @@ public final class CallRouter {
     try {
       return outcome.get();
     } catch (Throwable thrown) {
-      local.chains().passes(thrown);
+      local.chains().markPropagating(thrown);
       throw thrown;
     }
   }
@@ -178,8 +178,8 @@ public final class CallRouter {
     return counts;
   }
 
-  private void ended(CallTimer timer, String child, Method method, @Nullable Throwable failure) {
-    counts.ended(child, failure);
+  private void recordCompletion(CallTimer timer, String child, Method method, @Nullable Throwable failure) {
+    counts.recordOutcome(child, failure);
     if (timer.isSlow()) {
       NodeId host = cluster.hostOf(child);
       timer.record(child, method, host == null ? "" : cluster.nameOf(host), failure);
@@ -193,16 +193,16 @@ public final class CallRouter {
       throw CallLog.LOG.cycle(child, String.join(" -> ", chain) + " -> " + child);
     }
     local.chains().awaitOutputGate();
-    Callee here = local.children().find(child);
-    if (here != null && !plan.later() && keyOf(plan, arguments) == null) {
-      Outcome outcome = tryDirect(here, child, plan, arguments, chain);
+    Callee callee = local.children().find(child);
+    if (callee != null && !plan.returnsStage() && keyOf(plan, arguments) == null) {
+      Outcome outcome = tryDirect(callee, child, plan, arguments, chain);
       if (outcome != null) {
         return outcome;
       }
     }
     // Also for a child that is not local now: it may be starting here, or moving here.
     CallerThread thread =
-        !plan.later() && local.propagation().needsCallerThread() ? new CallerThread() : null;
+        !plan.returnsStage() && local.propagation().needsCallerThread() ? new CallerThread() : null;
     PendingCall call = prepare(child, plan, arguments, within, chain, thread);
     outgoing.add(call);
     DeadlockDetector.Wait wait = deadlocks.begin(call);
@@ -219,12 +219,12 @@ public final class CallRouter {
    */
   @SuppressWarnings("ThreadPriorityCheck") // yielding affects only throughput
   private @Nullable Outcome tryDirect(
-      Callee here, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
+      Callee callee, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
     DirectCall direct = null;
     for (int retry = 0; ; retry++) {
       if (!outgoing.has(child)) {
-        direct = direct == null ? direct(here, child, plan, arguments, chain) : direct;
-        if (here.performNow(direct)) {
+        direct = direct == null ? direct(callee, child, plan, arguments, chain) : direct;
+        if (callee.performNow(direct)) {
           return direct.outcome();
         }
       }
@@ -236,8 +236,8 @@ public final class CallRouter {
   }
 
   private DirectCall direct(
-      Callee here, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
-    Class<?> type = here.bean().type();
+      Callee callee, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
+    Class<?> type = callee.bean().type();
     Target target = local.methods().find(type, plan.type(), plan.key());
     if (target == null) {
       throw CallLog.LOG.wrongType(child, type.getName());
@@ -247,11 +247,11 @@ public final class CallRouter {
         child,
         plan,
         target,
-        Arguments.of(local.codec(), plan, arguments),
+        CallArguments.of(local.codec(), plan, arguments),
         chain,
         () -> local.propagation().enter(type, target.method(), context),
         local.chains(),
-        endings);
+        outcomes);
   }
 
   /**
@@ -280,7 +280,7 @@ public final class CallRouter {
       call = prepare(child, plans.of(type, method), arguments, within, List.of(), null);
       outgoing.add(call);
     } catch (RuntimeException refused) {
-      ended(timer, child, method, refused);
+      recordCompletion(timer, child, method, refused);
       throw refused;
     }
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
@@ -288,9 +288,9 @@ public final class CallRouter {
         .whenComplete((outcome, never) ->
             callbacks.execute(() -> complete(result, () -> mapping.apply(outcome.get()))));
     var unusedAtEnd = result.whenComplete((value, failed) -> {
-      ended(timer, child, method, failed);
+      recordCompletion(timer, child, method, failed);
       if (result.isCancelled()) {
-        outgoing.takeBack(call);
+        outgoing.withdraw(call);
       }
     });
     return result;
@@ -343,21 +343,21 @@ public final class CallRouter {
     }
     local.chains().awaitOutputGate();
     List<String> context = local.propagation().capture(child, false);
-    boolean stays = identity == null && local.children().find(child) != null;
+    boolean isLocal = identity == null && local.children().find(child) != null;
     return new PendingCall(
         child,
         plan,
-        stays
-            ? Arguments.of(local.codec(), plan, arguments)
-            : Arguments.encoded(local.codec(), arguments),
+        isLocal
+            ? CallArguments.of(local.codec(), plan, arguments)
+            : CallArguments.encoded(local.codec(), arguments),
         local.clock().getAsLong(),
-        CallOptions.nanos(allowed(plan, within)),
+        CallOptions.nanos(timeoutOf(plan, within)),
         chain,
         identity == null ? context : identity.addTo(context),
         thread);
   }
 
-  private Duration allowed(CallPlan plan, @Nullable Duration within) {
+  private Duration timeoutOf(CallPlan plan, @Nullable Duration within) {
     if (within != null) {
       return within;
     }
@@ -371,17 +371,17 @@ public final class CallRouter {
       if (thread != null) {
         thread.serve(call.deadline() - local.clock().getAsLong());
       }
-      long left = call.deadline() - local.clock().getAsLong();
-      return call.outcome().get(left, TimeUnit.NANOSECONDS);
-    } catch (TimeoutException late) {
+      long remaining = call.deadline() - local.clock().getAsLong();
+      return call.outcome().get(remaining, TimeUnit.NANOSECONDS);
+    } catch (TimeoutException timeout) {
       outgoing.expire(call.child());
-      call.ended(endings.late(call, cluster.self())); // no effect: the call has already ended
+      call.complete(outcomes.timedOut(call, cluster.self())); // no effect: the call has already ended
       return call.outcome().join();
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw outgoing.takeBack(call) && !call.isRepeated()
+      throw outgoing.withdraw(call) && !call.isRepeated()
           ? CallLog.LOG.interrupted(call.child())
           : CallLog.LOG.interruptedWaiting(call.child());
     }

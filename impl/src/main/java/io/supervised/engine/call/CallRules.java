@@ -24,47 +24,47 @@ public final class CallRules {
   private CallRules() {}
 
   /**
-   * Rejects beans that have {@link #objections}.
+   * Rejects beans that have {@link #definitionErrors}.
    *
    * @throws io.supervised.StartupException for the first invalid bean
    */
   public static void check(List<Class<?>> beans) {
     for (Class<?> bean : beans) {
-      List<String> objections = objections(bean);
-      if (!objections.isEmpty()) {
-        throw CallLog.LOG.unfit(bean.getTypeName(), String.join("; ", objections));
+      List<String> definitionErrors = definitionErrors(bean);
+      if (!definitionErrors.isEmpty()) {
+        throw CallLog.LOG.invalidBean(bean.getTypeName(), String.join("; ", definitionErrors));
       }
     }
   }
 
   /** Returns the definition errors in the annotations of a bean, one sentence each; empty if there are none. */
-  public static List<String> objections(Class<?> bean) {
-    List<String> objections = new ArrayList<>();
+  public static List<String> definitionErrors(Class<?> bean) {
+    List<String> definitionErrors = new ArrayList<>();
     for (Class<?> type : Declarations.typesOf(bean)) {
       String kind = type.isInterface() ? "its interface " : "its class ";
-      deadline(type, kind + type.getSimpleName(), objections);
+      checkDeadline(type, kind + type.getSimpleName(), definitionErrors);
       for (Method method : type.getDeclaredMethods()) {
         if (!method.isBridge()) {
           String holder = type.isInterface() ? " of " + type.getSimpleName() : "";
-          call(method, "its method " + method.getName() + "()" + holder, objections);
+          checkMethod(method, "its method " + method.getName() + "()" + holder, definitionErrors);
         }
       }
     }
-    objections.addAll(TimerRules.objections(bean));
-    var unused = DeliveryRules.of(bean, objections::add);
+    definitionErrors.addAll(TimerRules.definitionErrors(bean));
+    var unused = DeliveryRules.of(bean, definitionErrors::add);
     if (Declarations.annotationsIn(bean).anyMatch(Undeliverable.class::isInstance)) {
       Receivers.ofUndeliverable(bean)
           .duplicates()
-          .forEach(message -> objections.add("it has several @Undeliverable methods for "
+          .forEach(message -> definitionErrors.add("it has several @Undeliverable methods for "
               + message.getSimpleName() + ": keep one of them"));
     }
-    return List.copyOf(objections);
+    return List.copyOf(definitionErrors);
   }
 
-  private static void call(Method method, String name, List<String> objections) {
-    deadline(method, name, objections);
+  private static void checkMethod(Method method, String name, List<String> definitionErrors) {
+    checkDeadline(method, name, definitionErrors);
     if (!KeyParameters.areValid(method)) {
-      objections.add(
+      definitionErrors.add(
           name + " has @IdempotencyKey: put it on one parameter of type String, UUID, long or int");
     }
     int modifiers = method.getModifiers();
@@ -72,7 +72,7 @@ public final class CallRules {
         && (Modifier.isPrivate(modifiers)
             || Modifier.isStatic(modifiers)
             || method.getParameterCount() != 1)) {
-      objections.add(
+      definitionErrors.add(
           name + " has @Receive: it must be a non-private instance method with one parameter");
     }
     if (method.isAnnotationPresent(Undeliverable.class)
@@ -81,18 +81,18 @@ public final class CallRules {
             || method.getReturnType() != void.class
             || method.getParameterCount() != 2
             || method.getParameterTypes()[1] != Throwable.class)) {
-      objections.add(name + " has @Undeliverable: it must be a non-private instance method of the"
+      definitionErrors.add(name + " has @Undeliverable: it must be a non-private instance method of the"
           + " form void method(M message, Throwable cause)");
     }
     if (method.isAnnotationPresent(OneWay.class) && method.getReturnType() != void.class) {
-      objections.add(name + " has @OneWay and returns a result: return void, or remove @OneWay");
+      definitionErrors.add(name + " has @OneWay and returns a result: return void, or remove @OneWay");
     }
   }
 
-  private static void deadline(AnnotatedElement element, String name, List<String> objections) {
+  private static void checkDeadline(AnnotatedElement element, String name, List<String> definitionErrors) {
     Deadline deadline = element.getAnnotation(Deadline.class);
     if (deadline != null && duration(deadline).isEmpty()) {
-      objections.add(name + " has the deadline '" + deadline.value()
+      definitionErrors.add(name + " has the deadline '" + deadline.value()
           + "', which is not a positive duration, such as 30s or PT30S");
     }
   }

@@ -1,44 +1,44 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.call.CallExchange.Later;
+import io.supervised.engine.call.CallExchange.DelayedExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Runs a task about 50 times per second while it has work to do. Thread-safe. */
 final class CallSweeper {
 
-  private static final int MILLIS = 20;
+  private static final int INTERVAL_MILLIS = 20;
 
-  private final Later later;
+  private final DelayedExecutor scheduler;
   private final BooleanSupplier work;
-  private final AtomicBoolean due = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
 
   /**
-   * Creates a sweeper that is idle until {@link #begin}.
+   * Creates a sweeper that is idle until {@link #schedule}.
    *
    * @param work the task; returns whether work remains
    */
-  CallSweeper(Later later, BooleanSupplier work) {
-    this.later = later;
+  CallSweeper(DelayedExecutor scheduler, BooleanSupplier work) {
+    this.scheduler = scheduler;
     this.work = work;
   }
 
   /** Schedules a run, unless one is already scheduled. */
-  void begin() {
-    if (!due.get() && due.compareAndSet(false, true)) {
-      later.run(MILLIS, this::run);
+  void schedule() {
+    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
+      scheduler.run(INTERVAL_MILLIS, this::run);
     }
   }
 
   /** Clears the flag first, so that work added during the run schedules another one. */
   private void run() {
-    due.set(false);
-    boolean left = true; // if the work fails
+    scheduled.set(false);
+    boolean workRemains = true; // if the work fails
     try {
-      left = work.getAsBoolean();
+      workRemains = work.getAsBoolean();
     } finally {
-      if (left) {
-        begin();
+      if (workRemains) {
+        schedule();
       }
     }
   }

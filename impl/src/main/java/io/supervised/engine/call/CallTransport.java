@@ -17,21 +17,21 @@ interface CallTransport {
   boolean send(NodeId host, CallId id, PendingCall call);
 
   /** Registers the outbox that receives the replies of a new stream. */
-  void began(long stream, Outbox outbox);
+  void registerStream(long stream, Outbox outbox);
 
   /** Unregisters a stream; later replies are ignored. */
-  void ended(long stream);
+  void unregisterStream(long stream);
 
   /** Notifies the host that all calls of a broken stream are accounted for. */
-  void settled(NodeId host, long stream);
+  void sendSettled(NodeId host, long stream);
 
   /** Runs a task after a delay. */
-  void later(int millis, Runnable what);
+  void schedule(int millis, Runnable task);
 
   /** Removes an empty outbox, which is not used again. */
-  void done(Outbox outbox);
+  void removeOutbox(Outbox outbox);
 
-  Outcome lost(PendingCall call, NodeId host);
+  Outcome nodeLostOutcome(PendingCall call, NodeId host);
 
-  Outcome late(PendingCall call, @Nullable NodeId host);
+  Outcome timeoutOutcome(PendingCall call, @Nullable NodeId host);
 }

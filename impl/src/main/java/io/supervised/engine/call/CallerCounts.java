@@ -24,7 +24,7 @@ public final class CallerCounts {
 
   private record Sample(long time, Totals totals) {}
 
-  void ended(String child, @Nullable Throwable failure) {
+  void recordOutcome(String child, @Nullable Throwable failure) {
     if (child.isEmpty() || Character.isISOControl(child.charAt(0))) {
       return; // a request between nodes, such as one for a report
     }

@@ -24,7 +24,7 @@ public interface ChildLocations {
   NodeId hostOf(String child);
 
   /** Whether the child definitely does not exist, which this node knows only if it is responsible for the name. */
-  boolean lacks(String child);
+  boolean isKnownAbsent(String child);
 
   /**
    * Starts an absent child if its bean is started on demand. Returns whether it is starting; the call then waits for
@@ -47,16 +47,16 @@ public interface ChildLocations {
   }
 
   /** Why the child was given up; empty if it was not, or this node is not responsible for it. */
-  Optional<String> givenUp(String child);
+  Optional<String> givenUpReason(String child);
 
-  /** The child's location, for {@link #learn}, if it is neither in the segment of its name nor held by this node. */
-  Optional<String> elsewhere(String child);
+  /** The child's location, for {@link #recordLocation}, if it is neither in the segment of its name nor held by this node. */
+  Optional<String> remoteLocation(String child);
 
   /** Records the location of a child that another node has reported. */
-  void learn(String child, String where);
+  void recordLocation(String child, String location);
 
   /** Discards the recorded location of a child that was not found there. */
-  void forget(String child);
+  void forgetLocation(String child);
 
   /** Whether this node has lost quorum, so that its view is unreliable. */
   boolean hasLostQuorum();

@@ -30,52 +30,52 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   private final StubClass<T> type;
   private final String name;
-  private final String shown;
-  private final Calls calls;
+  private final String localName;
+  private final RouterProvider routers;
   private final @Nullable Duration within;
   private final @Nullable CallIdentity key;
   private volatile @Nullable Receivers receivers;
 
   /** Supplies the router for calls. */
   @FunctionalInterface
-  public interface Calls {
+  public interface RouterProvider {
 
     /** Returns the router; throws a {@link io.supervised.NotExecutedException} if the node is not running. */
-    CallRouter to(String child);
+    CallRouter routerFor(String child);
   }
 
-  public ChildReference(StubClass<T> type, String name, Calls calls) {
-    this(type, name, name, calls);
+  public ChildReference(StubClass<T> type, String name, RouterProvider routers) {
+    this(type, name, name, routers);
   }
 
   /**
    * Creates a reference to a child whose supervisor has its own namespace.
    *
    * @param name the cluster-wide name
-   * @param shown the name within that supervisor
+   * @param localName the name within that supervisor
    */
-  public ChildReference(StubClass<T> type, String name, String shown, Calls calls) {
-    this(type, name, shown, calls, null, null);
+  public ChildReference(StubClass<T> type, String name, String localName, RouterProvider routers) {
+    this(type, name, localName, routers, null, null);
   }
 
   private ChildReference(
       StubClass<T> type,
       String name,
-      String shown,
-      Calls calls,
+      String localName,
+      RouterProvider routers,
       @Nullable Duration within,
       @Nullable CallIdentity key) {
     this.key = key;
     this.type = type;
     this.name = name;
-    this.shown = shown;
-    this.calls = calls;
+    this.localName = localName;
+    this.routers = routers;
     this.within = within;
   }
 
   @Override
   public String name() {
-    return shown;
+    return localName;
   }
 
   /** The cluster-wide name of the child. */
@@ -84,8 +84,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   /** Whether this reference uses the given {@code Calls}, and so belongs to the supervisor that owns them. */
-  public boolean isFrom(Calls way) {
-    return calls == way;
+  public boolean isFrom(RouterProvider provider) {
+    return routers == provider;
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   /** The deadline of the calls of a proxy; null for the default. */
   static @Nullable Duration deadlineOf(StubHandler handler) {
-    return handler instanceof ChildReference<?>.Proxied proxied ? proxied.deadline() : null;
+    return handler instanceof ChildReference<?>.ProxyHandler proxied ? proxied.deadline() : null;
   }
 
   @Override
@@ -195,7 +195,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   @Override
   public T proxy() {
-    return type.create(new Proxied());
+    return type.create(new ProxyHandler());
   }
 
   @Override
@@ -203,17 +203,17 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     if (deadline.isNegative() || deadline.isZero()) {
       throw CallLog.LOG.deadlineNotPositive(deadline);
     }
-    return new ChildReference<>(type, name, shown, calls, deadline, key);
+    return new ChildReference<>(type, name, localName, routers, deadline, key);
   }
 
   @Override
   public Child<T> withIdempotencyKey(String idempotencyKey) {
     return new ChildReference<>(
-        type, name, shown, calls, within, CallIdentity.Keyed.of(idempotencyKey));
+        type, name, localName, routers, within, CallIdentity.Keyed.of(idempotencyKey));
   }
 
   private CallRouter router() {
-    return key == null ? calls.to(name) : calls.to(name).withKey(key);
+    return key == null ? routers.routerFor(name) : routers.routerFor(name).withKey(key);
   }
 
   @Override
@@ -239,7 +239,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   public boolean equals(@Nullable Object other) {
     return other instanceof ChildReference<?> reference
         && name.equals(reference.name)
-        && calls == reference.calls
+        && routers == reference.routers
         && type.type() == reference.type.type()
         && Objects.equals(within, reference.within)
         && Objects.equals(key, reference.key);
@@ -257,7 +257,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
 
   /** Routes the calls on the proxy to the child. */
   @SuppressWarnings("serial") // writeReplace substitutes a serial form
-  private final class Proxied implements StubHandler, Serializable {
+  private final class ProxyHandler implements StubHandler, Serializable {
 
     private @Nullable Duration deadline() {
       return ChildReference.this.deadline();

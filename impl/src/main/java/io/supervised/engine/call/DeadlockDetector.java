@@ -2,8 +2,8 @@ package io.supervised.engine.call;
 
 import io.supervised.engine.call.CallFrame.Deadlocked;
 import io.supervised.engine.call.CallFrame.Probe;
-import io.supervised.engine.call.Incoming.Hindrance;
-import io.supervised.engine.call.PendingCall.Sending;
+import io.supervised.engine.call.IncomingCalls.Blocker;
+import io.supervised.engine.call.PendingCall.Transmission;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.core.NodeId;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ import java.util.function.LongSupplier;
  */
 final class DeadlockDetector {
 
-  private static final long FIRST_PROBE = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long FIRST_PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final ChildLocations cluster;
   private final CallChains chains;
   private final PeerSessions sessions;
-  private final Incoming incoming;
-  private final Outgoing outgoing;
-  private final CallOutcomes endings;
+  private final IncomingCalls incoming;
+  private final OutgoingCalls outgoing;
+  private final CallOutcomes outcomes;
   private final LongSupplier clock;
   private final AtomicLong numbers = new AtomicLong();
   private final Map<Object, Wait> waits = new ConcurrentHashMap<>(); // by the run that waits
@@ -37,16 +37,16 @@ final class DeadlockDetector {
       ChildLocations cluster,
       CallChains chains,
       PeerSessions sessions,
-      Incoming incoming,
-      Outgoing outgoing,
-      CallOutcomes endings,
+      IncomingCalls incoming,
+      OutgoingCalls outgoing,
+      CallOutcomes outcomes,
       LongSupplier clock) {
     this.cluster = cluster;
     this.chains = chains;
     this.sessions = sessions;
     this.incoming = incoming;
     this.outgoing = outgoing;
-    this.endings = endings;
+    this.outcomes = outcomes;
     this.clock = clock;
   }
 
@@ -57,7 +57,7 @@ final class DeadlockDetector {
     private final long since = clock.getAsLong();
     private final PendingCall call;
     private final List<Object> runs;
-    private long nextProbe = FIRST_PROBE;
+    private long nextProbe = FIRST_PROBE_NANOS;
 
     private Wait(PendingCall call, List<Object> runs) {
       this.call = call;
@@ -96,35 +96,35 @@ final class DeadlockDetector {
   }
 
   private void follow(PendingCall call, NodeId origin, long number, List<String> path) {
-    Sending sending = call.sending();
-    NodeId host = sending == null ? outgoing.hostOf(call.child()) : sending.host();
+    Transmission transmission = call.transmission();
+    NodeId host = transmission == null ? outgoing.hostOf(call.child()) : transmission.host();
     if (host == null || call.outcome().isDone()) {
       return;
     }
-    List<String> longer = new ArrayList<>(path);
-    longer.add(call.child());
-    Probe probe = new Probe(origin, number, longer, sending == null ? CallId.NONE : sending.id());
+    List<String> extendedPath = new ArrayList<>(path);
+    extendedPath.add(call.child());
+    Probe probe = new Probe(origin, number, extendedPath, transmission == null ? CallId.NONE : transmission.id());
     if (host.equals(cluster.self())) {
-      take(cluster.self(), probe);
+      onProbe(cluster.self(), probe);
     } else {
       send(host, probe);
     }
   }
 
   private void send(NodeId to, CallFrame frame) {
-    PeerSession session = sessions.to(to);
+    PeerSession session = sessions.sessionTo(to);
     if (session != null) {
       sessions.send(session, frame);
     }
   }
 
   /** Handles a probe that follows a call to a child on this node. */
-  void take(NodeId caller, Probe probe) {
+  void onProbe(NodeId caller, Probe probe) {
     List<String> path = probe.path();
     String child = path.get(path.size() - 1);
-    Hindrance hindrance = incoming.hindrance(caller, probe.call(), child);
+    Blocker blocker = incoming.blockerOf(caller, probe.call(), child);
     Wait next =
-        hindrance == null || isLeftToOthers(hindrance, path) ? null : waits.get(hindrance.run());
+        blocker == null || isResolvedByAnotherProbe(blocker, path) ? null : waits.get(blocker.run());
     if (next == null) {
       return;
     }
@@ -136,20 +136,20 @@ final class DeadlockDetector {
   }
 
   /** Only one of the unstarted calls in a cycle is refused: the call to the child whose name sorts first. */
-  private static boolean isLeftToOthers(Hindrance hindrance, List<String> path) {
+  private static boolean isResolvedByAnotherProbe(Blocker blocker, List<String> path) {
     String child = path.get(path.size() - 1);
-    return hindrance.begun() ? path.size() == 1 : child.compareTo(path.get(0)) < 0;
+    return blocker.begun() ? path.size() == 1 : child.compareTo(path.get(0)) < 0;
   }
 
   private void end(PendingCall call, List<String> path) {
     String cycle = path.get(path.size() - 1) + " -> " + String.join(" -> ", path);
-    Sending sending = call.sending();
-    if (outgoing.takeBack(call)) {
-      call.ended(endings.cycle(call, cycle));
-    } else if (sending != null && sending.host().equals(cluster.self())) {
-      incoming.deadlocked(cluster.self(), sending.id(), cycle);
-    } else if (sending != null) {
-      send(sending.host(), new Deadlocked(sending.id(), cycle));
+    Transmission transmission = call.transmission();
+    if (outgoing.withdraw(call)) {
+      call.complete(outcomes.cycle(call, cycle));
+    } else if (transmission != null && transmission.host().equals(cluster.self())) {
+      incoming.onDeadlocked(cluster.self(), transmission.id(), cycle);
+    } else if (transmission != null) {
+      send(transmission.host(), new Deadlocked(transmission.id(), cycle));
     }
   }
 }

@@ -9,16 +9,16 @@ import java.util.concurrent.TimeUnit;
 final class DeliveryLimit {
 
   /** A call that is never answered would otherwise keep its broken stream, and so all later calls, waiting for ever. */
-  private static final long LONGEST_STOP = TimeUnit.MINUTES.toNanos(1);
+  private static final long MAX_BROKEN_STREAM_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final long allowed;
-  private long checked;
+  private final long timeoutNanos;
+  private long lastCheck;
   private long undelivered;
   private long stopping;
 
-  DeliveryLimit(long made, long allowed) {
-    this.checked = made;
-    this.allowed = allowed;
+  DeliveryLimit(long createdAt, long timeoutNanos) {
+    this.lastCheck = createdAt;
+    this.timeoutNanos = timeoutNanos;
   }
 
   /**
@@ -28,13 +28,13 @@ final class DeliveryLimit {
    * @param accepted whether a child has had it in its mailbox, and has not failed to start since
    * @param streamBroken whether the host has refused a call, and has yet to answer others
    */
-  boolean isOver(long now, boolean sent, boolean accepted, boolean streamBroken) {
-    long elapsed = now - checked;
-    checked = now;
+  boolean isExpired(long now, boolean sent, boolean accepted, boolean streamBroken) {
+    long elapsed = now - lastCheck;
+    lastCheck = now;
     stopping = sent && streamBroken ? stopping + elapsed : 0;
     if (!sent && !accepted && !streamBroken) {
       undelivered += elapsed;
     }
-    return undelivered >= allowed || stopping >= Math.max(allowed, LONGEST_STOP);
+    return undelivered >= timeoutNanos || stopping >= Math.max(timeoutNanos, MAX_BROKEN_STREAM_NANOS);
   }
 }

@@ -20,22 +20,22 @@ final class DirectCall implements Delivery {
   private final String child;
   private final CallPlan plan;
   private final Target target;
-  private final Arguments arguments;
+  private final CallArguments arguments;
   private final List<String> chain;
   private final Supplier<ContextPropagation.Scope> context;
   private final CallChains chains;
-  private final CallOutcomes endings;
+  private final CallOutcomes outcomes;
   private @Nullable Outcome outcome;
 
   DirectCall(
       String child,
       CallPlan plan,
       Target target,
-      Arguments arguments,
+      CallArguments arguments,
       List<String> chain,
       Supplier<ContextPropagation.Scope> context,
       CallChains chains,
-      CallOutcomes endings) {
+      CallOutcomes outcomes) {
     this.child = child;
     this.plan = plan;
     this.target = target;
@@ -43,7 +43,7 @@ final class DirectCall implements Delivery {
     this.chain = chain;
     this.context = context;
     this.chains = chains;
-    this.endings = endings;
+    this.outcomes = outcomes;
   }
 
   @Override
@@ -63,7 +63,7 @@ final class DirectCall implements Delivery {
     try {
       Object result = invoke(instance);
       // copied now: the next call may change what the child has returned
-      outcome = plan.byReference() ? () -> result : endings.copied(child, result);
+      outcome = plan.byReference() ? () -> result : outcomes.copied(child, result);
     } catch (InvocationTargetException failed) {
       outcome = thrown(failed.getTargetException());
     } catch (IllegalAccessException | RuntimeException | Error failed) {
@@ -88,7 +88,7 @@ final class DirectCall implements Delivery {
   }
 
   private Outcome thrown(Throwable thrown) {
-    return plan.byReference() ? CallOutcomes.thrown(thrown) : endings.copied(child, thrown);
+    return plan.byReference() ? CallOutcomes.thrown(thrown) : outcomes.copied(child, thrown);
   }
 
   @Override

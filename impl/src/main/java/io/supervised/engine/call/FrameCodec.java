@@ -51,12 +51,12 @@ final class FrameCodec {
   private static final int ABANDONED = 8;
   private static final int LEAVING = 9;
   private static final int LEAVING_NOTED = 10;
-  private static final int FIRST_FURTHER_REQUEST = 64;
+  private static final int FIRST_REFUSABLE_KIND = 64;
   private static final int PROBE = 64;
   private static final int DEADLOCKED = 65;
   private static final int TAKES_CONTEXT = 66;
   private static final int REQUEST_WITH_CONTEXT = 67;
-  private static final int PAST = 68;
+  private static final int HISTORY = 68;
 
   private FrameCodec() {}
 
@@ -131,7 +131,7 @@ final class FrameCodec {
       out.writeLong(settled.stream());
     } else if (frame instanceof Beacon beacon) {
       out.writeByte(BEACON);
-      out.writeBoolean(beacon.asking());
+      out.writeBoolean(beacon.replyRequested());
     } else if (frame instanceof Abandoned abandoned) {
       out.writeByte(ABANDONED);
       write(out, abandoned.id());
@@ -154,12 +154,12 @@ final class FrameCodec {
     } else if (frame instanceof TakesContext) {
       out.writeByte(TAKES_CONTEXT);
       write(out, CallId.NONE);
-    } else if (frame instanceof Past past) {
-      out.writeByte(PAST);
+    } else if (frame instanceof Past history) {
+      out.writeByte(HISTORY);
       write(out, CallId.NONE);
-      out.writeBoolean(past.whole());
-      out.writeBoolean(past.asking());
-      write(out, past.events());
+      out.writeBoolean(history.complete());
+      out.writeBoolean(history.replyRequested());
+      write(out, history.events());
     }
   }
 
@@ -239,7 +239,7 @@ final class FrameCodec {
         call(in);
         yield new TakesContext();
       }
-      case PAST -> {
+      case HISTORY -> {
         call(in);
         yield new Past(in.get() != 0, in.get() != 0, texts(in));
       }
@@ -261,7 +261,7 @@ final class FrameCodec {
   }
 
   private static UnknownRequest unknown(int kind, ByteBuffer in) throws MalformedFrameException {
-    if (kind < FIRST_FURTHER_REQUEST) {
+    if (kind < FIRST_REFUSABLE_KIND) {
       throw new MalformedFrameException("its kind is " + kind);
     }
     UnknownRequest request = new UnknownRequest(call(in), kind);

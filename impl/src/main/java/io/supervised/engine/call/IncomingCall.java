@@ -36,10 +36,10 @@ final class IncomingCall implements Delivery {
    * @param context applies the propagated context to the executing thread
    * @param run identifies this execution in a {@link CallChains}
    * @param caller identifies the caller in the call chain
-   * @param begins checked immediately before the call runs; false if it must not run, because it would overtake a
+   * @param mayBegin checked immediately before the call runs; false if it must not run, because it would overtake a
    *     refused call
    */
-  record Order(
+  record CallRequest(
       String child,
       @Nullable Method method,
       boolean concurrent,
@@ -50,7 +50,7 @@ final class IncomingCall implements Delivery {
       Function<Method, ContextPropagation.Scope> context,
       Object run,
       Function<ClusterNode, Caller> caller,
-      BooleanSupplier begins,
+      BooleanSupplier mayBegin,
       @Nullable CallerThread callerThread) {}
 
   /** A method with its arguments. */
@@ -64,13 +64,13 @@ final class IncomingCall implements Delivery {
     }
   }
 
-  private final Order order;
+  private final CallRequest request;
   private final ReplyTo reply;
   private final CallChains chains;
   private final LongSupplier clock;
 
-  IncomingCall(Order order, ReplyTo reply, CallChains chains, LongSupplier clock) {
-    this.order = order;
+  IncomingCall(CallRequest request, ReplyTo reply, CallChains chains, LongSupplier clock) {
+    this.request = request;
     this.reply = reply;
     this.chains = chains;
     this.clock = clock;
@@ -78,26 +78,26 @@ final class IncomingCall implements Delivery {
 
   @Override
   public Optional<Method> method() {
-    return Optional.ofNullable(order.method());
+    return Optional.ofNullable(request.method());
   }
 
   @Override
   public @Nullable CallIdentity identity() {
-    return order.identity();
+    return request.identity();
   }
 
   @Override
   public boolean isConcurrent() {
-    return order.concurrent();
+    return request.concurrent();
   }
 
   @Override
   public @Nullable CallerThread callerThread() {
-    return order.callerThread();
+    return request.callerThread();
   }
 
   @Override
-  public boolean suitsNextInstance() {
+  public boolean canRunOnNextInstance() {
     return true;
   }
 
@@ -113,22 +113,22 @@ final class IncomingCall implements Delivery {
 
   @Override
   public void perform(Instance instance) {
-    if (clock.getAsLong() - order.deadline() >= 0) {
+    if (clock.getAsLong() - request.deadline() >= 0) {
       refuse(Refusal.EXPIRED);
       return;
     }
     Invocation call;
     try {
-      call = order.invocation().get();
+      call = request.invocation().get();
     } catch (SerializationException | IllegalArgumentException unreadable) {
-      if (order.method() == null) {
+      if (request.method() == null) {
         reply.threw(unreadable); // unlike a refusal, this counts towards parking
       } else {
         reply.refused(RefusalReason.UNREADABLE, String.valueOf(unreadable.getMessage()));
       }
       return;
     }
-    if (order.begins().getAsBoolean()) {
+    if (request.mayBegin().getAsBoolean()) {
       run(instance, call);
     } else {
       refuse(Refusal.NOT_HERE);
@@ -138,7 +138,7 @@ final class IncomingCall implements Delivery {
   private void run(Instance instance, Invocation call) {
     Object value;
     CallChains.Link before =
-        chains.enter(order.chain(), order.child(), order.run(), order.caller());
+        chains.enter(request.chain(), request.child(), request.run(), request.caller());
     try {
       value = invoke(instance, call);
     } catch (InvocationTargetException thrown) {
@@ -155,7 +155,7 @@ final class IncomingCall implements Delivery {
 
   private @Nullable Object invoke(Instance instance, Invocation call)
       throws IllegalAccessException, InvocationTargetException {
-    ContextPropagation.Scope context = order.context().apply(call.method);
+    ContextPropagation.Scope context = request.context().apply(call.method);
     try {
       return instance.invoke(call.method, call.arguments);
     } finally {
@@ -165,9 +165,9 @@ final class IncomingCall implements Delivery {
 
   private void returned(@Nullable Object value) {
     if (value instanceof CompletionStage<?> stage) {
-      var unused = stage.whenComplete((later, failed) -> {
+      var unused = stage.whenComplete((result, failed) -> {
         if (failed == null) {
-          reply.returned(later);
+          reply.returned(result);
         } else {
           reply.threw(
               failed instanceof CompletionException && failed.getCause() != null

@@ -14,8 +14,8 @@ final class LeaveNotice {
 
   private final ChildLocations cluster;
   private final PeerSessions sessions;
-  private final Set<NodeId> unaware = ConcurrentHashMap.newKeySet();
-  private final CompletableFuture<Void> known = new CompletableFuture<>();
+  private final Set<NodeId> unacknowledged = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Void> acknowledged = new CompletableFuture<>();
 
   LeaveNotice(ChildLocations cluster, PeerSessions sessions) {
     this.cluster = cluster;
@@ -26,30 +26,30 @@ final class LeaveNotice {
   CompletableFuture<Void> begin() {
     List<PeerSession> others = cluster.members().stream()
         .filter(member -> !member.equals(cluster.self()))
-        .map(sessions::to)
+        .map(sessions::sessionTo)
         .filter(Objects::nonNull)
         .toList();
-    others.forEach(other -> unaware.add(other.there()));
+    others.forEach(other -> unacknowledged.add(other.peer()));
     others.forEach(other -> sessions.send(other, new Leaving()));
-    conclude();
-    return known;
+    completeIfAcknowledged();
+    return acknowledged;
   }
 
-  void noted(NodeId by) {
-    if (unaware.remove(by)) {
-      conclude();
+  void onAcknowledged(NodeId by) {
+    if (unacknowledged.remove(by)) {
+      completeIfAcknowledged();
     }
   }
 
-  void gone(Collection<NodeId> nodes) {
-    if (unaware.removeAll(nodes)) {
-      conclude();
+  void onNodesRemoved(Collection<NodeId> nodes) {
+    if (unacknowledged.removeAll(nodes)) {
+      completeIfAcknowledged();
     }
   }
 
-  private void conclude() {
-    if (unaware.isEmpty()) {
-      known.complete(null);
+  private void completeIfAcknowledged() {
+    if (unacknowledged.isEmpty()) {
+      acknowledged.complete(null);
     }
   }
 }

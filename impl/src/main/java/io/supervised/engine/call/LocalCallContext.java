@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * @param propagation carries the caller's context with each call
  */
 record LocalCallContext(
-    Callees children,
+    LocalChildren children,
     BeanMethods methods,
     CallChains chains,
     Codec codec,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param byReference whether the caller gets what the child has returned, rather than a copy
  */
 record LocalReply(
-    Outgoing calls, CallOutcomes outcomes, NodeId host, CallId id, boolean byReference)
+    OutgoingCalls calls, CallOutcomes outcomes, NodeId host, CallId id, boolean byReference)
     implements ReplyTo {
 
   @Override
@@ -32,7 +32,7 @@ record LocalReply(
 
   @Override
   public void refused(RefusalReason reason, String detail) {
-    if (reason.isPassing()) {
+    if (reason.isTemporary()) {
       calls.refused(host, id, detail);
     } else {
       calls.answered(id, call -> outcomes.refused(call, host, reason, detail));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes one delivery attempt for a reliable message, as a call whose only argument is the stored message. Thread-safe. */
 record MessageTransport(
-    LocalCallContext local, Outgoing outgoing, Duration deadline, Executor callbacks)
+    LocalCallContext local, OutgoingCalls outgoing, Duration deadline, Executor callbacks)
     implements NodeDeliveries.Transport {
   @Override
   public CompletionStage<?> deliver(PendingMessage message) {
@@ -27,7 +27,7 @@ record MessageTransport(
       PendingCall call = new PendingCall(
           route.child(),
           CallPlan.ofMessage(route.type()),
-          Arguments.encoded(local.codec(), new Object[] {message.payload()}),
+          CallArguments.encoded(local.codec(), new Object[] {message.payload()}),
           local.clock().getAsLong(),
           CallOptions.nanos(deadline),
           List.of(),

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outbox {
 
-  private static final int LONGEST_PAUSE = 20;
-  private static final int PROBE = 50;
+  private static final int MAX_BACKOFF_MILLIS = 20;
+  private static final int PROBE_MILLIS = 50;
 
   private final String child;
   private final int capacity;
@@ -42,8 +42,8 @@ final class Outbox {
   private long stream;
   private boolean broken;
   private boolean probing; // one call at a time, until the host runs or keeps one
-  private boolean paused;
-  private int pause = 1;
+  private boolean backingOff;
+  private int backoffMillis = 1;
   private boolean retired;
   private Optional<StartFailure> startFailure = Optional.empty(); // as reported in this stream
 
@@ -64,35 +64,35 @@ final class Outbox {
   }
 
   /** The result of adding a call. */
-  enum Added {
-    TAKEN,
+  enum AddResult {
+    ACCEPTED,
     FULL,
     /** The outbox is retired; the caller must create a new one. */
     RETIRED
   }
 
-  synchronized Added add(PendingCall call) {
+  synchronized AddResult add(PendingCall call) {
     if (retired) {
-      return Added.RETIRED;
+      return AddResult.RETIRED;
     }
     if (waiting.size() + sent.size() >= capacity) {
-      return Added.FULL;
+      return AddResult.FULL;
     }
     waiting.put(numbers.getAsLong(), call);
     flush();
-    return Added.TAKEN;
+    return AddResult.ACCEPTED;
   }
 
   /** Retries the waiting calls after a change that may allow them to be sent. */
-  synchronized void poke() {
-    paused = false;
+  synchronized void retry() {
+    backingOff = false;
     flush();
   }
 
   private void flush() {
-    while (!waiting.isEmpty() && !broken && !paused && !(probing && !sent.isEmpty())) {
+    while (!waiting.isEmpty() && !broken && !backingOff && !(probing && !sent.isEmpty())) {
       if (sent.isEmpty() && !beginStream()) {
-        pause();
+        backOff();
         return;
       }
       Map.Entry<Long, PendingCall> next = waiting.pollFirstEntry();
@@ -100,13 +100,13 @@ final class Outbox {
       PendingCall call = next.getValue();
       CallId id = new CallId(stream, number);
       sent.put(number, call);
-      call.sent(requireNonNull(host), id);
+      call.markSent(requireNonNull(host), id);
       if (!transport.send(requireNonNull(host), id, call)) {
         sent.remove(number);
-        waitAgain(number, call);
-        pause();
+        requeue(number, call);
+        backOff();
       } else if (probing) {
-        transport.later(PROBE, () -> kept(id));
+        transport.schedule(PROBE_MILLIS, () -> endProbing(id));
       }
     }
   }
@@ -114,15 +114,15 @@ final class Outbox {
   /**
    * Ends probing if the call has not been refused yet: it may run for a long time, and may be waiting for later calls.
    */
-  private synchronized void kept(CallId id) {
+  private synchronized void endProbing(CallId id) {
     if (id.stream() == stream && sent.containsKey(id.number())) {
       probing = false;
       flush();
     }
   }
 
-  private void waitAgain(long number, PendingCall call) {
-    call.cameBack();
+  private void requeue(long number, PendingCall call) {
+    call.markUnsent();
     waiting.put(number, call);
   }
 
@@ -135,7 +135,7 @@ final class Outbox {
       endStream();
       host = next;
       stream = numbers.getAsLong();
-      transport.began(stream, this);
+      transport.registerStream(stream, this);
     }
     return true;
   }
@@ -143,15 +143,15 @@ final class Outbox {
   private void endStream() {
     if (host != null) {
       host = null;
-      transport.ended(stream);
+      transport.unregisterStream(stream);
     }
   }
 
-  private void pause() {
-    if (!paused) {
-      paused = true;
-      transport.later(pause, this::poke);
-      pause = Math.min(2 * pause, LONGEST_PAUSE);
+  private void backOff() {
+    if (!backingOff) {
+      backingOff = true;
+      transport.schedule(backoffMillis, this::retry);
+      backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
     }
   }
 
@@ -166,18 +166,18 @@ final class Outbox {
     synchronized (this) {
       call = id.stream() == stream ? sent.remove(id.number()) : null;
       if (call != null) {
-        pause = 1;
+        backoffMillis = 1;
         probing = false;
-        accountFor();
+        advanceStream();
       }
     }
     if (call != null) {
-      call.ended(outcome.apply(call));
+      call.complete(outcome.apply(call));
     }
   }
 
   /** Records the start failure that the host has reported with a refusal, if any. */
-  synchronized void noteStart(CallId id, Optional<StartFailure> failure) {
+  synchronized void recordStartFailure(CallId id, Optional<StartFailure> failure) {
     if (id.stream() == stream && failure.isPresent()) {
       startFailure = failure;
     }
@@ -188,9 +188,9 @@ final class Outbox {
     Optional<StartFailure> failure = startFailure;
     startFailure = Optional.empty();
     List<PendingCall> failed = new ArrayList<>();
-    waiting.values().removeIf(call -> call.givesUpAfter(refusing, failure) && failed.add(call));
+    waiting.values().removeIf(call -> call.failsAfterRefusal(refusing, failure) && failed.add(call));
     if (!failed.isEmpty()) { // not under the lock
-      transport.later(0, () -> failed.forEach(call -> call.ended(transport.late(call, null))));
+      transport.schedule(0, () -> failed.forEach(call -> call.complete(transport.timeoutOutcome(call, null))));
     }
   }
 
@@ -205,10 +205,10 @@ final class Outbox {
     }
     PendingCall call = sent.remove(id.number());
     if (call != null) {
-      waitAgain(id.number(), call);
+      requeue(id.number(), call);
     }
     broken = true;
-    accountFor();
+    advanceStream();
     return true;
   }
 
@@ -219,9 +219,9 @@ final class Outbox {
   }
 
   /** Handles a node that runs no more calls: its unanswered calls are sent to the next host. */
-  synchronized void left(NodeId node) {
+  synchronized void onNodeLeft(NodeId node) {
     if (node.equals(host)) {
-      sent.forEach(this::waitAgain);
+      sent.forEach(this::requeue);
       sent.clear();
       broken = false;
       probing = true;
@@ -231,7 +231,7 @@ final class Outbox {
   }
 
   /** Handles the end of an incarnation: the calls sent to it may have run. */
-  void lost(NodeId node) {
+  void onNodeLost(NodeId node) {
     List<PendingCall> calls;
     synchronized (this) {
       if (!node.equals(host)) {
@@ -240,7 +240,7 @@ final class Outbox {
       calls = new ArrayList<>();
       sent.forEach((number, call) -> {
         if (call.prepareRepeat()) {
-          waitAgain(number, call);
+          requeue(number, call);
         } else {
           calls.add(call);
         }
@@ -251,32 +251,32 @@ final class Outbox {
       flush();
       retireIfEmpty();
     }
-    calls.forEach(call -> call.ended(transport.lost(call, node)));
+    calls.forEach(call -> call.complete(transport.nodeLostOutcome(call, node)));
   }
 
   /** Ends the calls whose deadline has expired. */
   void expire(long now) {
-    List<Runnable> ends = new ArrayList<>();
+    List<Runnable> completions = new ArrayList<>();
     synchronized (this) {
       NodeId at = host;
-      expire(waiting, now, call -> transport.late(call, null), ends);
-      if (expire(sent, now, call -> transport.late(call, at), ends)) {
-        accountFor();
+      expire(waiting, now, call -> transport.timeoutOutcome(call, null), completions);
+      if (expire(sent, now, call -> transport.timeoutOutcome(call, at), completions)) {
+        advanceStream();
       }
       retireIfEmpty();
     }
-    ends.forEach(Runnable::run);
+    completions.forEach(Runnable::run);
   }
 
   private boolean expire(
       NavigableMap<Long, PendingCall> calls,
       long now,
-      Function<PendingCall, Outcome> how,
-      List<Runnable> ends) {
+      Function<PendingCall, Outcome> outcome,
+      List<Runnable> completions) {
     return calls.values().removeIf(call -> {
-      boolean late = call.isLate(now, broken);
+      boolean late = call.isExpired(now, broken);
       if (late) {
-        ends.add(() -> call.ended(how.apply(call)));
+        completions.add(() -> call.complete(outcome.apply(call)));
       }
       return late;
     });
@@ -295,48 +295,48 @@ final class Outbox {
   }
 
   /** Ends the calls that were not sent. */
-  void giveUpWaiting(Function<PendingCall, Outcome> how) {
-    giveUpWaiting(call -> true, how);
+  void failWaiting(Function<PendingCall, Outcome> outcome) {
+    failWaiting(call -> true, outcome);
   }
 
-  void giveUpWaiting(Predicate<PendingCall> which, Function<PendingCall, Outcome> how) {
+  void failWaiting(Predicate<PendingCall> filter, Function<PendingCall, Outcome> outcome) {
     List<PendingCall> calls = new ArrayList<>();
     synchronized (this) {
-      waiting.values().removeIf(call -> which.test(call) && calls.add(call));
+      waiting.values().removeIf(call -> filter.test(call) && calls.add(call));
       retireIfEmpty();
     }
-    calls.forEach(call -> call.ended(how.apply(call)));
+    calls.forEach(call -> call.complete(outcome.apply(call)));
   }
 
   /** Ends the calls that were sent, regardless of their outcome on the host. */
-  void giveUpSent(Function<PendingCall, Outcome> how) {
+  void failSent(Function<PendingCall, Outcome> outcome) {
     List<PendingCall> calls;
     synchronized (this) {
       calls = new ArrayList<>(sent.values());
       sent.clear();
       retireIfEmpty();
     }
-    calls.forEach(call -> call.ended(how.apply(call)));
+    calls.forEach(call -> call.complete(outcome.apply(call)));
   }
 
   /** Withdraws a call, unless it has been sent. */
-  synchronized boolean takeBack(PendingCall call) {
+  synchronized boolean withdraw(PendingCall call) {
     boolean found = waiting.values().remove(call);
     retireIfEmpty();
     return found;
   }
 
   /** Updates the stream after a call is answered, refused or expired. A broken stream ends with its last call. */
-  private void accountFor() {
+  private void advanceStream() {
     if (sent.isEmpty() && broken) {
       NodeId refusing = requireNonNull(host);
       broken = false;
       probing = true;
       endStream();
-      transport.settled(refusing, stream);
+      transport.sendSettled(refusing, stream);
       endAfterFailedStart(refusing);
       if (refusing.equals(transport.hostOf(child))) {
-        pause();
+        backOff();
       }
     }
     flush();
@@ -347,7 +347,7 @@ final class Outbox {
     if (waiting.isEmpty() && sent.isEmpty() && !retired) {
       retired = true;
       endStream();
-      transport.done(this);
+      transport.removeOutbox(this);
     }
   }
 }

@@ -14,32 +14,32 @@ final class PeerSession {
    * (deadline - arrival) before this node reaches the deadline, whatever the offset between the clocks, provided
    * that they run at nearly the same rate. A margin of 1% allows for drift, which is why the stamp must be recent. */
 
-  private static final long FRESH = TimeUnit.SECONDS.toNanos(5);
+  private static final long MAX_STAMP_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int RATE_MARGIN = 100;
 
-  private final NodeId here;
-  private final NodeId there;
+  private final NodeId self;
+  private final NodeId peer;
   private final SendQueue queue;
-  private final Object sending = new Object();
+  private final Object sendLock = new Object();
   private long sent;
   private long received;
-  private boolean heard;
+  private boolean hasReceived;
   private long stamp;
-  private long heardAt;
+  private long receivedAt;
   private volatile boolean introduced;
 
-  PeerSession(NodeId here, NodeId there, SendQueue queue) {
-    this.here = here;
-    this.there = there;
+  PeerSession(NodeId self, NodeId peer, SendQueue queue) {
+    this.self = self;
+    this.peer = peer;
     this.queue = queue;
   }
 
-  NodeId here() {
-    return here;
+  NodeId self() {
+    return self;
   }
 
-  NodeId there() {
-    return there;
+  NodeId peer() {
+    return peer;
   }
 
   /** Whether {@link CallFrame.TakesContext} was sent. */
@@ -47,7 +47,7 @@ final class PeerSession {
     return introduced;
   }
 
-  void introduced() {
+  void markIntroduced() {
     introduced = true;
   }
 
@@ -58,30 +58,30 @@ final class PeerSession {
 
   /** Sends a frame with the next sequence number; frames are sent in that order. */
   boolean send(LongFunction<byte[]> numbered) {
-    synchronized (sending) {
+    synchronized (sendLock) {
       sent++;
       return queue.send(numbered.apply(sent));
     }
   }
 
   /** Records a received frame; false if it is a duplicate. */
-  synchronized boolean hear(long number, long itsStamp, long now) {
+  synchronized boolean onFrame(long number, long peerStamp, long now) {
     if (number <= received) {
       return false;
     }
     received = number;
-    heard = true;
-    stamp = itsStamp;
-    heardAt = now;
+    hasReceived = true;
+    stamp = peerStamp;
+    receivedAt = now;
     return true;
   }
 
   /** Converts {@code deadline} to a time on the peer's clock that is not later; empty without a recent stamp. */
-  synchronized OptionalLong deadlineThere(long deadline, long now) {
-    if (!heard || now - heardAt > FRESH) {
+  synchronized OptionalLong toPeerDeadline(long deadline, long now) {
+    if (!hasReceived || now - receivedAt > MAX_STAMP_AGE_NANOS) {
       return OptionalLong.empty();
     }
-    long left = deadline - heardAt;
-    return OptionalLong.of(stamp + left - left / RATE_MARGIN);
+    long remaining = deadline - receivedAt;
+    return OptionalLong.of(stamp + remaining - remaining / RATE_MARGIN);
   }
 }

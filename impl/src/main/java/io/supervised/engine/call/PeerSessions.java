@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 /** Holds the sessions between this node and its peers, each created on first use. Thread-safe. */
 final class PeerSessions {
 
-  private static final int LIVES_REMEMBERED = 1_000;
+  private static final int MAX_ENDED_INCARNATIONS = 1_000;
 
   private final ChildLocations cluster;
   private final Function<UUID, SendQueue> queues;
   private final LongSupplier clock;
-  private final Map<Ends, PeerSession> sessions = new ConcurrentHashMap<>();
-  private final Set<NodeId> over = Collections.synchronizedSet(newestOnly());
+  private final Map<SessionKey, PeerSession> sessions = new ConcurrentHashMap<>();
+  private final Set<NodeId> ended = Collections.synchronizedSet(boundedSet());
 
   PeerSessions(ChildLocations cluster, Function<UUID, SendQueue> queues, LongSupplier clock) {
     this.cluster = cluster;
@@ -36,83 +36,83 @@ final class PeerSessions {
    * Retains enough ended incarnations that no frame of an older one can still arrive. Dropping an incarnation also
    * removes its sessions.
    */
-  private Set<NodeId> newestOnly() {
+  private Set<NodeId> boundedSet() {
     return Collections.newSetFromMap(new LinkedHashMap<>() {
       private static final long serialVersionUID = 1L;
 
       @Override
       protected boolean removeEldestEntry(Map.Entry<NodeId, Boolean> eldest) {
-        boolean forgotten = size() > LIVES_REMEMBERED;
+        boolean forgotten = size() > MAX_ENDED_INCARNATIONS;
         if (forgotten) {
-          sessions.keySet().removeIf(ends -> ends.there().equals(eldest.getKey()));
+          sessions.keySet().removeIf(key -> key.peer().equals(eldest.getKey()));
         }
         return forgotten;
       }
     });
   }
 
-  private record Ends(NodeId here, NodeId there) {}
+  private record SessionKey(NodeId self, NodeId peer) {}
 
   /** Returns the session to a member; null if the node is not a member, even if frames from it still arrive. */
   @Nullable
-  PeerSession to(NodeId node) {
+  PeerSession sessionTo(NodeId node) {
     UUID address = cluster.addressOf(node);
-    return address == null ? null : at(new Ends(cluster.self(), node), address);
+    return address == null ? null : getOrCreate(new SessionKey(cluster.self(), node), address);
   }
 
-  private PeerSession at(Ends ends, UUID address) {
+  private PeerSession getOrCreate(SessionKey key, UUID address) {
     return sessions.computeIfAbsent(
-        ends, id -> new PeerSession(id.here(), id.there(), queues.apply(address)));
+        key, id -> new PeerSession(id.self(), id.peer(), queues.apply(address)));
   }
 
   /** Sends a frame; false if it was definitely not sent. */
   boolean send(PeerSession session, CallFrame frame) {
-    if (!session.isIntroduced() && give(session, new TakesContext())) {
-      session.introduced();
+    if (!session.isIntroduced() && transmit(session, new TakesContext())) {
+      session.markIntroduced();
     }
-    return give(session, frame);
+    return transmit(session, frame);
   }
 
-  private boolean give(PeerSession session, CallFrame frame) {
+  private boolean transmit(PeerSession session, CallFrame frame) {
     return session.send(number -> FrameCodec.encode(
-        new Envelope(session.here(), session.there(), number, clock.getAsLong(), frame)));
+        new Envelope(session.self(), session.peer(), number, clock.getAsLong(), frame)));
   }
 
   /**
    * Converts {@code deadline} to the earliest corresponding time on the peer's clock. If that is unknown, requests the
    * peer's time, so that a later attempt succeeds.
    */
-  OptionalLong deadlineThere(PeerSession session, long deadline) {
-    OptionalLong there = session.deadlineThere(deadline, clock.getAsLong());
-    if (there.isEmpty()) {
+  OptionalLong toPeerDeadline(PeerSession session, long deadline) {
+    OptionalLong peerDeadline = session.toPeerDeadline(deadline, clock.getAsLong());
+    if (peerDeadline.isEmpty()) {
       send(session, new Beacon(true));
     }
-    return there;
+    return peerDeadline;
   }
 
   /** Returns the session of a received frame; null if the frame is a duplicate or the sending incarnation has ended. */
   @Nullable
-  PeerSession receiving(UUID address, Envelope envelope) {
-    if (isOver(envelope.from())) {
+  PeerSession onFrame(UUID address, Envelope envelope) {
+    if (hasEnded(envelope.from())) {
       return null;
     }
-    PeerSession session = at(new Ends(envelope.to(), envelope.from()), address);
-    return session.hear(envelope.number(), envelope.stamp(), clock.getAsLong()) ? session : null;
+    PeerSession session = getOrCreate(new SessionKey(envelope.to(), envelope.from()), address);
+    return session.onFrame(envelope.number(), envelope.stamp(), clock.getAsLong()) ? session : null;
   }
 
   /**
    * A node that is evicted while it joins does not notice, and is readmitted as the same incarnation. Its sessions must
    * continue, because it does not reset its sequence numbers.
    */
-  private boolean isOver(NodeId life) {
-    if (over.contains(life) && cluster.addressOf(life) != null) {
-      over.remove(life);
+  private boolean hasEnded(NodeId incarnation) {
+    if (ended.contains(incarnation) && cluster.addressOf(incarnation) != null) {
+      ended.remove(incarnation);
     }
-    return over.contains(life);
+    return ended.contains(incarnation);
   }
 
   /** Marks incarnations as ended, so that their frames are dropped, however late they arrive. */
-  void forget(Collection<NodeId> gone) {
-    over.addAll(gone);
+  void forget(Collection<NodeId> removedNodes) {
+    ended.addAll(removedNodes);
   }
 }

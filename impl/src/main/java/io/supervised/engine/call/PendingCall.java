@@ -17,14 +17,14 @@ final class PendingCall {
 
   private final String child;
   private final CallPlan plan;
-  private final Arguments arguments;
-  private final long made;
-  private final long allowed;
+  private final CallArguments arguments;
+  private final long createdAt;
+  private final long timeoutNanos;
   private final List<String> chain;
   private final List<String> context;
   private final @Nullable CallerThread callerThread;
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-  private volatile @Nullable Sending sending;
+  private volatile @Nullable Transmission transmission;
   private volatile boolean repeated;
   private volatile Optional<StartFailure> startFailure = Optional.empty();
   private @Nullable NodeId refusedBy; // under the lock of its outbox
@@ -32,13 +32,13 @@ final class PendingCall {
   private volatile boolean accepted;
 
   /** The host to which a call was sent, and the id that it was sent with. */
-  record Sending(NodeId host, CallId id) {}
+  record Transmission(NodeId host, CallId id) {}
 
   /**
    * Creates a call.
    *
-   * @param made the creation time, by the clock of this node, in nanoseconds
-   * @param allowed how long it may take, in nanoseconds
+   * @param createdAt the creation time, by the clock of this node, in nanoseconds
+   * @param timeoutNanos how long it may take, in nanoseconds
    * @param chain the children that wait for it
    * @param context the propagated context
    * @param callerThread runs it if the child is local; null if any thread may
@@ -46,17 +46,17 @@ final class PendingCall {
   PendingCall(
       String child,
       CallPlan plan,
-      Arguments arguments,
-      long made,
-      long allowed,
+      CallArguments arguments,
+      long createdAt,
+      long timeoutNanos,
       List<String> chain,
       List<String> context,
       @Nullable CallerThread callerThread) {
     this.child = child;
     this.plan = plan;
     this.arguments = arguments;
-    this.made = made;
-    this.allowed = allowed;
+    this.createdAt = createdAt;
+    this.timeoutNanos = timeoutNanos;
     this.chain = chain;
     this.context = context;
     this.callerThread = callerThread;
@@ -70,29 +70,29 @@ final class PendingCall {
     return plan;
   }
 
-  Arguments arguments() {
+  CallArguments arguments() {
     return arguments;
   }
 
-  long allowed() {
-    return allowed;
+  long timeoutNanos() {
+    return timeoutNanos;
   }
 
   long deadline() {
-    return made + (delivery == null ? allowed : CallOptions.LONGEST.toNanos());
+    return createdAt + (delivery == null ? timeoutNanos : CallOptions.MAX_DURATION.toNanos());
   }
 
   /** Lets the call wait in a mailbox and run for any time; to be called before an outbox has it. */
   void limitDeliveryOnly() {
-    delivery = new DeliveryLimit(made, allowed);
+    delivery = new DeliveryLimit(createdAt, timeoutNanos);
   }
 
   boolean limitsDeliveryOnly() {
     return delivery != null;
   }
 
-  /** A child has returned the call from its mailbox. */
-  void wasAccepted() {
+  /** Records that a child had the call in its mailbox before it refused it. */
+  void markAccepted() {
     accepted = true;
   }
 
@@ -109,23 +109,23 @@ final class PendingCall {
     return callerThread;
   }
 
-  void sent(NodeId host, CallId id) {
-    sending = new Sending(host, id);
+  void markSent(NodeId host, CallId id) {
+    transmission = new Transmission(host, id);
   }
 
   /** Marks the call as unsent, so that it is sent again. */
-  void cameBack() {
-    sending = null;
+  void markUnsent() {
+    transmission = null;
   }
 
   /** The current transmission; null while the call waits to be sent. */
   @Nullable
-  Sending sending() {
-    return sending;
+  Transmission transmission() {
+    return transmission;
   }
 
   /** Notes what a host has reported with a refusal; true if a start on demand has failed since its last one. */
-  boolean givesUpAfter(NodeId host, Optional<StartFailure> failure) {
+  boolean failsAfterRefusal(NodeId host, Optional<StartFailure> failure) {
     boolean isNew = host.equals(refusedBy) && !failure.equals(startFailure);
     refusedBy = host;
     startFailure = failure;
@@ -137,10 +137,10 @@ final class PendingCall {
   }
 
   /** A caller that is running the method cannot leave, so it may as well get the result. */
-  boolean isLate(long now, boolean streamBroken) {
+  boolean isExpired(long now, boolean streamBroken) {
     if (delivery != null) {
-      return delivery.isOver(
-          now, sending != null, accepted && startFailure.isEmpty(), streamBroken);
+      return delivery.isExpired(
+          now, transmission != null, accepted && startFailure.isEmpty(), streamBroken);
     }
     return now - deadline() >= 0 && (callerThread == null || !callerThread.isRunning());
   }
@@ -166,9 +166,9 @@ final class PendingCall {
   }
 
   /** The refusal of a later attempt must not be reported to the caller as if the call did not run. */
-  private @Nullable Object afterRepeat(Outcome how) throws Throwable {
+  private @Nullable Object afterRepeat(Outcome result) throws Throwable {
     try {
-      return how.get();
+      return result.get();
     } catch (NotExecutedException refused) {
       throw refused instanceof IdempotencyConflictException
           ? refused
@@ -176,10 +176,10 @@ final class PendingCall {
     }
   }
 
-  void ended(Outcome how) {
-    outcome.complete(repeated ? () -> afterRepeat(how) : how);
+  void complete(Outcome result) {
+    outcome.complete(repeated ? () -> afterRepeat(result) : result);
     if (callerThread != null) {
-      callerThread.answered();
+      callerThread.markAnswered();
     }
   }
 }

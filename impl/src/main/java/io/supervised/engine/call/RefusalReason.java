@@ -47,11 +47,11 @@ enum RefusalReason {
   UNKNOWN(0, false);
 
   private final int code;
-  private final boolean passing;
+  private final boolean temporary;
 
-  RefusalReason(int code, boolean passing) {
+  RefusalReason(int code, boolean temporary) {
     this.code = code;
-    this.passing = passing;
+    this.temporary = temporary;
   }
 
   /** The code of this reason in a frame. */
@@ -70,8 +70,8 @@ enum RefusalReason {
   }
 
   /** Whether the refusal is temporary, so that the call is retried. */
-  boolean isPassing() {
-    return passing;
+  boolean isTemporary() {
+    return temporary;
   }
 
   static RefusalReason of(Refusal refusal) {

@@ -22,8 +22,8 @@ record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, Call
   private CallFrame frame(@Nullable Object value) {
     try {
       return new Returned(id, Bytes.of(codec.encode(new Object[] {value}, "result")));
-    } catch (SerializationException bound) {
-      return new Unsendable(id, String.valueOf(bound.getMessage()), bound.typeName(), bound.path());
+    } catch (SerializationException failure) {
+      return new Unsendable(id, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
     }
   }
 
@@ -45,7 +45,7 @@ record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, Call
   /** Drops a reply that cannot be sent, as if it were lost in transit. */
   private void send(CallFrame frame) {
     if (!sessions.send(session, frame)) {
-      CallLog.LOG.debugf("answer to %s not sent", session.there());
+      CallLog.LOG.debugf("answer to %s not sent", session.peer());
     }
   }
 }

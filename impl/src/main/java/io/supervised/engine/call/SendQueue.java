@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SendQueue {
 
-  private static final long MOST_BYTES = 8L << 20;
+  private static final long MAX_BYTES = 8L << 20;
 
   private final FrameChannel channel;
-  private final Executor waiting;
+  private final Executor blockingExecutor;
   private final UUID to;
   private final Deque<byte[]> frames = new ArrayDeque<>();
   private long bytes;
@@ -24,17 +24,17 @@ final class SendQueue {
   /**
    * A queue to one process.
    *
-   * @param waiting runs the task that may block on the process
+   * @param blockingExecutor runs the task that may block on the process
    */
-  SendQueue(FrameChannel channel, Executor waiting, UUID to) {
+  SendQueue(FrameChannel channel, Executor blockingExecutor, UUID to) {
     this.channel = channel;
-    this.waiting = waiting;
+    this.blockingExecutor = blockingExecutor;
     this.to = to;
   }
 
   /** Whether the queue is so full that frames that can be retried should not be added. */
   synchronized boolean isFull() {
-    return bytes > MOST_BYTES;
+    return bytes > MAX_BYTES;
   }
 
   /** Sends a frame after all earlier ones; false if it was definitely not sent. */
@@ -53,7 +53,7 @@ final class SendQueue {
   private void beginDraining() {
     draining = true;
     try {
-      waiting.execute(this::drain);
+      blockingExecutor.execute(this::drain);
     } catch (Error noThread) {
       // leave nothing queued without a draining thread, or later frames would overtake it
       draining = false;

@@ -34,17 +34,17 @@ final class ActivationEnd {
   private final ChildCalls calls;
 
   private volatile Phase phase = Phase.STARTING;
-  private volatile boolean asked;
+  private volatile boolean stopRequested;
   private volatile boolean timedOut;
   private volatile boolean awaitingCalls;
-  private Exit exit = Exit.CRASHED; // unless another reason is set
-  private boolean byItself;
+  private ExitReason exit = ExitReason.CRASHED; // unless another reason is set
+  private boolean selfInitiated;
   private @Nullable Throwable cause;
   private PendingWork work = PendingWork.NONE;
   private long activeSince;
   private @Nullable Thread worker;
   private @Nullable InterruptibleTask loop;
-  private @Nullable StopLimit limit; // set when the end begins
+  private @Nullable StopTimeout limit; // set when the end begins
 
   /** Creates the tracker for a child that has not started yet. */
   ActivationEnd(LiveChild child, ChildHost host, ChildTimers timers, ChildCalls calls) {
@@ -59,26 +59,26 @@ final class ActivationEnd {
   }
 
   /** Whether the activation is starting or active, and no stop has been requested. */
-  boolean isAhead() {
-    return !asked && (phase == Phase.STARTING || phase == Phase.ACTIVE);
+  boolean isStartingOrActive() {
+    return !stopRequested && (phase == Phase.STARTING || phase == Phase.ACTIVE);
   }
 
   /** Whether the activation is active, and no stop has been requested. */
   boolean isRunning() {
-    return !asked && phase == Phase.ACTIVE;
+    return !stopRequested && phase == Phase.ACTIVE;
   }
 
   /** Whether a crash has left the instance in an unknown state, from which no work may continue. */
   private synchronized boolean hasCrashed() {
-    return byItself && exit.isCrash();
+    return selfInitiated && exit.isCrash();
   }
 
   // ---- start
 
   /** Registers this thread as the one that creates the instance; false if the start is not permitted, which ends the activation. */
-  synchronized boolean permitsStart() {
-    if (asked || !host.permission().isValid()) {
-      exit = Exit.NOT_TRIED;
+  synchronized boolean tryBeginStart() {
+    if (stopRequested || !host.runPermit().isValid()) {
+      exit = ExitReason.NOT_TRIED;
       complete();
       return false;
     }
@@ -86,26 +86,26 @@ final class ActivationEnd {
     return true;
   }
 
-  /** Records that no instance was created. The caller must then call {@link #now}. */
-  synchronized void startFailed(Throwable why, PendingWork waiting) {
+  /** Records that no instance was created. The caller must then call {@link #finish}. */
+  synchronized void startFailed(Throwable failure, PendingWork waiting) {
     work = waiting;
     worker = null;
     phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
-    cause = why;
-    exit = why instanceof UnreadableStateException || why instanceof StateUnavailableException
-        ? Exit.NOT_TRIED
-        : Exit.CRASHED;
+    cause = failure;
+    exit = failure instanceof UnreadableStateException || failure instanceof StateUnavailableException
+        ? ExitReason.NOT_TRIED
+        : ExitReason.CRASHED;
   }
 
   /**
    * Makes the child active once its instance exists, unless a stop was requested meanwhile. If this returns false, the caller must call
-   * {@link #now}.
+   * {@link #finish}.
    *
    * @param begin the first actions of an active child; any attempt to end the activation waits for them
    */
-  synchronized boolean permitsActive(Runnable begin) {
+  synchronized boolean tryActivate(Runnable begin) {
     worker = null;
-    if (asked || phase == Phase.ENDED) {
+    if (stopRequested || phase == Phase.ENDED) {
       phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
       return false;
     }
@@ -116,58 +116,58 @@ final class ActivationEnd {
   }
 
   /** Registers the work loop that is about to start. */
-  synchronized void waitFor(InterruptibleTask begun) {
-    loop = begun;
+  synchronized void registerLoop(InterruptibleTask task) {
+    loop = task;
   }
 
   // ---- causes of the end
 
   /** Handles a stop request. */
-  void ordered() {
+  void requestStop() {
     synchronized (this) {
-      if (asked || phase == Phase.ENDED) {
+      if (stopRequested || phase == Phase.ENDED) {
         return;
       }
-      asked = true;
-      limit(plan().stopTimeout());
+      stopRequested = true;
+      startStopTimeout(plan().stopTimeout());
       if (phase != Phase.ACTIVE) {
         return; // it is starting or ending, and will see the request
       }
       phase = Phase.ENDING;
       interruptLoop();
     }
-    soon();
+    finishAsync();
   }
 
   /** Crashes the activation because a called method has thrown a fatal exception. The caller receives the exception afterwards. */
-  void byCall(Throwable thrown) {
-    byCall(
+  void crashByCall(Throwable thrown) {
+    crashByCall(
         thrown,
         plan().stopTimeout(),
-        told -> ChildLog.LOG.callCrashed(plan().name(), child.node(), child.token(), told));
+        printable -> ChildLog.LOG.callCrashed(plan().name(), child.node(), child.token(), printable));
   }
 
   /** Ends a child that a call has crashed, within the given time. Queued calls wait for the next activation. */
-  void byCall(Throwable why, Duration within, Consumer<Throwable> log) {
-    if (comesBy(Exit.CRASHED_BY_CALL, why, within)) {
-      host.await(child);
-      host.failures().tell(plan().name(), why, log);
-      soon();
+  void crashByCall(Throwable failure, Duration timeout, Consumer<Throwable> log) {
+    if (beginEnd(ExitReason.CRASHED_BY_CALL, failure, timeout)) {
+      host.holdCalls(child);
+      host.failures().report(plan().name(), failure, log);
+      finishAsync();
     }
   }
 
   /** Ends the activation without a crash; waiting calls go to the next one, which reads the saved state. */
-  void forReload() {
-    if (comesBy(Exit.NOT_TRIED, null, plan().stopTimeout())) {
-      host.await(child);
-      soon();
+  void endForReload() {
+    if (beginEnd(ExitReason.NOT_TRIED, null, plan().stopTimeout())) {
+      host.holdCalls(child);
+      finishAsync();
     }
   }
 
-  void noThreadForLoop(Throwable why) {
-    ChildLog.LOG.noThreadForLoop(plan().name(), child.node(), child.token(), why);
-    loopEnds(Exit.NOT_TRIED, null);
-    soon();
+  void noThreadForLoop(Throwable failure) {
+    ChildLog.LOG.noThreadForLoop(plan().name(), child.node(), child.token(), failure);
+    beginEndAfterLoop(ExitReason.NOT_TRIED, null);
+    finishAsync();
   }
 
   /** Ends the work loop of a child that has terminated itself. */
@@ -180,47 +180,47 @@ final class ActivationEnd {
     if (child.isTerminating()) {
       return; // the activation has yet to deliver its outbox
     }
-    if (loopEnds(thrown == null ? Exit.NORMAL : Exit.CRASHED, thrown)) {
+    if (beginEndAfterLoop(thrown == null ? ExitReason.NORMAL : ExitReason.CRASHED, thrown)) {
       if (thrown != null) {
         host.failures()
-            .tell(
+            .report(
                 plan().name(),
                 thrown,
-                told -> ChildLog.LOG.crashed(plan().name(), child.node(), child.token(), told));
+                printable -> ChildLog.LOG.crashed(plan().name(), child.node(), child.token(), printable));
       }
-      now();
+      finish();
     }
   }
 
-  private synchronized boolean loopEnds(Exit how, @Nullable Throwable why) {
+  private synchronized boolean beginEndAfterLoop(ExitReason reason, @Nullable Throwable failure) {
     if (phase == Phase.ACTIVE) {
       loop = null; // the stop need not wait for it
     }
-    return comesBy(how, why, plan().stopTimeout());
+    return beginEnd(reason, failure, plan().stopTimeout());
   }
 
   /** Begins to end the activation for this reason; false if it is not active. */
-  private synchronized boolean comesBy(Exit how, @Nullable Throwable why, Duration within) {
+  private synchronized boolean beginEnd(ExitReason reason, @Nullable Throwable failure, Duration timeout) {
     if (phase != Phase.ACTIVE) {
       return false;
     }
     phase = Phase.ENDING;
-    byItself = true;
-    exit = how;
-    cause = why;
+    selfInitiated = true;
+    exit = reason;
+    cause = failure;
     StateKeeper keeper = child.keeper();
-    if (keeper != null && how.isCrash()) {
+    if (keeper != null && reason.isCrash()) {
       keeper.freeze();
     }
-    limit(within);
+    startStopTimeout(timeout);
     interruptLoop();
     return true;
   }
 
   /** Starts the stop timeout, unless it is already running. */
-  private void limit(Duration time) {
+  private void startStopTimeout(Duration time) {
     if (limit == null) {
-      limit = new StopLimit(host.threads(), this::interrupt, this::abandon);
+      limit = new StopTimeout(host.threads(), this::interrupt, this::abandon);
       limit.begin(time);
     }
   }
@@ -234,22 +234,22 @@ final class ActivationEnd {
   // ---- stop
 
   /** Ends the activation on another thread. If none is available, the stop timeout ends it. */
-  private void soon() {
+  private void finishAsync() {
     try {
-      host.threads().execute(this::now);
+      host.threads().execute(this::finish);
     } catch (RuntimeException | Error noThread) {
-      ChildLog.LOG.noThreadForEnd(plan().name(), child.node(), child.token(), noThread);
+      ChildLog.LOG.noThreadForStop(plan().name(), child.node(), child.token(), noThread);
     }
   }
 
   /** Waits for the work loop and the running calls, then destroys the instance. */
-  void now() {
+  void finish() {
     InterruptibleTask running;
     Instance ending;
     synchronized (this) {
       worker = Thread.currentThread();
       running = loop;
-      ending = child.release();
+      ending = child.detachInstance();
     }
     timers.end();
     calls.close();
@@ -258,10 +258,10 @@ final class ActivationEnd {
         running.awaitEnd();
       }
       awaitingCalls = true;
-      calls.awaitEnd(() -> !timedOut && !hasCrashed() && host.permission().isValid());
+      calls.awaitEnd(() -> !timedOut && !hasCrashed() && host.runPermit().isValid());
       stopAwaitingCalls();
-      if (ending != null && !host.defersEndOf(ending)) {
-        child.care().end(ending, child.keeper());
+      if (ending != null && !host.deferDestroy(ending)) {
+        child.lifecycle().saveAndDestroy(ending, child.keeper());
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -291,7 +291,7 @@ final class ActivationEnd {
 
   /** Whether the worker is waiting for other, interrupted threads instead of running code of the child. */
   private boolean isWaiting() {
-    return (loop != null && !loop.isOver()) || awaitingCalls || calls.areRunning();
+    return (loop != null && !loop.isDone()) || awaitingCalls || calls.isBusy();
   }
 
   /** Abandons the threads that still run when the grace period after the interrupt expires. */
@@ -299,7 +299,7 @@ final class ActivationEnd {
     if (phase == Phase.ENDED) {
       return;
     }
-    Thread stuck = stuck();
+    Thread stuck = stuckThread();
     if (stuck != null) {
       ChildLog.LOG.abandoned(
           plan().name(), child.node(), child.token(), plan().stopTimeout(), StackOf.thread(stuck));
@@ -310,7 +310,7 @@ final class ActivationEnd {
     complete();
   }
 
-  private @Nullable Thread stuck() {
+  private @Nullable Thread stuckThread() {
     Thread looping = loop == null ? null : loop.thread();
     if (looping != null) {
       return looping;
@@ -332,14 +332,14 @@ final class ActivationEnd {
     child.closeRecord(); // an abandoned instance leaves its checkpoint too
     long activeMillis = wasActive
         ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeSince)
-        : Ending.NEVER_ACTIVE;
-    boolean stopped = asked && !byItself; // a crash before the stop request remains a crash
-    host.reports()
+        : ActivationOutcome.NEVER_ACTIVE;
+    boolean stopped = stopRequested && !selfInitiated; // a crash before the stop request remains a crash
+    host.listener()
         .ended(
             child,
             stopped
-                ? new Ending(Exit.ASKED, activeMillis, null)
-                : new Ending(exit, activeMillis, cause, work));
+                ? new ActivationOutcome(ExitReason.ASKED, activeMillis, null)
+                : new ActivationOutcome(exit, activeMillis, cause, work));
     child.usedLedger().ifPresent(ledger -> ledger.scheduler().end());
   }
 }

@@ -25,22 +25,22 @@ record ActivationStart(
 
   /** Runs the code of the bean, which may block. */
   void begin() {
-    if (!child.end().permitsStart()) {
+    if (!child.end().tryBeginStart()) {
       return;
     }
     Instance created = create();
-    if (created == null || !becomesActive(created)) {
-      child.end().now();
+    if (created == null || !activate(created)) {
+      child.end().finish();
     }
   }
 
   private @Nullable Instance create() {
     try {
-      child.receiveArguments();
+      child.loadArguments();
       if (keeper == null && LedgerSection.of(child.plan().state().open()) != null) {
         var unused = child.requireKeeper();
       }
-      return child.care().make(keeper);
+      return child.lifecycle().create(keeper);
     } catch (Throwable failed) {
       String name = child.plan().name();
       if (failed instanceof UnreadableStateException state
@@ -51,18 +51,18 @@ record ActivationStart(
       }
       // By bean: one cause usually affects all of its children.
       host.failures()
-          .tell(
+          .report(
               child.bean().name(),
               failed,
-              told -> ChildLog.LOG.startFailed(name, child.node(), child.token(), told));
+              printable -> ChildLog.LOG.startFailed(name, child.node(), child.token(), printable));
       prepareDeliveries(); // if it is terminated meanwhile, its outbox is drained
-      child.end().startFailed(failed, waitingWork());
+      child.end().startFailed(failed, pendingWork());
       return null;
     }
   }
 
   /** A child that starts on demand is passivated after a failed start, and must be woken again for its reminders and messages. */
-  private PendingWork waitingWork() {
+  private PendingWork pendingWork() {
     long retry = child.now().toEpochMilli() + WAKE_RETRY_MILLIS;
     try {
       return child.bean().policy().onDemand().isEmpty()
@@ -74,21 +74,21 @@ record ActivationStart(
   }
 
   /** Returns false if the activation is already stopping. */
-  private boolean becomesActive(Instance created) {
+  private boolean activate(Instance created) {
     SupervisedBean bean = child.bean();
     host.problems().started(child.plan().name());
-    child.receive(created);
+    child.attachInstance(created);
     prepareDeliveries();
-    boolean active = child.end().permitsActive(() -> {
-      host.reports().started(child);
+    boolean active = child.end().tryActivate(() -> {
+      host.listener().started(child);
       timers.begin(bean.timers(), bean.crons());
-      keepByTheClock();
+      schedulePeriodicSave();
       host.workLoop(bean)
           .filter(any -> !child.isTerminating())
           .ifPresent(method -> startLoop(created, method));
     });
     if (active) {
-      host.goOn(child);
+      host.resumeCalls(child);
       child.usedLedger().ifPresent(ledger -> ledger.scheduler().saveSoon());
       child
           .state()
@@ -104,15 +104,15 @@ record ActivationStart(
     }
   }
 
-  private void keepByTheClock() {
+  private void schedulePeriodicSave() {
     if (keeper != null && keeper.rules().durability() == Durability.EVERY) {
-      timers.keepEvery(keeper.rules().interval(), keeper);
+      timers.saveEvery(keeper.rules().interval(), keeper);
     }
   }
 
   private void startLoop(Instance created, Method method) {
     InterruptibleTask loop = host.threads().interruptible(() -> run(created, method));
-    child.end().waitFor(loop);
+    child.end().registerLoop(loop);
     try {
       host.threads().executeLoop("run-" + child.plan().name(), loop);
     } catch (OutOfMemoryError noThread) {

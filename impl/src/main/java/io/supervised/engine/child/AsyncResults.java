@@ -24,8 +24,8 @@ final class AsyncResults {
   private int heldReplies;
 
   /** Wraps the instance to track the stages that it returns. */
-  Instance of(Instance instance) {
-    return new Watched(instance, this);
+  Instance track(Instance instance) {
+    return new TrackingInstance(instance, this);
   }
 
   private void add(CompletionStage<?> result) {
@@ -39,18 +39,18 @@ final class AsyncResults {
       var unused = result.whenComplete((value, thrown) -> countHeld(-1));
       return;
     }
-    begun(result);
-    var unused = result.whenComplete((value, thrown) -> ended(result));
+    register(result);
+    var unused = result.whenComplete((value, thrown) -> unregister(result));
   }
 
-  private synchronized void begun(CompletionStage<?> result) {
+  private synchronized void register(CompletionStage<?> result) {
     if (pending == null) { // most children never return a stage
       pending = new WeakHashMap<>();
     }
     pending.put(result, System.nanoTime());
   }
 
-  private synchronized void ended(CompletionStage<?> result) {
+  private synchronized void unregister(CompletionStage<?> result) {
     if (pending != null) {
       pending.remove(result);
       notifyAll();
@@ -61,7 +61,7 @@ final class AsyncResults {
     heldReplies += change;
   }
 
-  private synchronized boolean areAny() {
+  private synchronized boolean hasPending() {
     return count() + heldReplies > 0;
   }
 
@@ -71,26 +71,26 @@ final class AsyncResults {
   }
 
   /** Waits until none is pending, for as long as the condition holds. */
-  void await(BooleanSupplier worthWaiting) throws InterruptedException {
-    while (areAny() && worthWaiting.getAsBoolean()) {
+  void await(BooleanSupplier keepWaiting) throws InterruptedException {
+    while (hasPending() && keepWaiting.getAsBoolean()) {
       awaitChange();
     }
   }
 
   @SuppressWarnings("WaitNotInLoop") // the caller loops, and checks its condition without this lock
   private synchronized void awaitChange() throws InterruptedException {
-    if (areAny()) {
+    if (hasPending()) {
       wait(CHECK_MILLIS);
     }
   }
 
   /** Whether a stage has been pending for at least the given time. */
-  synchronized boolean arePending(long nanos) {
+  synchronized boolean hasPendingFor(long nanos) {
     return pending != null
         && pending.values().stream().anyMatch(since -> System.nanoTime() - since >= nanos);
   }
 
-  private record Watched(Instance instance, AsyncResults results) implements ForwardingInstance {
+  private record TrackingInstance(Instance instance, AsyncResults results) implements ForwardingInstance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)

@@ -21,7 +21,7 @@ public final class CallChains {
   private final ThreadLocal<@Nullable Link> current = new ThreadLocal<>();
 
   @SuppressWarnings("ThreadLocalUsage")
-  private final ThreadLocal<@Nullable Throwable> passing = new ThreadLocal<>();
+  private final ThreadLocal<@Nullable Throwable> propagating = new ThreadLocal<>();
 
   /**
    * The code of a child that runs on a thread.
@@ -83,11 +83,11 @@ public final class CallChains {
         : Optional.empty();
   }
 
-  private static <T> List<T> with(List<? extends T> some, T last) {
-    if (some.isEmpty()) {
+  private static <T> List<T> with(List<? extends T> head, T last) {
+    if (head.isEmpty()) {
       return List.of(last); // most callers are not children
     }
-    List<T> longer = new ArrayList<>(some);
+    List<T> longer = new ArrayList<>(head);
     longer.add(last);
     return List.copyOf(longer);
   }
@@ -109,20 +109,20 @@ public final class CallChains {
   }
 
   /** Records the exception that a call to another child is about to throw, if this thread runs code of a child. */
-  public void passes(Throwable thrown) {
+  public void markPropagating(Throwable thrown) {
     if (!current().isEmpty()) {
-      passing.set(thrown);
+      propagating.set(thrown);
     }
   }
 
   /** Whether the child's code only propagates the exception of its call to another child. */
-  boolean isPassing(Throwable thrown) {
-    return passing.get() == thrown;
+  boolean isPropagating(Throwable thrown) {
+    return propagating.get() == thrown;
   }
 
   /** Leaves a child's code. */
   public void leave(Link before) {
-    passing.remove();
+    propagating.remove();
     // null instead of NONE, which would keep our classes in a thread of the server; and not
     // removed, or each call would recreate the entry
     current.set(before.waiting().isEmpty() ? null : before);

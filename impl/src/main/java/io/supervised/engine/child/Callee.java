@@ -9,7 +9,7 @@ public interface Callee {
   SupervisedBean bean();
 
   /** Adds a call to the mailbox, or refuses it immediately. */
-  void take(Delivery call);
+  void enqueue(Delivery call);
 
   /**
    * Performs a call in the caller's thread, if no other one runs or waits.

@@ -58,7 +58,7 @@ public final class CallerThread {
   }
 
   /** Ends {@link #serve}, because the call has an outcome. */
-  public synchronized void answered() {
+  public synchronized void markAnswered() {
     answered = true;
     notifyAll();
   }

@@ -45,7 +45,7 @@ final class ChildCalls {
     this.mailbox = new Mailbox(host.mailboxCapacity(), host.threads().calls(), this::dispatch);
   }
 
-  void take(Delivery call) {
+  void enqueue(Delivery call) {
     mailbox.add(call);
   }
 
@@ -54,7 +54,7 @@ final class ChildCalls {
     if (!mayRunOnThisThread()) {
       return false;
     }
-    return call.isConcurrent() ? performBeside(call) : performAlone(call);
+    return call.isConcurrent() ? performConcurrent(call) : performExclusive(call);
   }
 
   private boolean mayRunOnThisThread() {
@@ -68,14 +68,14 @@ final class ChildCalls {
       handle(call, true);
     } else if (caller.isGone()) {
       call.refuse(Refusal.EXPIRED); // it would run without its request
-    } else if (suitsCaller(call)) {
+    } else if (canRunOnCallerThread(call)) {
       handle(call, false);
     } else {
       caller.decline();
     }
   }
 
-  private boolean suitsCaller(Delivery call) {
+  private boolean canRunOnCallerThread(Delivery call) {
     if (call.identity() != null && child.bean().state().isEmpty()) {
       return false; // it would join the caller's transaction, which can roll back after the receipt
     }
@@ -86,7 +86,7 @@ final class ChildCalls {
     }
   }
 
-  private boolean performAlone(Delivery call) {
+  private boolean performExclusive(Delivery call) {
     if (!mailbox.enter()) {
       return false;
     }
@@ -98,39 +98,39 @@ final class ChildCalls {
     return true;
   }
 
-  private boolean performBeside(Delivery call) {
-    if (!mailbox.enterBeside()) {
+  private boolean performConcurrent(Delivery call) {
+    if (!mailbox.enterConcurrent()) {
       return false;
     }
     try {
       handle(call, false);
     } finally {
-      mailbox.leaveBeside();
+      mailbox.leaveConcurrent();
     }
     return true;
   }
 
   /** Never throws, or the mailbox would stall. */
-  private void handle(Delivery call, boolean onOurThread) {
+  private void handle(Delivery call, boolean onNodeThread) {
     try {
-      performOrRefuse(call, onOurThread);
+      performOrRefuse(call, onNodeThread);
     } catch (RuntimeException | Error failed) {
       ChildLog.LOG.callBroken(child.plan().name(), failed);
     }
   }
 
-  private void performOrRefuse(Delivery call, boolean onOurThread) {
+  private void performOrRefuse(Delivery call, boolean onNodeThread) {
     Instance instance = child.callable();
     if (call instanceof CallCompletion completion) {
       completion.commit().run();
     } else if (instance == null || waitsForTermination(call)) {
       call.refuse(Refusal.NOT_HERE);
-    } else if (!host.permission().isValid()) {
+    } else if (!host.runPermit().isValid()) {
       call.refuse(Refusal.NO_LEASE);
     } else if (host.isStoreRefusing() && needsStore(call)) {
       call.refuse(Refusal.NO_STORE);
     } else {
-      perform(call, instance, onOurThread);
+      perform(call, instance, onNodeThread);
     }
   }
 
@@ -151,10 +151,10 @@ final class ChildCalls {
             .isPresent();
   }
 
-  private void perform(Delivery call, Instance instance, boolean onOurThread) {
-    Running begun = running.begin(call.isConcurrent(), onOurThread);
-    host.callRuns(); // in this order: a concurrent scan sees the call or the flag
-    if (call.isUse()) {
+  private void perform(Delivery call, Instance instance, boolean onNodeThread) {
+    Running runningCall = running.begin(call.isConcurrent(), onNodeThread);
+    host.markCallStarted(); // in this order: a concurrent scan sees the call or the flag
+    if (call.countsAsUse()) {
       lastUse = host.timerClock().nanoTime();
     }
     if (!call.isConcurrent()) {
@@ -164,10 +164,10 @@ final class ChildCalls {
     try {
       CallIdentity identity = call.identity();
       call.perform(
-          identity == null ? instance : watched(new DeduplicatingInstance(child, identity)));
+          identity == null ? instance : instrument(new DeduplicatingInstance(child, identity)));
     } finally {
       LogContext.leave(before);
-      running.end(begun);
+      running.end(runningCall);
     }
   }
 
@@ -177,7 +177,7 @@ final class ChildCalls {
     Running waiting = running.begin(true, false); // so that a stage that never completes is found
     return task -> host.threads().callbacks().execute(() -> {
       try {
-        child.care().run(task);
+        child.lifecycle().run(task);
       } finally {
         running.end(waiting);
         mailbox.endTurn();
@@ -187,7 +187,7 @@ final class ChildCalls {
 
   /** As {@link io.supervised.engine.commit.CommitContext#complete}. */
   void complete(Runnable completion, boolean concurrent) {
-    Runnable commit = () -> child.care().run(completion);
+    Runnable commit = () -> child.lifecycle().run(completion);
     if (concurrent) {
       host.threads().callbacks().execute(commit);
     } else {
@@ -217,7 +217,7 @@ final class ChildCalls {
 
   private void completeLater(Runnable completion) {
     try {
-      var unused = host.threads().later(() -> complete(completion, false), RETRY_MILLIS);
+      var unused = host.threads().schedule(() -> complete(completion, false), RETRY_MILLIS);
     } catch (RejectedExecutionException nodeStopped) {
       ChildLog.LOG.trace("the caller was told that the outcome is unknown", nodeStopped);
     }
@@ -229,14 +229,14 @@ final class ChildCalls {
   }
 
   /** When the child was last used, by {@link TimerClock#nanoTime}; empty while work is in progress. */
-  OptionalLong unusedSince() {
-    return areAtWork(0) ? OptionalLong.empty() : OptionalLong.of(lastUse);
+  OptionalLong idleSince() {
+    return isBusyFor(0) ? OptionalLong.empty() : OptionalLong.of(lastUse);
   }
 
   /** Logs each stuck call once, and replaces the child if a call exceeds the abandon limit. Returns whether any call is running. */
-  boolean lookForStuck(StuckCallLimits patience) {
+  boolean checkStuckCalls(StuckCallLimits limits) {
     running.forEach(call -> {
-      if (patience.isStuck(call.nanos()) && call.isNews()) {
+      if (limits.isStuck(call.nanos()) && call.markReported()) {
         ChildLog.LOG.stuck(
             child.plan().name(),
             child.node(),
@@ -244,23 +244,23 @@ final class ChildCalls {
             seconds(call),
             StackOf.thread(call.thread()));
       }
-      if (patience.isOver(call.nanos())) {
-        goOnWithout(call);
+      if (limits.shouldAbandon(call.nanos())) {
+        abandon(call);
       }
     });
-    return running.areAny();
+    return running.hasRunning();
   }
 
   /** Crashes the child, so that the next activation starts without waiting for the call. */
-  private void goOnWithout(Running call) {
+  private void abandon(Running call) {
     Duration time = seconds(call);
     Throwable stack = StackOf.thread(call.thread());
     child
         .end()
-        .byCall(
+        .crashByCall(
             new StuckCallException(time, stack),
             Duration.ZERO,
-            told -> ChildLog.LOG.replaced(
+            printable -> ChildLog.LOG.replaced(
                 child.plan().name(), child.node(), child.token(), time, stack));
   }
 
@@ -271,13 +271,13 @@ final class ChildCalls {
   // ---- from one activation to the next
 
   /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
-  List<Delivery> bequeath() {
-    return mailbox.bequeath();
+  List<Delivery> drainForSuccessor() {
+    return mailbox.drainForSuccessor();
   }
 
   /** Accepts the calls that have waited for this activation, to run after {@link #begin}; false if it is already stopping. */
-  boolean inherit(List<Delivery> calls) {
-    return mailbox.inherit(calls);
+  boolean acceptFromPredecessor(List<Delivery> calls) {
+    return mailbox.acceptFromPredecessor(calls);
   }
 
   void begin() {
@@ -287,14 +287,14 @@ final class ChildCalls {
   }
 
   /** Wraps the instance to track the stages that it returns and, if calls are counted, their durations. */
-  Instance watched(Instance instance) {
-    Instance watched = results.of(instance);
+  Instance instrument(Instance instance) {
+    Instance watched = results.track(instance);
     return recent == null ? watched : new ObservedInstance(watched, recent);
   }
 
   /** The latencies of the last minute; empty if calls are not counted. */
-  LatencyHistogram figures(long now) {
-    return recent == null ? LatencyHistogram.EMPTY : recent.figures(now);
+  LatencyHistogram latencies(long now) {
+    return recent == null ? LatencyHistogram.EMPTY : recent.latencies(now);
   }
 
   /** The queued and running calls. */
@@ -310,24 +310,24 @@ final class ChildCalls {
   // ---- moves
 
   /** Whether a call or a scheduled task has been running for at least the given time. */
-  boolean areAtWork(long nanos) {
-    return results.arePending(nanos) || (nanos == 0 ? mailbox.isBusy() : running.isOneOf(nanos));
+  boolean isBusyFor(long nanos) {
+    return results.hasPendingFor(nanos) || (nanos == 0 ? mailbox.isBusy() : running.hasRunningFor(nanos));
   }
 
   void hold() {
     mailbox.hold();
   }
 
-  void holdForEnd() {
-    mailbox.holdForEnd();
+  void holdForStop() {
+    mailbox.holdForStop();
   }
 
-  void goOnInstead() {
-    mailbox.goOnInstead();
+  void cancelStop() {
+    mailbox.cancelStop();
   }
 
-  void goOn() {
-    mailbox.goOn();
+  void resume() {
+    mailbox.resume();
   }
 
   // ---- at the end
@@ -337,7 +337,7 @@ final class ChildCalls {
     mailbox.close();
   }
 
-  boolean areRunning() {
+  boolean isBusy() {
     return mailbox.isBusy();
   }
 

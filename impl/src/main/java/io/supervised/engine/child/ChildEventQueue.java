@@ -1,7 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.TimedRun.Work;
+import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,46 +10,46 @@ import java.util.function.Consumer;
 /** Delivers cluster events to one activation, one at a time and in order. Thread-safe. */
 final class ChildEventQueue {
 
-  private final Consumer<Work> turns;
-  private final Deque<Work> untold = new ArrayDeque<>(1);
+  private final Consumer<Work> scheduler;
+  private final Deque<Work> pending = new ArrayDeque<>(1);
 
   /**
    * Creates an empty queue.
    *
-   * @param turns runs a task as soon as the child is active and idle
+   * @param scheduler runs a task as soon as the child is active and idle
    */
-  ChildEventQueue(Consumer<Work> turns) {
-    this.turns = turns;
+  ChildEventQueue(Consumer<Work> scheduler) {
+    this.scheduler = scheduler;
   }
 
-  void tell(Work hearing) {
+  void enqueue(Work delivery) {
     boolean first;
     synchronized (this) {
-      first = untold.isEmpty();
-      untold.add(hearing);
+      first = pending.isEmpty();
+      pending.add(delivery);
     }
     if (first) {
-      turns.accept(this::first);
+      scheduler.accept(this::deliverFirst);
     }
   }
 
-  private void first(Instance instance) throws InvocationTargetException, IllegalAccessException {
+  private void deliverFirst(Instance instance) throws InvocationTargetException, IllegalAccessException {
     try {
-      next().on(instance);
+      next().runOn(instance);
     } finally {
-      if (hasMore()) {
-        turns.accept(this::first);
+      if (removeDelivered()) {
+        scheduler.accept(this::deliverFirst);
       }
     }
   }
 
   private synchronized Work next() {
-    return untold.element();
+    return pending.element();
   }
 
   /** Removes an event only after its delivery, so that no later event overtakes it. */
-  private synchronized boolean hasMore() {
-    untold.remove();
-    return !untold.isEmpty();
+  private synchronized boolean removeDelivered() {
+    pending.remove();
+    return !pending.isEmpty();
   }
 }

@@ -30,20 +30,20 @@ import org.jspecify.annotations.Nullable;
 /** Hosts the children that run on this node. Starting and stopping do not block. Thread-safe. */
 public final class ChildHost {
 
-  private static final long LONGEST_WAIT_MILLIS = 1_000;
+  private static final long MAX_WAIT_MILLIS = 1_000;
 
   private final int mailboxCapacity;
   private final ChildThreads threads;
-  private final RunPermit permission;
-  private final ChildReports reports;
+  private final RunPermit runPermit;
+  private final ActivationListener listener;
   private final TimerClock timerClock;
   private final Clock clock;
-  private final Codec states;
+  private final Codec stateCodec;
   private volatile Rollout rollout = Rollout.NONE;
   private final NodeDeliveries deliveries;
   private final ChildProblems problems;
   private final ScheduledJobs jobs = new ScheduledJobs(this);
-  private final Instant since;
+  private final Instant startedAt;
   private final CallChains chains = new CallChains();
   private final FailureLog failures = new FailureLog(System::nanoTime);
 
@@ -61,24 +61,24 @@ public final class ChildHost {
    *
    * @param mailboxCapacity how many calls may wait for a child
    * @param clock the clock for the children's cron schedules
-   * @param states serializes and deserializes the states of children
+   * @param stateCodec serializes and deserializes the states of children
    */
   public ChildHost(
       int mailboxCapacity,
       ChildThreads threads,
-      RunPermit permission,
-      ChildReports reports,
+      RunPermit runPermit,
+      ActivationListener listener,
       Clock clock,
-      Codec states) {
+      Codec stateCodec) {
     this.mailboxCapacity = mailboxCapacity;
     this.threads = threads;
-    this.permission = permission;
-    this.reports = reports;
+    this.runPermit = runPermit;
+    this.listener = listener;
     this.timerClock = new TimerClock(clock);
     this.clock = timerClock.withZone(clock.getZone());
-    this.since = clock.instant();
-    this.states = states;
-    this.deliveries = new NodeDeliveries(children.values(), clock, states);
+    this.startedAt = clock.instant();
+    this.stateCodec = stateCodec;
+    this.deliveries = new NodeDeliveries(children.values(), clock, stateCodec);
     this.problems = new ChildProblems(deliveries);
   }
 
@@ -86,7 +86,7 @@ public final class ChildHost {
   public void start(ChildPlan plan, Token token, ClusterNode node) {
     LiveChild live = new LiveChild(plan, node, token, this);
     children.put(plan.name(), live);
-    reports.starting(live);
+    listener.starting(live);
     try {
       live.start();
     } catch (RuntimeException | Error noThread) {
@@ -96,10 +96,10 @@ public final class ChildHost {
   }
 
   /** Saves the state of a child ahead of its stop, while it keeps running. Completes when the save ends, with any outcome. */
-  public CompletableFuture<Void> keepAhead(String child, Token token) {
+  public CompletableFuture<Void> preReplicate(String child, Token token) {
     LiveChild live = children.get(child);
     return live != null && live.token().equals(token)
-        ? live.keepAhead()
+        ? live.preReplicate()
         : CompletableFuture.completedFuture(null);
   }
 
@@ -118,11 +118,11 @@ public final class ChildHost {
 
   /** Enables call statistics for monitoring. Must be called before the first child starts. */
   public void countCalls() {
-    calls.count();
+    calls.enableCounting();
   }
 
   public boolean countsCalls() {
-    return calls.areCounted();
+    return calls.isCounting();
   }
 
   public NodeMetrics metrics() {
@@ -154,35 +154,35 @@ public final class ChildHost {
 
   /** The running child of that name, or the queue that holds its calls until it runs again; null if there is neither. */
   public @Nullable Callee callee(String name) {
-    WaitingCalls between = waiting.get(name);
-    return between == null ? find(name).orElse(null) : between;
+    WaitingCalls held = waiting.get(name);
+    return held == null ? find(name).orElse(null) : held;
   }
 
   /** Holds the queued calls for a limited time for the next activation, after a call has ended the current one. */
-  void await(LiveChild ended) {
+  void holdCalls(LiveChild ended) {
     String name = ended.plan().name();
     WaitingCalls calls =
-        new WaitingCalls(ended.bean(), mailboxCapacity, ended.calls().bequeath());
+        new WaitingCalls(ended.bean(), mailboxCapacity, ended.calls().drainForSuccessor());
     WaitingCalls before = waiting.put(name, calls);
     if (before != null) {
       before.end();
     }
-    var unused = threads.later(() -> end(name, calls), LONGEST_WAIT_MILLIS);
+    var unused = threads.schedule(() -> end(name, calls), MAX_WAIT_MILLIS);
   }
 
   /** Passes the waiting calls to the next activation. */
-  void goOn(LiveChild live) {
+  void resumeCalls(LiveChild live) {
     String name = live.plan().name();
     WaitingCalls calls = waiting.get(name);
     if (calls != null && live.bean().type() != calls.bean().type()) {
       end(name, calls);
-    } else if (calls != null && calls.goOn(live)) {
+    } else if (calls != null && calls.transferTo(live)) {
       waiting.remove(name, calls);
     }
   }
 
   /** Refuses the waiting calls, because the child will not be activated here soon. */
-  public void rests(String name) {
+  public void refuseWaitingCalls(String name) {
     WaitingCalls calls = waiting.get(name);
     if (calls != null) {
       end(name, calls);
@@ -224,46 +224,46 @@ public final class ChildHost {
   }
 
   /** The running children that have reached the idle limit of their beans. */
-  public List<LiveChild> unused() {
-    return children.values().stream().filter(LiveChild::isUnused).toList();
+  public List<LiveChild> idleChildren() {
+    return children.values().stream().filter(LiveChild::isIdleTimeoutReached).toList();
   }
 
-  /** The longest stop timeout of any child, but at least {@code least}. */
-  public Duration longestStop(Duration least) {
+  /** The longest stop timeout of any child, but at least {@code min}. */
+  public Duration maxStopTimeout(Duration min) {
     return children.values().stream()
         .map(child -> child.plan().stopTimeout())
-        .reduce(least, (one, other) -> one.compareTo(other) >= 0 ? one : other);
+        .reduce(min, (one, other) -> one.compareTo(other) >= 0 ? one : other);
   }
 
   /** Calls a method on all children of a bean, in their turn. Includes children that are starting, which would otherwise miss the event. */
-  public void tell(Class<?> bean, Method method, Object event) {
+  public void dispatchEvent(Class<?> bean, Method method, Object event) {
     children.values().stream()
         .filter(child -> child.bean().type() == bean && child.isActive())
-        .forEach(child -> child.tell(method, event));
+        .forEach(child -> child.dispatchEvent(method, event));
   }
 
   /** The child whose instance the object is; scans all children of this node. */
-  public Optional<LiveChild> holding(Object instance) {
+  public Optional<LiveChild> findByInstance(Object instance) {
     return children.values().stream()
         .filter(child -> child.isInstance(instance))
         .findFirst();
   }
 
   /** Logs stuck calls, and replaces children whose calls exceed the abandon limit. To be called periodically. */
-  public void lookForStuckCalls(StuckCallLimits patience) {
+  public void checkStuckCalls(StuckCallLimits limits) {
     if (!called) {
       return; // a node with many idle children has nothing to do
     }
     called = false;
     for (LiveChild child : children.values()) {
-      if (child.lookForStuckCalls(patience)) {
+      if (child.checkStuckCalls(limits)) {
         called = true;
       }
     }
   }
 
   /** Records that a call has started, for the next scan for stuck calls. */
-  void callRuns() {
+  void markCallStarted() {
     if (!called) { // avoids a contended write in every call
       called = true;
     }
@@ -299,7 +299,7 @@ public final class ChildHost {
   }
 
   /** Takes over the instance of a stopped child if callbacks are suspended. */
-  boolean defersEndOf(Instance instance) {
+  boolean deferDestroy(Instance instance) {
     Queue<Instance> instances = undestroyed;
     return instances != null && instances.add(instance);
   }
@@ -312,12 +312,12 @@ public final class ChildHost {
     return threads;
   }
 
-  RunPermit permission() {
-    return permission;
+  RunPermit runPermit() {
+    return runPermit;
   }
 
-  ChildReports reports() {
-    return reports;
+  ActivationListener listener() {
+    return listener;
   }
 
   public ChildProblems problems() {
@@ -325,8 +325,8 @@ public final class ChildHost {
   }
 
   /** When this node started. */
-  public Instant since() {
-    return since;
+  public Instant startedAt() {
+    return startedAt;
   }
 
   FailureLog failures() {
@@ -345,12 +345,12 @@ public final class ChildHost {
     return clock;
   }
 
-  Codec states() {
-    return states;
+  Codec stateCodec() {
+    return stateCodec;
   }
 
   /** Connects the children to the releases of the cluster; called before any child starts. */
-  public void follow(Rollout releases) {
+  public void setRollout(Rollout releases) {
     rollout = releases;
   }
 

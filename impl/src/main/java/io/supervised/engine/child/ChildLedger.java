@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the reminders and messages of one activation and enters them in its ledger. Thread-safe. */
 final class ChildLedger {
-  private static final Duration LONGEST = ChronoUnit.MILLENNIA.getDuration();
+  private static final Duration MAX_DELAY = ChronoUnit.MILLENNIA.getDuration();
   private static final String NAME = "The name of a reminder";
 
   /** The size limit of the backlog, as a multiple of that of a state. */
-  private static final int STATES = 4;
+  private static final int BACKLOG_SIZE_FACTOR = 4;
 
   private static final int HARD_LIMIT = 256 << 20;
 
@@ -89,7 +89,7 @@ final class ChildLedger {
 
   /** A child is not passivated while a delivery is due, and does not expire while any is pending. */
   boolean keepsChildActive() {
-    return child.bean().policy().onDemand().filter(OnDemand::sleeps).isPresent()
+    return child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent()
         ? current().work().due() <= child.now().toEpochMilli()
         : !current().work().isNone();
   }
@@ -99,7 +99,7 @@ final class ChildLedger {
     change(() -> {
       String checked = DeliveryRules.checkName(NAME, name);
       if (delay == null
-          || delay.compareTo(LONGEST) > 0
+          || delay.compareTo(MAX_DELAY) > 0
           || (periodic && delay.compareTo(Duration.ofMillis(1)) < 0)) {
         throw LedgerLog.LOG.invalidTime(checked, String.valueOf(delay));
       }
@@ -114,7 +114,7 @@ final class ChildLedger {
   void remindAt(@Nullable String name, @Nullable Instant due, @Nullable Object message) {
     change(() -> {
       String checked = DeliveryRules.checkName(NAME, name);
-      if (due == null || due.isAfter(child.now().plus(LONGEST))) {
+      if (due == null || due.isAfter(child.now().plus(MAX_DELAY))) {
         throw LedgerLog.LOG.invalidTime(checked, String.valueOf(due));
       }
       return reminder(
@@ -222,7 +222,7 @@ final class ChildLedger {
   }
 
   private int maxBytes() {
-    return (int) Math.min(HARD_LIMIT, (long) STATES * values().maxBytes());
+    return (int) Math.min(HARD_LIMIT, (long) BACKLOG_SIZE_FACTOR * values().maxBytes());
   }
 
   /** Enters the child's own termination in the ledger; false if the ledger cannot take it. */

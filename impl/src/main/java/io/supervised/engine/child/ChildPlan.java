@@ -34,7 +34,7 @@ public record ChildPlan(
     Map<String, Instant> ticks) {
 
   /** The name of the child within its supervisor. */
-  String shown() {
+  String localName() {
     return supervisor.isEmpty() ? name : name.substring(supervisor.length() + 1);
   }
 }

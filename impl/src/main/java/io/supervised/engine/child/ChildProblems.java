@@ -84,7 +84,7 @@ public final class ChildProblems {
         Thrown.text(cause));
   }
 
-  synchronized void ran(ChildPlan child, String method) {
+  synchronized void runSucceeded(ChildPlan child, String method) {
     if (!runs.isEmpty()) {
       runs.remove(method + " " + child.name());
     }

@@ -42,7 +42,7 @@ final class ChildReceipts {
       throws IllegalAccessException, InvocationTargetException {
     host.deliveries().warnIfKeysExpireEarly(child.bean());
     StoredOutcomes outcomes = new StoredOutcomes(
-        child.ledger().values(), host.states(), host.rollout().allows(3));
+        child.ledger().values(), host.stateCodec(), host.rollout().allows(3));
     long expiry = now() - child.ledger().rules().keyRetention();
     Optional<Receipt> earlier = archive(ReceiptKind.KEY)
         .find(log(ReceiptKind.KEY), key)

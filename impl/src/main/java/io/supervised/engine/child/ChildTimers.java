@@ -5,7 +5,7 @@ import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.InstanceFactory.Instance;
 import io.supervised.engine.bean.TimedMethod;
 import io.supervised.engine.bean.TimerRules;
-import io.supervised.engine.child.TimedRun.Work;
+import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import io.supervised.engine.commit.StateKeeper;
 import io.supervised.engine.log.ChildLog;
 import java.lang.reflect.Method;
@@ -26,132 +26,132 @@ import org.jspecify.annotations.Nullable;
 /** Runs the scheduled work of an activation, in turn with its calls. Thread-safe. */
 final class ChildTimers {
 
-  private static final Duration ONCE_MORE = Duration.ofMillis(10);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(10);
 
   private final LiveChild child;
   private final ChildHost host;
-  private volatile List<CronTimer> ticking = List.of();
-  private volatile Map<String, Timed> periodic = Map.of();
-  private Set<Timed> due = Set.of(); // under the lock; most children never have any
-  private @Nullable ChildEventQueue told; // likewise
-  private volatile boolean begun;
-  private volatile boolean over;
+  private volatile List<CronTimer> cronTimers = List.of();
+  private volatile Map<String, TimerEntry> periodic = Map.of();
+  private Set<TimerEntry> due = Set.of(); // under the lock; most children never have any
+  private @Nullable ChildEventQueue eventQueue; // likewise
+  private volatile boolean started;
+  private volatile boolean stopped;
 
   ChildTimers(LiveChild child, ChildHost host) {
     this.child = child;
     this.host = host;
   }
 
-  private TimedRun run() {
-    return new TimedRun(child, host);
+  private ScheduledWorkRunner runner() {
+    return new ScheduledWorkRunner(child, host);
   }
 
   /** Starts the timers that the bean declares; called when the child has become active. */
   void begin(List<TimedMethod> methods, List<CronMethod> crons) {
-    Map<String, Timed> byName = new HashMap<>();
+    Map<String, TimerEntry> byName = new HashMap<>();
     for (TimedMethod each : methods) {
       byName.put(
           each.method().getName(),
-          new Timed(run().job(each.method()), each.period(), Source.BEAN).after(each.period()));
+          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN).scheduleAfter(each.period()));
     }
     periodic = Map.copyOf(byName);
-    ticking = crons.stream()
-        .map(each -> new CronTimer(each, child, run(), host.threads(), host.clock()))
+    cronTimers = crons.stream()
+        .map(each -> new CronTimer(each, child, runner(), host.threads(), host.clock()))
         .toList();
-    ticking.forEach(timer -> timer.begin(host.since()));
-    begun = true;
-    if (over) {
+    cronTimers.forEach(timer -> timer.begin(host.startedAt()));
+    started = true;
+    if (stopped) {
       end();
     }
   }
 
   /** When an {@code @Every} method is due; empty while it runs or waits for its turn. */
   Optional<Instant> nextRun(String method) {
-    return Optional.ofNullable(periodic.get(method)).flatMap(Timed::dueAt);
+    return Optional.ofNullable(periodic.get(method)).flatMap(TimerEntry::dueAt);
   }
 
   Scheduled schedule(@Nullable Duration delay, @Nullable Runnable task) {
     Duration checked = TimerRules.delay(delay);
     Runnable given = TimerRules.task(task);
-    return new Timed(
-            run().monitored("schedule", instance -> instance.run(given)), null, Source.INSTANCE)
-        .after(checked);
+    return new TimerEntry(
+            runner().monitored("schedule", instance -> instance.run(given)), null, Source.INSTANCE)
+        .scheduleAfter(checked);
   }
 
   Scheduled scheduleEvery(@Nullable Duration period, @Nullable Runnable task) {
     Duration checked = TimerRules.period(period);
     Runnable given = TimerRules.task(task);
-    return new Timed(
-            run().monitored("scheduleEvery", instance -> instance.run(given)),
+    return new TimerEntry(
+            runner().monitored("scheduleEvery", instance -> instance.run(given)),
             checked,
             Source.INSTANCE)
-        .after(checked);
+        .scheduleAfter(checked);
   }
 
   /** Passes an event to a method of the bean, as soon as the child is active and idle and has received all earlier events. */
-  void tell(Method method, Object event) {
-    told().tell(instance -> instance.invoke(method, new Object[] {event}));
+  void dispatchEvent(Method method, Object event) {
+    eventQueue().enqueue(instance -> instance.invoke(method, new Object[] {event}));
   }
 
-  private synchronized ChildEventQueue told() {
-    if (told == null) {
-      told = new ChildEventQueue(work -> new Timed(work, null, Source.BEAN).after(Duration.ZERO));
+  private synchronized ChildEventQueue eventQueue() {
+    if (eventQueue == null) {
+      eventQueue = new ChildEventQueue(work -> new TimerEntry(work, null, Source.BEAN).scheduleAfter(Duration.ZERO));
     }
-    return told;
+    return eventQueue;
   }
 
   /** Saves the state periodically. */
-  void keepEvery(Duration period, StateKeeper keeper) {
-    new Timed(
+  void saveEvery(Duration period, StateKeeper keeper) {
+    new TimerEntry(
             instance -> {
               var unused = keeper.save();
             },
             period,
             Source.ENGINE)
-        .after(period);
+        .scheduleAfter(period);
   }
 
   /** Cancels the tasks that the instance has scheduled, because another instance replaces it. */
   void cancelTasks() {
-    allDue().stream().filter(timed -> timed.source == Source.INSTANCE).forEach(Timed::cancel);
+    allDue().stream().filter(timed -> timed.source == Source.INSTANCE).forEach(TimerEntry::cancel);
   }
 
   /** Cancels all scheduled work and starts no further run. */
   void end() {
-    over = true;
-    allDue().forEach(Timed::cancel);
-    ticking.forEach(CronTimer::end);
+    stopped = true;
+    allDue().forEach(TimerEntry::cancel);
+    cronTimers.forEach(CronTimer::end);
   }
 
   /** The time until each timer of the application is due; zero or less until it has run. */
-  Stream<Duration> waits() {
-    if (!begun) {
+  Stream<Duration> remainingTimes() {
+    if (!started) {
       return Stream.of(Duration.ZERO);
     }
     return Stream.concat(
-        allDue().stream().filter(Timed::isUse).map(Timed::remaining),
-        ticking.stream().flatMap(timer -> timer.remaining().stream()));
+        allDue().stream().filter(TimerEntry::countsAsUse).map(TimerEntry::remaining),
+        cronTimers.stream().flatMap(timer -> timer.remaining().stream()));
   }
 
   void clockChanged() {
-    allDue().forEach(Timed::clockChanged);
-    if (begun) {
-      ticking.forEach(CronTimer::clockChanged);
+    allDue().forEach(TimerEntry::clockChanged);
+    if (started) {
+      cronTimers.forEach(CronTimer::clockChanged);
     }
   }
 
-  private synchronized List<Timed> allDue() {
+  private synchronized List<TimerEntry> allDue() {
     return List.copyOf(due);
   }
 
-  private synchronized void add(Timed timed) {
+  private synchronized void add(TimerEntry timed) {
     if (due.isEmpty()) {
       due = new HashSet<>();
     }
     due.add(timed);
   }
 
-  private synchronized void remove(Timed timed) {
+  private synchronized void remove(TimerEntry timed) {
     if (!due.isEmpty()) {
       due.remove(timed);
     }
@@ -165,7 +165,7 @@ final class ChildTimers {
   }
 
   /** One-time or periodic work. */
-  private final class Timed implements Scheduled, Delivery {
+  private final class TimerEntry implements Scheduled, Delivery {
 
     private final Work work;
     private final Source source;
@@ -175,18 +175,18 @@ final class ChildTimers {
     private boolean waiting; // for its time, and not yet for its turn
     private boolean cancelled;
 
-    Timed(Work work, @Nullable Duration period, Source source) {
+    TimerEntry(Work work, @Nullable Duration period, Source source) {
       this.work = work;
       this.period = period;
       this.source = source;
     }
 
     @Override
-    public boolean isUse() {
+    public boolean countsAsUse() {
       return source != Source.ENGINE;
     }
 
-    private synchronized Timed after(Duration delay) {
+    private synchronized TimerEntry scheduleAfter(Duration delay) {
       if (!cancelled) {
         add(this); // first: end() sets its flag and then reads this set
         long millis = Math.max(0, delay.toMillis());
@@ -194,7 +194,7 @@ final class ChildTimers {
         waiting = true;
         begin(millis);
       }
-      if (over) {
+      if (stopped) {
         cancel();
       }
       return this;
@@ -202,7 +202,7 @@ final class ChildTimers {
 
     private void begin(long millis) {
       try {
-        next = host.threads().later(this::fire, millis);
+        next = host.threads().schedule(this::fire, millis);
       } catch (RejectedExecutionException ended) {
         ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
       }
@@ -210,7 +210,7 @@ final class ChildTimers {
 
     private void fire() {
       if (takeTurn()) {
-        child.take(this);
+        child.enqueue(this);
       }
     }
 
@@ -253,7 +253,7 @@ final class ChildTimers {
     }
 
     private synchronized boolean isCancelled() {
-      return cancelled || over;
+      return cancelled || stopped;
     }
 
     @Override
@@ -261,17 +261,17 @@ final class ChildTimers {
       if (isCancelled()) {
         return;
       }
-      run().of(work, instance);
+      runner().execute(work, instance);
       if (period == null) {
         remove(this);
       } else {
-        after(period);
+        scheduleAfter(period);
       }
     }
 
     @Override
     public void refuse(Refusal reason) {
-      after(period == null ? ONCE_MORE : period);
+      scheduleAfter(period == null ? RETRY_DELAY : period);
     }
   }
 }

@@ -137,7 +137,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Override
   public void terminateIfFinished() {
     if (child.replicatedLedger().isFinished()) {
-      host.reports()
+      host.listener()
           .terminate(child)
           .toCompletableFuture()
           .join(); // the scheduler repeats a failure
@@ -161,7 +161,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   @Override
   public boolean isStopping() {
-    return !child.end().isAhead();
+    return !child.end().isStartingOrActive();
   }
 
   @Override
@@ -179,35 +179,35 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   /** An exception that only passes through from another child must not take this one down. */
   @Override
   public boolean isCrash(Throwable thrown) {
-    return child.bean().policy().isCrash(thrown) && !host.chains().isPassing(thrown);
+    return child.bean().policy().isCrash(thrown) && !host.chains().isPropagating(thrown);
   }
 
   @Override
   public void crash(Throwable thrown) {
-    child.end().byCall(thrown);
+    child.end().crashByCall(thrown);
   }
 
   @Override
   public void failState(Throwable cause) {
     child
         .end()
-        .byCall(
+        .crashByCall(
             cause,
             child.plan().stopTimeout(),
-            printable -> ChildLog.LOG.stateNotKeptAfterCall(
+            printable -> ChildLog.LOG.stateNotSavedAfterCall(
                 childName(), child.node(), child.token(), printable));
   }
 
   @Override
   public RuntimeException outcomeUnknown(String why) {
-    RuntimeException unknown = ChildLog.LOG.notKept(childName(), child.node(), why);
+    RuntimeException unknown = ChildLog.LOG.notReplicated(childName(), child.node(), why);
     host.deliveries().markUnconfirmed(unknown);
     return unknown;
   }
 
   @Override
   public void reload() {
-    child.end().forReload();
+    child.end().endForReload();
   }
 
   @Override

@@ -17,24 +17,24 @@ import org.jspecify.annotations.Nullable;
 final class CronTimer implements Delivery {
 
   /** The wall clock may be adjusted, or the machine suspended, during the wait for a tick. */
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-  private static final Duration ONCE_MORE = Duration.ofMillis(100);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+  private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(1);
 
   private final CronMethod method;
   private final LiveChild child;
-  private final TimedRun run;
+  private final ScheduledWorkRunner runner;
   private final ChildThreads threads;
   private final Clock clock;
-  private Instant done = Instant.MIN;
+  private Instant lastTick = Instant.MIN;
   private @Nullable ScheduledFuture<?> next;
-  private boolean over;
+  private boolean stopped;
 
-  CronTimer(CronMethod method, LiveChild child, TimedRun run, ChildThreads threads, Clock clock) {
+  CronTimer(CronMethod method, LiveChild child, ScheduledWorkRunner runner, ChildThreads threads, Clock clock) {
     this.method = method;
     this.child = child;
-    this.run = run;
+    this.runner = runner;
     this.threads = threads;
     this.clock = clock;
   }
@@ -42,21 +42,21 @@ final class CronTimer implements Delivery {
   /** Starts waiting for ticks. A missed tick is due immediately if the method catches up on missed ticks. */
   synchronized void begin(Instant deployed) {
     Instant now = clock.instant();
-    done = firstMissable(now, deployed);
-    orTell(this::waitForNext);
+    lastTick = firstMissable(now, deployed);
+    runOrRetry(this::waitForNext);
   }
 
   private Instant firstMissable(Instant now, Instant deployed) {
     Instant last = method.lastTick(child.plan().ticks(), deployed).orElse(null);
     if (last == null) {
-      var unused = child.note(method.tickKey(), now); // from here on ticks can be missed
+      var unused = child.recordTick(method.tickKey(), now); // from here on ticks can be missed
       return now;
     }
     return method.missed() == Missed.RUN_ONCE || last.isAfter(now) ? last : now;
   }
 
   synchronized void end() {
-    over = true;
+    stopped = true;
     if (next != null) {
       next.cancel(false);
     }
@@ -64,53 +64,53 @@ final class CronTimer implements Delivery {
 
   /** The time until the next tick; zero or less until that has begun. */
   synchronized Optional<Duration> remaining() {
-    return over
+    return stopped
         ? Optional.empty()
-        : method.times().next(done).map(tick -> Duration.between(clock.instant(), tick));
+        : method.schedule().next(lastTick).map(tick -> Duration.between(clock.instant(), tick));
   }
 
   synchronized void clockChanged() {
-    after(Duration.ZERO);
+    scheduleAfter(Duration.ZERO);
   }
 
   /**
    * The time up to which ticks have run. It is reset if a clock, here or on another node, was far ahead, so that ticks are not blocked for
    * long.
    */
-  private synchronized Instant done() {
+  private synchronized Instant lastTick() {
     Instant now = clock.instant();
-    if (!TickTime.isCredible(done, now)) {
-      TimerLog.LOG.clockWasAhead(method.name(), child.plan().name(), done, now);
-      var unused = child.note(method.tickKey(), now);
-      done = now;
+    if (!TickTime.isPlausible(lastTick, now)) {
+      TimerLog.LOG.clockWasAhead(method.name(), child.plan().name(), lastTick, now);
+      var unused = child.recordTick(method.tickKey(), now);
+      lastTick = now;
     }
-    return done;
+    return lastTick;
   }
 
   private synchronized void waitForNext() {
-    method.times().next(done()).ifPresent(time -> {
+    method.schedule().next(lastTick()).ifPresent(time -> {
       Duration wait = Duration.between(clock.instant(), time);
-      after(wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT);
+      scheduleAfter(wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT);
     });
   }
 
-  private synchronized void after(Duration wait) {
-    if (!over) {
+  private synchronized void scheduleAfter(Duration wait) {
+    if (!stopped) {
       if (next != null) {
         next.cancel(false); // a step of the clock must not begin a second series of waits
       }
       try {
-        next = threads.later(this::look, Math.max(0, wait.toMillis()));
+        next = threads.schedule(this::checkDue, Math.max(0, wait.toMillis()));
       } catch (RejectedExecutionException ended) {
         ChildLog.LOG.trace("not scheduled: the node has stopped", ended);
       }
     }
   }
 
-  private void look() {
-    orTell(() -> {
+  private void checkDue() {
+    runOrRetry(() -> {
       if (isDue()) {
-        child.take(this);
+        child.enqueue(this);
       } else {
         waitForNext();
       }
@@ -118,23 +118,23 @@ final class CronTimer implements Delivery {
   }
 
   /** Logs a failure and retries later: the cron schedule is third-party code, and its failure must not stop the ticks. */
-  private void orTell(Runnable step) {
+  private void runOrRetry(Runnable step) {
     try {
       step.run();
     } catch (RuntimeException | Error failed) {
-      run.failed(failed);
-      after(AFTER_FAILURE);
+      runner.logFailure(failed);
+      scheduleAfter(FAILURE_BACKOFF);
     }
   }
 
   private synchronized boolean isDue() {
-    Optional<Instant> tick = method.times().next(done());
-    return !over && tick.isPresent() && !tick.get().isAfter(clock.instant());
+    Optional<Instant> tick = method.schedule().next(lastTick());
+    return !stopped && tick.isPresent() && !tick.get().isAfter(clock.instant());
   }
 
   @Override
   public void perform(Instance instance) {
-    orTell(() -> performIfDue(instance));
+    runOrRetry(() -> performIfDue(instance));
   }
 
   private void performIfDue(Instance instance) {
@@ -143,21 +143,21 @@ final class CronTimer implements Delivery {
       return;
     }
     Instant now = clock.instant();
-    if (!child.isNoted(method.tickKey(), now)) {
-      after(ONCE_MORE); // it is about to stop
+    if (!child.recordTickAndWait(method.tickKey(), now)) {
+      scheduleAfter(RETRY_DELAY); // it is about to stop
       return;
     }
-    isDone(now);
-    run.of(run.job(method.method()), instance);
+    setLastTick(now);
+    runner.execute(runner.job(method.method()), instance);
     waitForNext();
   }
 
-  private synchronized void isDone(Instant time) {
-    done = time;
+  private synchronized void setLastTick(Instant time) {
+    lastTick = time;
   }
 
   @Override
   public void refuse(Refusal reason) {
-    after(ONCE_MORE);
+    scheduleAfter(RETRY_DELAY);
   }
 }

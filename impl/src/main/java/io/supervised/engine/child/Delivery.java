@@ -30,7 +30,7 @@ public interface Delivery {
   }
 
   /** Whether another instance of the child may perform it, if a call ends this instance first. */
-  default boolean suitsNextInstance() {
+  default boolean canRunOnNextInstance() {
     return false;
   }
 
@@ -40,7 +40,7 @@ public interface Delivery {
   }
 
   /** Whether it postpones the passivation or expiry of the child. */
-  default boolean isUse() {
+  default boolean countsAsUse() {
     return true;
   }
 

@@ -72,7 +72,7 @@ final class DeliveryFailures {
       host.deliveries().delayed().add(name, 1);
     } else if (next.failures() == 1) {
       host.failures()
-          .tell(
+          .report(
               child.bean().name(),
               cause,
               printable ->

@@ -27,7 +27,7 @@ final class DeliveryScheduler {
   private static final long RETRY_MILLIS = 100;
 
   /** Bounds the effect of a step of the wall clock. */
-  private static final long LONGEST_WAIT_MILLIS = 60_000;
+  private static final long MAX_WAIT_MILLIS = 60_000;
 
   private final LiveChild child;
   private final ChildHost host;
@@ -116,7 +116,7 @@ final class DeliveryScheduler {
           .thenAccept(done -> release(saveQueued, done));
     }
     if (remind && reminderQueued.compareAndSet(false, true)) {
-      child.take(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
+      child.enqueue(new ReminderRun(child, host, fired -> release(reminderQueued, fired)));
     }
   }
 
@@ -154,7 +154,7 @@ final class DeliveryScheduler {
       return CompletableFuture.completedStage(false);
     }
     return write.thenCompose(outcome -> outcome.isSafe() && replicated.isFinished()
-        ? host.reports().terminate(child)
+        ? host.listener().terminate(child)
         : CompletableFuture.completedStage(saved && outcome.isSafe()));
   }
 
@@ -194,7 +194,7 @@ final class DeliveryScheduler {
     if (due < timerDue) {
       cancelTimer();
       timerDue = due;
-      timer = schedule(this::clockChanged, Math.min(due - now, LONGEST_WAIT_MILLIS));
+      timer = schedule(this::clockChanged, Math.min(due - now, MAX_WAIT_MILLIS));
     }
   }
 
@@ -211,7 +211,7 @@ final class DeliveryScheduler {
 
   private @Nullable ScheduledFuture<?> schedule(Runnable task, long millis) {
     try {
-      return host.threads().later(task, millis);
+      return host.threads().schedule(task, millis);
     } catch (RejectedExecutionException nodeStopped) {
       return null;
     }

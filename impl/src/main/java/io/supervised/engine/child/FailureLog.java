@@ -10,33 +10,33 @@ import java.util.function.LongSupplier;
 /** Keeps children that fail repeatedly from flooding the log: the same failure of a child is logged once a minute. Thread-safe. */
 final class FailureLog {
 
-  private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final LongSupplier nanos;
   private final Map<String, Failure> last = new ConcurrentHashMap<>();
 
-  private record Failure(String kind, long told, int more) {}
+  private record Failure(String kind, long loggedAt, int suppressed) {}
 
   FailureLog(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
   /** Logs a failure in a printable form, unless the same one was logged recently. */
-  void tell(String child, Throwable thrown, Consumer<Throwable> log) {
+  void report(String child, Throwable thrown, Consumer<Throwable> log) {
     long now = nanos.getAsLong();
     Throwable printable = Thrown.printable(thrown);
     String kind = kind(printable);
     Failure before = last.getOrDefault(child, new Failure("", now, 0));
-    int more = before.kind().equals(kind) ? before.more() : 0;
-    if (before.kind().equals(kind) && now - before.told() < PAUSE_NANOS) {
-      last.put(child, new Failure(kind, before.told(), more + 1));
+    int suppressed = before.kind().equals(kind) ? before.suppressed() : 0;
+    if (before.kind().equals(kind) && now - before.loggedAt() < INTERVAL_NANOS) {
+      last.put(child, new Failure(kind, before.loggedAt(), suppressed + 1));
       return;
     }
-    last.values().removeIf(each -> now - each.told() >= PAUSE_NANOS);
+    last.values().removeIf(each -> now - each.loggedAt() >= INTERVAL_NANOS);
     last.put(child, new Failure(kind, now, 0));
     log.accept(printable);
-    if (more > 0) {
-      ChildLog.LOG.repeated(child, more);
+    if (suppressed > 0) {
+      ChildLog.LOG.repeated(child, suppressed);
     }
   }
 

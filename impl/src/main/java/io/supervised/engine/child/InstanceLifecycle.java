@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
 
   /** Creates and restores an instance; throws whatever its code throws. */
-  Instance make(@Nullable StateKeeper keeper) throws Exception {
-    return inTheNameOfTheChild(() -> {
+  Instance create(@Nullable StateKeeper keeper) throws Exception {
+    return runInChildContext(() -> {
       Instance created = child.plan().bean().factory().create(child);
       if (keeper != null) {
         restore(created, keeper);
@@ -35,15 +35,15 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
 
   /** Runs a task that may call code of the instance. */
   void run(Runnable task) {
-    inTheNameOfTheChild(() -> {
+    runInChildContext(() -> {
       task.run();
       return task;
     });
   }
 
   /** Saves the state, if there is a keeper, and destroys the instance. */
-  void end(Instance ending, @Nullable StateKeeper keeper) throws Exception {
-    inTheNameOfTheChild(() -> {
+  void saveAndDestroy(Instance ending, @Nullable StateKeeper keeper) throws Exception {
+    runInChildContext(() -> {
       if (keeper != null) {
         saveLast(keeper);
       }
@@ -57,7 +57,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
     try {
       keeper.saveLast();
     } catch (Exception | Error failed) {
-      ChildLog.LOG.stateNotKept(
+      ChildLog.LOG.stateNotSaved(
           child.plan().name(), child.node(), child.token(), Thrown.printable(failed));
     }
   }
@@ -66,7 +66,7 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
     T call() throws X;
   }
 
-  private <T, X extends Exception> T inTheNameOfTheChild(Work<T, X> work) throws X {
+  private <T, X extends Exception> T runInChildContext(Work<T, X> work) throws X {
     CallChains.Link before = chains.enter(List.of(), child.plan().name());
     LogContext logged = log.enter();
     try {

@@ -44,7 +44,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   private final ActivationEnd end;
 
   private final ActivationResources resources = new ActivationResources();
-  private final long begun = System.nanoTime();
+  private final long createdNanos = System.nanoTime();
   private volatile List<Object> arguments = List.of();
   private volatile @Nullable Instance instance;
   private volatile @Nullable StateKeeper keeper;
@@ -62,14 +62,14 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     this.committing = new CommittingInstance(this, host, host.modes(plan.bean().type()));
     this.keeper = plan.bean()
         .state()
-        .map(rules -> new StateKeeper(committing, rules, host.states(), plan.state()))
+        .map(rules -> new StateKeeper(committing, rules, host.stateCodec(), plan.state()))
         .orElse(null);
     this.end = new ActivationEnd(this, host, timers, calls);
   }
 
   @Override
   public String name() {
-    return plan.shown();
+    return plan.localName();
   }
 
   @Override
@@ -104,7 +104,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   @Override
   public boolean isActive() {
-    return end.isAhead() && host.permission().isValid() && !replicatedLedger().terminating();
+    return end.isStartingOrActive() && host.runPermit().isValid() && !replicatedLedger().terminating();
   }
 
   @Override
@@ -235,7 +235,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     StateKeeper state = keeper;
     if (state == null) {
       state = new StateKeeper(
-          committing, host.deliveries().statelessRules(), host.states(), plan.state());
+          committing, host.deliveries().statelessRules(), host.stateCodec(), plan.state());
       state.load();
       synchronized (committing) {
         state = Objects.requireNonNullElse(keeper, state);
@@ -273,7 +273,7 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   }
 
   /** The lifecycle that creates and destroys its instance. */
-  InstanceLifecycle care() {
+  InstanceLifecycle lifecycle() {
     return new InstanceLifecycle(this, host.chains(), log);
   }
 
@@ -285,14 +285,14 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   // ---- ticks
 
   /** Replicates to all members that the ticks of a method have run up to the given time. */
-  CompletionStage<Boolean> note(String method, Instant time) {
-    return host.reports().tick(this, method, time);
+  CompletionStage<Boolean> recordTick(String method, Instant time) {
+    return host.listener().tick(this, method, time);
   }
 
   /** Records a tick and waits until it is replicated to all members; false if the tick must not run. */
-  boolean isNoted(String method, Instant time) {
+  boolean recordTickAndWait(String method, Instant time) {
     try {
-      return note(method, time).toCompletableFuture().get();
+      return recordTick(method, time).toCompletableFuture().get();
     } catch (ExecutionException failed) {
       throw new IllegalStateException(failed);
     } catch (InterruptedException stop) {
@@ -301,16 +301,16 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     }
   }
 
-  /** As {@link ChildTimers#tell}. */
-  void tell(Method method, Object event) {
-    timers.tell(method, event);
+  /** As {@link ChildTimers#dispatchEvent}. */
+  void dispatchEvent(Method method, Object event) {
+    timers.dispatchEvent(method, event);
   }
 
   // ---- calls
 
   @Override
-  public void take(Delivery call) {
-    calls.take(call);
+  public void enqueue(Delivery call) {
+    calls.enqueue(call);
   }
 
   @Override
@@ -324,9 +324,9 @@ public final class LiveChild implements ChildContext, Callee, Movable {
     return isRunning() ? instance : null;
   }
 
-  /** As {@link ChildCalls#lookForStuck}. */
-  boolean lookForStuckCalls(StuckCallLimits patience) {
-    return calls.lookForStuck(patience);
+  /** As {@link ChildCalls#checkStuckCalls}. */
+  boolean checkStuckCalls(StuckCallLimits limits) {
+    return calls.checkStuckCalls(limits);
   }
 
   // ---- the start
@@ -337,41 +337,41 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   }
 
   /** Reads the start arguments; to be called before the instance is created. */
-  void receiveArguments() {
+  void loadArguments() {
     arguments = plan.arguments().get();
   }
 
   /** Sets the instance that receives calls once the child is active. */
-  void receive(Instance made) {
-    committing.wrap(made);
-    instance = calls.watched(committing);
+  void attachInstance(Instance created) {
+    committing.wrap(created);
+    instance = calls.instrument(committing);
   }
 
   /** Whether it is running and has reached the idle limit of its bean. */
-  public boolean isUnused() {
-    OptionalLong since = unusedSince();
+  public boolean isIdleTimeoutReached() {
+    OptionalLong since = idleSince();
     return since.isPresent()
         && plan.bean()
             .policy()
             .onDemand()
-            .flatMap(OnDemand::unused)
+            .flatMap(OnDemand::idleTimeout)
             .filter(limit -> host.timerClock().nanoTime() - since.getAsLong() >= limit.toNanos())
             .isPresent();
   }
 
   /** When it was last used, by {@link TimerClock#nanoTime}; empty if it is busy, holds a resource or does not run. */
-  public OptionalLong unusedSince() {
+  public OptionalLong idleSince() {
     return isRunning()
             && resources.isEmpty()
             && usedLedger().filter(ChildLedger::keepsChildActive).isEmpty()
-        ? calls.unusedSince()
+        ? calls.idleSince()
         : OptionalLong.empty();
   }
 
   // ---- rebalancing
 
   @Override
-  public boolean stays(Duration atWork, Duration asked) {
+  public boolean mustStay(Duration busyFor, Duration pendingFor) {
     RebalanceRule rule = plan.bean().policy().rebalance();
     boolean unsaved = keeper != null && keeper.failure().isPresent();
     return unsaved
@@ -379,15 +379,15 @@ public final class LiveChild implements ChildContext, Callee, Movable {
             && host.rollout().hasOlderMember(plan.bean().name(), keeper.requiredVersion()))
         || !rule.allowed()
         || !resources.isEmpty()
-        || (rule.spares(asked) && isAtWork(atWork.toNanos()));
+        || (rule.waitsForIdle(pendingFor) && isBusyFor(busyFor.toNanos()));
   }
 
   /** Ignores a work loop, which has no end to wait for, and a stopping child, which already has a time limit. */
-  private boolean isAtWork(long nanos) {
-    boolean starting = end.isAhead() && !end.isRunning();
+  private boolean isBusyFor(long nanos) {
+    boolean starting = end.isStartingOrActive() && !end.isRunning();
     return starting
-        ? System.nanoTime() - begun >= nanos
-        : end.isRunning() && calls.areAtWork(nanos);
+        ? System.nanoTime() - createdNanos >= nanos
+        : end.isRunning() && calls.isBusyFor(nanos);
   }
 
   @Override
@@ -396,39 +396,39 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   }
 
   @Override
-  public void goOn() {
-    calls.goOn();
+  public void resume() {
+    calls.resume();
   }
 
   // ---- the end
 
   /** Saves the state ahead of a stop, while the child keeps running. Completes when the save ends, with any outcome. */
-  CompletableFuture<Void> keepAhead() {
+  CompletableFuture<Void> preReplicate() {
     return keeper == null || keeper.rules().durability() == Durability.EACH_CALL
         ? CompletableFuture.completedFuture(null)
         : new StateOperations(this, keeper).save(false).thenAccept(known -> {});
   }
 
   /** Holds new calls, because the child is about to stop. Completes with whether all members have its state. */
-  public CompletableFuture<Boolean> holdForEnd() {
-    calls.holdForEnd();
+  public CompletableFuture<Boolean> holdForStop() {
+    calls.holdForStop();
     return keeper == null
         ? CompletableFuture.completedFuture(false)
         : new StateOperations(this, keeper).save(true);
   }
 
-  /** Resumes after {@link #holdForEnd}. */
-  public void goOnInstead() {
-    calls.goOnInstead();
+  /** Resumes after {@link #holdForStop}. */
+  public void cancelStop() {
+    calls.cancelStop();
   }
 
   void stop() {
-    end.ordered();
+    end.requestStop();
   }
 
   /** Detaches the instance from calls and returns it for destruction; null if there is none. */
   @Nullable
-  Instance release() {
+  Instance detachInstance() {
     Instance last = instance;
     instance = null;
     return last;

@@ -31,7 +31,7 @@ final class LogContext {
   /** Sets the context on this thread. The caller passes the result to {@link #leave}. */
   @Nullable
   LogContext enter() {
-    LogContext before = present();
+    LogContext before = current();
     put();
     return before;
   }
@@ -42,7 +42,7 @@ final class LogContext {
     this.node = node;
   }
 
-  private static @Nullable LogContext present() {
+  private static @Nullable LogContext current() {
     return MDC.get(CHILD) instanceof String child
             && MDC.get(TOKEN) instanceof String token
             && MDC.get(NODE) instanceof String node

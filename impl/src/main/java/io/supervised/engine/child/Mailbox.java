@@ -25,11 +25,11 @@ final class Mailbox {
   private final Executor executor;
   private final Consumer<Delivery> handler;
   private Deque<Delivery> waiting = NEVER_USED;
-  private Deque<Delivery> later = NEVER_USED; // waits for the end of a hold
+  private Deque<Delivery> deferred = NEVER_USED; // waits for the end of a hold
   private boolean busy;
-  private int beside; // running concurrent calls
+  private int runningConcurrent; // running concurrent calls
   private boolean held;
-  private boolean ending;
+  private boolean stopping;
   private boolean closed;
   private boolean extended; // the turn outlasts the thread that began it
   private boolean parked; // and that thread has left
@@ -43,13 +43,13 @@ final class Mailbox {
 
   /** Accepts a call, or refuses it immediately. */
   void add(Delivery delivery) {
-    Refusal refusal = delivery.isConcurrent() ? startBeside(delivery) : queue(delivery);
+    Refusal refusal = delivery.isConcurrent() ? startConcurrent(delivery) : enqueue(delivery);
     if (refusal != null) {
       delivery.refuse(refusal);
     }
   }
 
-  private @Nullable Refusal startBeside(Delivery delivery) {
+  private @Nullable Refusal startConcurrent(Delivery delivery) {
     synchronized (this) {
       if (closed) {
         return Refusal.NOT_HERE;
@@ -58,57 +58,57 @@ final class Mailbox {
         return Refusal.OVERLOADED;
       }
       if (isHeld()) {
-        keepForLater(delivery);
+        defer(delivery);
         return null;
       }
-      beside++;
+      runningConcurrent++;
     }
     CallerThread caller = delivery.callerThread();
-    if (caller != null && caller.offer(() -> runBesideAsCaller(delivery, caller))) {
+    if (caller != null && caller.offer(() -> runConcurrentAsCaller(delivery, caller))) {
       return null;
     }
     try {
       executor.execute(() -> {
         handler.accept(delivery);
-        leaveBeside();
+        leaveConcurrent();
       });
       return null;
     } catch (RejectedExecutionException | OutOfMemoryError noThread) {
-      leaveBeside();
+      leaveConcurrent();
       return Refusal.OVERLOADED;
     }
   }
 
-  private void runBesideAsCaller(Delivery delivery, CallerThread caller) {
+  private void runConcurrentAsCaller(Delivery delivery, CallerThread caller) {
     try {
       handler.accept(delivery);
     } finally {
-      leaveBeside();
+      leaveConcurrent();
     }
     if (caller.hasDeclined()) {
       add(delivery);
     }
   }
 
-  private void line(Delivery delivery) {
+  private void append(Delivery delivery) {
     if (waiting == NEVER_USED) {
       waiting = new ArrayDeque<>(1);
     }
     waiting.add(delivery);
   }
 
-  private boolean keepForLater(Delivery delivery) {
-    if (later == NEVER_USED) {
-      later = new ArrayDeque<>(1);
+  private boolean defer(Delivery delivery) {
+    if (deferred == NEVER_USED) {
+      deferred = new ArrayDeque<>(1);
     }
-    return later.add(delivery);
+    return deferred.add(delivery);
   }
 
   private boolean isFull() {
-    return waiting.size() + later.size() + beside >= capacity;
+    return waiting.size() + deferred.size() + runningConcurrent >= capacity;
   }
 
-  private @Nullable Refusal queue(Delivery delivery) {
+  private @Nullable Refusal enqueue(Delivery delivery) {
     boolean idle;
     boolean refusable = !(delivery instanceof CallCompletion);
     synchronized (this) {
@@ -119,47 +119,47 @@ final class Mailbox {
         return Refusal.OVERLOADED;
       }
       if (isHeld() && !delivery.endsCall()) {
-        keepForLater(delivery);
+        defer(delivery);
         return null;
       }
-      line(delivery);
+      append(delivery);
       idle = !busy;
       busy = true;
     }
     if (idle) {
-      workOff();
+      scheduleDrain();
     }
     return null;
   }
 
   private boolean isHeld() {
-    return held || ending;
+    return held || stopping;
   }
 
   /** Holds all deliveries except those that complete a running call. */
   synchronized void hold() {
     held = true;
-    holdBack();
+    deferWaiting();
   }
 
-  /** Holds deliveries because the child is about to stop. A {@link #goOn} for another hold does not release them. */
-  synchronized void holdForEnd() {
-    ending = true;
-    holdBack();
+  /** Holds deliveries because the child is about to stop. A {@link #resume} for another hold does not release them. */
+  synchronized void holdForStop() {
+    stopping = true;
+    deferWaiting();
   }
 
-  private void holdBack() {
-    waiting.removeIf(delivery -> !delivery.endsCall() && keepForLater(delivery));
+  private void deferWaiting() {
+    waiting.removeIf(delivery -> !delivery.endsCall() && defer(delivery));
   }
 
   /** Ends a {@code hold}, so that the held calls can start. */
-  void goOn() {
+  void resume() {
     release(() -> held = false);
   }
 
-  /** Ends a {@code holdForEnd}, because the stop was cancelled. */
-  void goOnInstead() {
-    release(() -> ending = false);
+  /** Ends a {@code holdForStop}, because the stop was cancelled. */
+  void cancelStop() {
+    release(() -> stopping = false);
   }
 
   private void release(Runnable change) {
@@ -170,15 +170,15 @@ final class Mailbox {
       if (isHeld()) {
         return;
       }
-      later.removeIf(delivery -> delivery.isConcurrent() && concurrent.add(delivery));
-      later.forEach(this::line);
-      later.clear();
+      deferred.removeIf(delivery -> delivery.isConcurrent() && concurrent.add(delivery));
+      deferred.forEach(this::append);
+      deferred.clear();
       idle = !busy && !waiting.isEmpty();
       busy |= idle;
     }
     concurrent.forEach(this::add);
     if (idle) {
-      workOff();
+      scheduleDrain();
     }
   }
 
@@ -192,8 +192,8 @@ final class Mailbox {
   }
 
   void leave() {
-    if (!rest()) {
-      workOff();
+    if (!tryReleaseThread()) {
+      scheduleDrain();
     }
   }
 
@@ -217,38 +217,38 @@ final class Mailbox {
     leave();
   }
 
-  /** Lets the caller's concurrent call run; it must {@link #leaveBeside} afterwards. */
-  synchronized boolean enterBeside() {
+  /** Lets the caller's concurrent call run; it must {@link #leaveConcurrent} afterwards. */
+  synchronized boolean enterConcurrent() {
     if (closed || isHeld() || isFull()) {
       return false;
     }
-    beside++;
+    runningConcurrent++;
     return true;
   }
 
-  synchronized void leaveBeside() {
-    beside--;
+  synchronized void leaveConcurrent() {
+    runningConcurrent--;
     notifyAll();
   }
 
   /** Whether a call runs, or is about to. */
   synchronized boolean isBusy() {
-    return busy || beside > 0;
+    return busy || runningConcurrent > 0;
   }
 
   /** Closes the mailbox, and removes and returns the queued calls that the next instance can run. */
-  synchronized List<Delivery> bequeath() {
+  synchronized List<Delivery> drainForSuccessor() {
     closed = true;
-    List<Delivery> left = new ArrayList<>();
-    waiting.removeIf(call -> call.suitsNextInstance() && left.add(call));
-    later.removeIf(call -> call.suitsNextInstance() && left.add(call));
-    return left;
+    List<Delivery> drained = new ArrayList<>();
+    waiting.removeIf(call -> call.canRunOnNextInstance() && drained.add(call));
+    deferred.removeIf(call -> call.canRunOnNextInstance() && drained.add(call));
+    return drained;
   }
 
   /** Queues the calls that have waited for this instance, without running them yet; false if the mailbox is closed. */
-  synchronized boolean inherit(List<Delivery> calls) {
+  synchronized boolean acceptFromPredecessor(List<Delivery> calls) {
     if (!closed) {
-      calls.forEach(isHeld() ? this::keepForLater : this::line);
+      calls.forEach(isHeld() ? this::defer : this::append);
     }
     return !closed;
   }
@@ -263,7 +263,7 @@ final class Mailbox {
 
   /** The number of queued and held calls. */
   synchronized int waiting() {
-    return waiting.size() + later.size();
+    return waiting.size() + deferred.size();
   }
 
   /** Waits until nothing runs, after {@link #close}. */
@@ -273,10 +273,10 @@ final class Mailbox {
     }
   }
 
-  private void workOff() {
-    while (!passToCaller() && !handOver()) {
+  private void scheduleDrain() {
+    while (!passToCaller() && !submitDrain()) {
       refuseAll(Refusal.OVERLOADED);
-      if (rest()) {
+      if (tryReleaseThread()) {
         return;
       }
     }
@@ -309,7 +309,7 @@ final class Mailbox {
     }
   }
 
-  private boolean handOver() {
+  private boolean submitDrain() {
     try {
       executor.execute(this::run);
       return true;
@@ -325,11 +325,11 @@ final class Mailbox {
   }
 
   private synchronized @Nullable Delivery next() {
-    return rest() || passToCaller() ? null : waiting.poll();
+    return tryReleaseThread() || passToCaller() ? null : waiting.poll();
   }
 
   /** Whether the thread may leave, because the turn was extended or nothing waits. */
-  private synchronized boolean rest() {
+  private synchronized boolean tryReleaseThread() {
     if (extended) {
       parked = true;
       return true;
@@ -346,9 +346,9 @@ final class Mailbox {
     List<Delivery> refused;
     synchronized (this) {
       refused = new ArrayList<>(waiting);
-      refused.addAll(later);
+      refused.addAll(deferred);
       waiting.clear();
-      later.clear();
+      deferred.clear();
     }
     refused.forEach(delivery -> delivery.refuse(reason));
   }

@@ -23,11 +23,11 @@ final class NodeCalls {
   }
 
   /** Enables call statistics for children that start afterwards. */
-  void count() {
+  void enableCounting() {
     counted = true;
   }
 
-  boolean areCounted() {
+  boolean isCounting() {
     return counted;
   }
 
@@ -49,25 +49,25 @@ final class NodeCalls {
         .methods(now)
         .forEach(method -> beans.merge(method.bean(), method.calls(), LatencyHistogram::plus));
     for (LiveChild child : children) {
-      LatencyHistogram figures = child.calls().figures(now);
-      if (figures.calls() > 0) {
-        called.put(child.plan().name(), figures);
+      LatencyHistogram latencies = child.calls().latencies(now);
+      if (latencies.calls() > 0) {
+        called.put(child.plan().name(), latencies);
       }
     }
-    Set<String> told = new HashSet<>(named);
+    Set<String> reported = new HashSet<>(named);
     called.entrySet().stream()
         .sorted(Comparator.comparingDouble(
             (Entry<String, LatencyHistogram> child) -> -child.getValue().busy()))
         .limit(busiest)
-        .forEach(child -> told.add(child.getKey()));
-    called.keySet().retainAll(told);
+        .forEach(child -> reported.add(child.getKey()));
+    called.keySet().retainAll(reported);
     return new CallReport(counted, forWire(beans), forWire(called), work(named));
   }
 
   private static Map<String, CallFigures> forWire(Map<String, LatencyHistogram> histograms) {
-    Map<String, CallFigures> figures = new HashMap<>();
-    histograms.forEach((name, histogram) -> figures.put(name, new CallFigures(histogram.counts())));
-    return figures;
+    Map<String, CallFigures> latencies = new HashMap<>();
+    histograms.forEach((name, histogram) -> latencies.put(name, new CallFigures(histogram.counts())));
+    return latencies;
   }
 
   private Map<String, ChildWork> work(Collection<String> named) {

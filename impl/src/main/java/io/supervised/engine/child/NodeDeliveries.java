@@ -215,8 +215,8 @@ public final class NodeDeliveries {
   void warnIfKeysExpireEarly(SupervisedBean bean) {
     bean.policy()
         .onDemand()
-        .filter(demand -> !demand.sleeps())
-        .flatMap(OnDemand::unused)
+        .filter(demand -> !demand.passivates())
+        .flatMap(OnDemand::idleTimeout)
         .filter(expiry ->
             expiry.toMillis() < rules(bean.type()).keyRetention() && warnedBeans.add(bean.name()))
         .ifPresent(expiry -> LedgerLog.LOG.keysExpireEarly(bean.name(), expiry));

@@ -27,10 +27,10 @@ public final class OperatorTask<T> implements Delivery {
   public static <T> OperatorTask<T> submit(LiveChild child, Supplier<T> work) {
     OperatorTask<T> task = new OperatorTask<>(false, instance -> {
       AtomicReference<T> value = new AtomicReference<>();
-      child.care().run(() -> value.set(work.get()));
+      child.lifecycle().run(() -> value.set(work.get()));
       return requireNonNull(value.get());
     });
-    child.take(task);
+    child.enqueue(task);
     return task;
   }
 
@@ -45,7 +45,7 @@ public final class OperatorTask<T> implements Delivery {
   }
 
   @Override
-  public boolean isUse() {
+  public boolean countsAsUse() {
     return use;
   }
 

@@ -41,7 +41,7 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
     if (due.isEmpty() || host.isStoreRefusing()) {
       done.accept(false);
     } else {
-      child.care().run(() -> fire(due.get()));
+      child.lifecycle().run(() -> fire(due.get()));
     }
   }
 
@@ -72,7 +72,7 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
         : values.receivers();
     Object message = values.readMessage(entry.payload(), methods);
     child.committing().awaitOutput();
-    Instance instance = child.calls().watched(new Consuming(child, entry));
+    Instance instance = child.calls().instrument(new Consuming(child, entry));
     if (!entry.isUndeliverable()) {
       return instance.invoke(methods.find(message), new Object[] {message});
     }

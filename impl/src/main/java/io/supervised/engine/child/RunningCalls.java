@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the running calls of an activation and their threads. Thread-safe. */
 final class RunningCalls {
 
-  private volatile @Nullable Set<Running> beside; // null before the first
-  private volatile @Nullable Running alone; // a field of its own, since most calls are of that kind
+  private volatile @Nullable Set<Running> concurrentCalls; // null before the first
+  private volatile @Nullable Running exclusiveCall; // a field of its own, since most calls are of that kind
 
   /** A running call. */
   static final class Running {
@@ -18,14 +18,14 @@ final class RunningCalls {
     private final Thread thread = Thread.currentThread();
     private final long since = System.nanoTime();
     private final boolean concurrent;
-    private final boolean ours;
+    private final boolean nodeThread;
     private boolean interrupted;
-    private boolean over;
+    private boolean finished;
     private boolean reported;
 
-    private Running(boolean concurrent, boolean ours) {
+    private Running(boolean concurrent, boolean nodeThread) {
       this.concurrent = concurrent;
-      this.ours = ours;
+      this.nodeThread = nodeThread;
     }
 
     Thread thread() {
@@ -37,14 +37,14 @@ final class RunningCalls {
     }
 
     /** Returns true only the first time, so that a stuck call is logged once. */
-    synchronized boolean isNews() {
-      boolean news = !reported;
+    synchronized boolean markReported() {
+      boolean first = !reported;
       reported = true;
-      return news;
+      return first;
     }
 
     private synchronized void interrupt() {
-      if (ours && !over) {
+      if (nodeThread && !finished) {
         interrupted = true;
         thread.interrupt();
       }
@@ -52,7 +52,7 @@ final class RunningCalls {
 
     /** Clears an interrupt that was meant for the call, so that it does not affect the thread's next task. */
     private synchronized boolean end() {
-      over = true;
+      finished = true;
       return interrupted && Thread.interrupted();
     }
   }
@@ -61,37 +61,37 @@ final class RunningCalls {
    * Registers a call that starts on this thread.
    *
    * @param concurrent whether others may run at the same time
-   * @param ours whether the thread belongs to the node and not to the caller, so that it may be interrupted
+   * @param nodeThread whether the thread belongs to the node and not to the caller, so that it may be interrupted
    */
-  Running begin(boolean concurrent, boolean ours) {
-    Running call = new Running(concurrent, ours);
+  Running begin(boolean concurrent, boolean nodeThread) {
+    Running call = new Running(concurrent, nodeThread);
     if (concurrent) {
-      begun().add(call);
+      ensureConcurrentCalls().add(call);
     } else {
-      alone = call;
+      exclusiveCall = call;
     }
     return call;
   }
 
-  private synchronized Set<Running> begun() {
-    Set<Running> calls = beside;
+  private synchronized Set<Running> ensureConcurrentCalls() {
+    Set<Running> calls = concurrentCalls;
     if (calls == null) { // most children have no concurrent methods
       calls = ConcurrentHashMap.newKeySet();
-      beside = calls;
+      concurrentCalls = calls;
     }
     return calls;
   }
 
-  private Set<Running> beside() {
-    Set<Running> calls = beside;
+  private Set<Running> concurrentCalls() {
+    Set<Running> calls = concurrentCalls;
     return calls == null ? Set.of() : calls;
   }
 
   void end(Running call) {
     if (call.concurrent) {
-      beside().remove(call);
+      concurrentCalls().remove(call);
     } else {
-      alone = null;
+      exclusiveCall = null;
     }
     if (call.end()) {
       ChildLog.LOG.trace("a call ended while it was being interrupted");
@@ -99,22 +99,22 @@ final class RunningCalls {
   }
 
   void forEach(Consumer<Running> consumer) {
-    Running call = alone;
+    Running call = exclusiveCall;
     if (call != null) {
       consumer.accept(call);
     }
-    beside().forEach(consumer);
+    concurrentCalls().forEach(consumer);
   }
 
   /** Whether a call has been running for at least the given time. */
-  boolean isOneOf(long nanos) {
-    Running call = alone;
+  boolean hasRunningFor(long nanos) {
+    Running call = exclusiveCall;
     return (call != null && call.nanos() >= nanos)
-        || beside().stream().anyMatch(other -> other.nanos() >= nanos);
+        || concurrentCalls().stream().anyMatch(other -> other.nanos() >= nanos);
   }
 
-  boolean areAny() {
-    return alone != null || !beside().isEmpty();
+  boolean hasRunning() {
+    return exclusiveCall != null || !concurrentCalls().isEmpty();
   }
 
   /** Interrupts the calls that do not run on their caller's thread. */

@@ -20,19 +20,19 @@ record SaveStateTask(
   static CompletableFuture<Boolean> submit(
       LiveChild child, boolean onHold, Supplier<CompletionStage<Boolean>> work) {
     CompletableFuture<Boolean> result = new CompletableFuture<>();
-    child.take(new SaveStateTask(child, work, result, onHold));
+    child.enqueue(new SaveStateTask(child, work, result, onHold));
     return result;
   }
 
   @Override
-  public boolean isUse() {
+  public boolean countsAsUse() {
     return false;
   }
 
   @Override
   public void perform(Instance instance) {
     try {
-      child.care().run(() -> {
+      child.lifecycle().run(() -> {
         var unused = work.get().thenAccept(result::complete);
       });
     } catch (RuntimeException | Error failed) {

@@ -6,7 +6,7 @@ import io.supervised.Cron;
 import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.bean.TimedMethod;
-import io.supervised.engine.child.TimedRun.Work;
+import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -53,11 +53,11 @@ public final class ScheduledJobs {
   public OperatorTask<JobRun> runNow(LiveChild child, Method method) {
     OperatorTask<JobRun> task = new OperatorTask<>(true, instance -> {
       AtomicReference<JobRun> result = new AtomicReference<>();
-      TimedRun run = new TimedRun(child, host);
-      run.of(run.monitored(method.getName(), recorded(child, method, result::set)), instance);
+      ScheduledWorkRunner run = new ScheduledWorkRunner(child, host);
+      run.execute(run.monitored(method.getName(), recorded(child, method, result::set)), instance);
       return requireNonNull(result.get());
     });
-    child.take(task);
+    child.enqueue(task);
     return task;
   }
 
@@ -96,7 +96,7 @@ public final class ScheduledJobs {
   private void replicate(LiveChild child, Method method, JobRun run) {
     if (host.countsCalls()
         && child.bean().crons().stream().anyMatch(cron -> cron.method().equals(method))) {
-      var unused = child.note(run.tickKey(method.getName()), run.started());
+      var unused = child.recordTick(run.tickKey(method.getName()), run.started());
     }
   }
 
@@ -121,7 +121,7 @@ public final class ScheduledJobs {
     for (CronMethod cron : bean.crons()) {
       boolean scheduled = live.isPresent() || (passivated && cron.missed() == Cron.Missed.RUN_ONCE);
       Optional<Instant> next =
-          scheduled ? cron.times().next(host.clock().instant()) : Optional.empty();
+          scheduled ? cron.schedule().next(host.clock().instant()) : Optional.empty();
       jobs.add(status(new Job(child, cron.name()), cron.expression(), ticks, next));
     }
     for (TimedMethod timed : bean.timers()) {

@@ -41,7 +41,7 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
   public Optional<CompletableFuture<WriteOutcome>> replace(Snapshot expected, Snapshot next) {
     Optional<CompletableFuture<WriteOutcome>> write = keeper.replace(expected, next);
     if (write.isPresent()) {
-      child.end().forReload();
+      child.end().endForReload();
     }
     return write;
   }
@@ -53,7 +53,7 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
         boolean unchanged = keeper.isUnchanged();
         if (unchanged) {
           keeper.discard();
-          child.end().forReload();
+          child.end().endForReload();
         } else {
           child.plan().state().discardNewerState();
         }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  */
 public record StuckCallLimits(Optional<Duration> stuckAfter, Optional<Duration> abandonAfter) {
 
-  private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
-  private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
 
   /** The scan interval, which detects a call at most about a quarter of its limit late; empty if there is no limit. */
   public Optional<Duration> interval() {
@@ -25,21 +25,21 @@ public record StuckCallLimits(Optional<Duration> stuckAfter, Optional<Duration> 
   }
 
   private static Duration bounded(Duration interval) {
-    if (interval.compareTo(SHORTEST_INTERVAL) < 0) {
-      return SHORTEST_INTERVAL;
+    if (interval.compareTo(MIN_INTERVAL) < 0) {
+      return MIN_INTERVAL;
     }
-    return interval.compareTo(LONGEST_INTERVAL) > 0 ? LONGEST_INTERVAL : interval;
+    return interval.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : interval;
   }
 
   boolean isStuck(long nanos) {
-    return isLonger(nanos, stuckAfter);
+    return exceeds(nanos, stuckAfter);
   }
 
-  boolean isOver(long nanos) {
-    return isLonger(nanos, abandonAfter);
+  boolean shouldAbandon(long nanos) {
+    return exceeds(nanos, abandonAfter);
   }
 
-  private static boolean isLonger(long nanos, Optional<Duration> limit) {
+  private static boolean exceeds(long nanos, Optional<Duration> limit) {
     return limit.isPresent() && nanos >= limit.get().toNanos();
   }
 }

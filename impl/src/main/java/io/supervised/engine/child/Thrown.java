@@ -6,21 +6,21 @@ import java.io.Writer;
 /** Formats the exceptions of children defensively, because the methods of an exception may themselves throw. */
 public final class Thrown {
 
-  private static final int LONGEST = 500;
-  private static final int MOST_CAUSES = 100; // causes may form a cycle
+  private static final int MAX_LENGTH = 500;
+  private static final int MAX_CAUSES = 100; // causes may form a cycle
 
   private Thrown() {}
 
   /** Class and message of its innermost cause, at most 500 characters: the outer exceptions are often wrappers of the container. */
   public static String text(Throwable thrown) {
-    String text = whole(innermost(thrown));
-    return text.length() > LONGEST ? text.substring(0, LONGEST - 1) + "…" : text;
+    String text = safeToString(innermost(thrown));
+    return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH - 1) + "…" : text;
   }
 
   private static Throwable innermost(Throwable thrown) {
     Throwable found = thrown;
     try {
-      for (int depth = 0; depth < MOST_CAUSES; depth++) {
+      for (int depth = 0; depth < MAX_CAUSES; depth++) {
         Throwable cause = found.getCause();
         if (cause == null || cause instanceof StackOf) {
           return found;
@@ -33,7 +33,7 @@ public final class Thrown {
     return thrown;
   }
 
-  private static String whole(Throwable thrown) {
+  private static String safeToString(Throwable thrown) {
     try {
       return String.valueOf(thrown);
     } catch (RuntimeException | Error broken) {

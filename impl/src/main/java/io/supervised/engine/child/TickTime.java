@@ -7,12 +7,12 @@ import java.time.Instant;
 public final class TickTime {
 
   /** The tolerated clock skew. If a clock is further ahead, ticks run twice; if less, none runs for the duration of the skew. */
-  private static final Duration MOST_AHEAD = Duration.ofHours(1);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
   private TickTime() {}
 
   /** Whether ticks before the recorded time have run; false if the clock that recorded it must have been wrong. */
-  public static boolean isCredible(Instant noted, Instant now) {
-    return !noted.isAfter(now.plus(MOST_AHEAD));
+  public static boolean isPlausible(Instant recorded, Instant now) {
+    return !recorded.isAfter(now.plus(MAX_CLOCK_SKEW));
   }
 }

@@ -16,7 +16,7 @@ public final class TimerClock implements InstantSource {
     this.base = base;
   }
 
-  public void follow(InstantSource source) {
+  public void setSource(InstantSource source) {
     simulated = source;
   }
 

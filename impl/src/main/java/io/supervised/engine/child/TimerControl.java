@@ -18,22 +18,22 @@ public record TimerControl(ChildHost host) {
   /** Enters how long it takes until each child has something to do; zero or less while it is busy. */
   public void collectWaits(Map<String, Duration> waits) {
     for (LiveChild child : host.all()) {
-      Stream<Duration> own = child.calls().areRunning()
+      Stream<Duration> own = child.calls().isBusy()
           ? Stream.of(Duration.ZERO)
-          : Stream.concat(child.timers().waits(), untilUnused(child).stream());
+          : Stream.concat(child.timers().remainingTimes(), untilIdleTimeout(child).stream());
       own.min(Comparator.naturalOrder())
           .ifPresent(wait -> waits.put(child.plan().name(), wait));
     }
   }
 
-  private Optional<Duration> untilUnused(LiveChild child) {
+  private Optional<Duration> untilIdleTimeout(LiveChild child) {
     long now = host.timerClock().nanoTime();
     return child
         .bean()
         .policy()
         .onDemand()
-        .flatMap(OnDemand::unused)
-        .flatMap(limit -> child.unusedSince().stream()
+        .flatMap(OnDemand::idleTimeout)
+        .flatMap(limit -> child.idleSince().stream()
             .mapToObj(since -> limit.minusNanos(now - since))
             .findAny());
   }

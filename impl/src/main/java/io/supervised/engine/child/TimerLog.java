@@ -21,5 +21,5 @@ interface TimerLog extends BasicLogger {
       value = "The last @Cron tick of method %s of child '%s' is recorded at %s, more than an hour"
           + " after the current time %s. A clock was wrong; the schedule resumes from now."
           + " Synchronize the clocks of all nodes")
-  void clockWasAhead(String method, String child, Instant noted, Instant now);
+  void clockWasAhead(String method, String child, Instant recorded, Instant now);
 }

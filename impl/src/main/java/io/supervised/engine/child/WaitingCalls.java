@@ -17,7 +17,7 @@ final class WaitingCalls implements Callee {
   private final int capacity;
   private final List<Delivery> waiting;
   private @Nullable LiveChild next;
-  private boolean over;
+  private boolean closed;
 
   WaitingCalls(SupervisedBean bean, int capacity, List<Delivery> first) {
     this.bean = bean;
@@ -31,10 +31,10 @@ final class WaitingCalls implements Callee {
   }
 
   @Override
-  public void take(Delivery call) {
+  public void enqueue(Delivery call) {
     LiveChild to;
     synchronized (this) {
-      if (next == null && !over && call.suitsNextInstance() && waiting.size() < capacity) {
+      if (next == null && !closed && call.canRunOnNextInstance() && waiting.size() < capacity) {
         waiting.add(call);
         return;
       }
@@ -43,7 +43,7 @@ final class WaitingCalls implements Callee {
     if (to == null) {
       call.refuse(Refusal.NOT_HERE);
     } else {
-      to.take(call);
+      to.enqueue(call);
     }
   }
 
@@ -53,19 +53,19 @@ final class WaitingCalls implements Callee {
   }
 
   /** Passes the queued calls to the next activation; false if that is already stopping. */
-  boolean goOn(LiveChild live) {
-    List<Delivery> beside;
+  boolean transferTo(LiveChild live) {
+    List<Delivery> concurrent;
     synchronized (this) {
-      List<Delivery> inTurn =
+      List<Delivery> exclusive =
           waiting.stream().filter(call -> !call.isConcurrent()).toList();
-      if (!live.calls().inherit(inTurn)) {
+      if (!live.calls().acceptFromPredecessor(exclusive)) {
         return false;
       }
       next = live;
-      beside = waiting.stream().filter(Delivery::isConcurrent).toList();
+      concurrent = waiting.stream().filter(Delivery::isConcurrent).toList();
       waiting.clear();
     }
-    beside.forEach(live::take);
+    concurrent.forEach(live::enqueue);
     live.calls().begin();
     return true;
   }
@@ -74,7 +74,7 @@ final class WaitingCalls implements Callee {
   void end() {
     List<Delivery> refused;
     synchronized (this) {
-      over = true;
+      closed = true;
       refused = List.copyOf(waiting);
       waiting.clear();
     }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class BinaryDelta {
 
   /** The length from which a run of matching bytes is not considered a coincidence. */
-  private static final int ANCHOR = 16;
+  private static final int MIN_MATCH_LENGTH = 16;
 
   /** The maximum distance from a change at which a match is searched for. */
-  private static final int NEAR = 128;
+  private static final int MAX_SEARCH_DISTANCE = 128;
 
-  private static final int MOST_CHANGES = 64;
+  private static final int MAX_CHANGES = 64;
 
   private final byte[] from;
   private final byte[] to;
@@ -40,7 +40,7 @@ final class BinaryDelta {
   /** Computes the delta between two arrays; empty unless it is much shorter than the target. */
   static Optional<byte[]> between(byte[] from, byte[] to) {
     try {
-      return new BinaryDelta(from, to).found();
+      return new BinaryDelta(from, to).encode();
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -52,8 +52,8 @@ final class BinaryDelta {
    * @param from the base, or the result if the delta is already applied
    * @throws IllegalStateException if the delta was computed from another base
    */
-  static byte[] apply(byte[] difference, byte[] from) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(difference))) {
+  static byte[] apply(byte[] delta, byte[] from) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(delta))) {
       long before = in.readLong();
       long after = in.readLong();
       long present = checksum(from);
@@ -87,17 +87,17 @@ final class BinaryDelta {
     return sum.getValue();
   }
 
-  private Optional<byte[]> found() throws IOException {
+  private Optional<byte[]> encode() throws IOException {
     out.writeLong(checksum(from));
     out.writeLong(checksum(to));
     out.writeInt(to.length);
     int start = 0;
     int next = 0;
     for (int changes = 0; next < to.length; changes++) {
-      int same = same(start, next);
-      int @Nullable [] gap = changes < MOST_CHANGES ? gap(start + same, next + same) : null;
+      int same = matchLength(start, next);
+      int @Nullable [] gap = changes < MAX_CHANGES ? gap(start + same, next + same) : null;
       if (gap == null) {
-        end(start, next, same);
+        writeRemainder(start, next, same);
         break;
       }
       write(start, same, next + same, gap[1]);
@@ -108,7 +108,7 @@ final class BinaryDelta {
   }
 
   /** The number of matching bytes from these offsets. */
-  private int same(int start, int next) {
+  private int matchLength(int start, int next) {
     int differs = Arrays.mismatch(from, start, from.length, to, next, to.length);
     return differs < 0 ? to.length - next : differs;
   }
@@ -118,8 +118,8 @@ final class BinaryDelta {
     if (next == to.length) {
       return new int[] {0, 0};
     }
-    for (int distance = 1; distance <= 2 * NEAR; distance++) {
-      for (int old = Math.max(0, distance - NEAR); old <= Math.min(distance, NEAR); old++) {
+    for (int distance = 1; distance <= 2 * MAX_SEARCH_DISTANCE; distance++) {
+      for (int old = Math.max(0, distance - MAX_SEARCH_DISTANCE); old <= Math.min(distance, MAX_SEARCH_DISTANCE); old++) {
         if (isSame(start + old, next + distance - old)) {
           return new int[] {old, distance - old};
         }
@@ -129,24 +129,24 @@ final class BinaryDelta {
   }
 
   private boolean isSame(int start, int next) {
-    return start + ANCHOR <= from.length
-        && next + ANCHOR <= to.length
+    return start + MIN_MATCH_LENGTH <= from.length
+        && next + MIN_MATCH_LENGTH <= to.length
         && from[start] == to[next]
-        && Arrays.equals(from, start, start + ANCHOR, to, next, next + ANCHOR);
+        && Arrays.equals(from, start, start + MIN_MATCH_LENGTH, to, next, next + MIN_MATCH_LENGTH);
   }
 
   /** Encodes the remainder as one change, except for the common suffix. */
-  private void end(int start, int next, int same) throws IOException {
-    int oldest = start + same;
-    int newest = next + same;
-    int ending = 0;
-    while (ending < from.length - oldest
-        && ending < to.length - newest
-        && from[from.length - 1 - ending] == to[to.length - 1 - ending]) {
-      ending++;
+  private void writeRemainder(int start, int next, int same) throws IOException {
+    int fromOffset = start + same;
+    int toOffset = next + same;
+    int suffixLength = 0;
+    while (suffixLength < from.length - fromOffset
+        && suffixLength < to.length - toOffset
+        && from[from.length - 1 - suffixLength] == to[to.length - 1 - suffixLength]) {
+      suffixLength++;
     }
-    write(start, same, newest, to.length - newest - ending);
-    write(from.length - ending, ending, to.length, 0);
+    write(start, same, toOffset, to.length - toOffset - suffixLength);
+    write(from.length - suffixLength, suffixLength, to.length, 0);
   }
 
   private void write(int start, int same, int next, int fresh) throws IOException {

@@ -35,12 +35,12 @@ final class CacheMap implements ReplicatedMap {
   private final Optional<EvictingContainer> evicting;
   private final PartialWrites partial;
   private final BatchedWrites batched;
-  private final RemoteReads remote;
+  private final RemoteReader remote;
   private final FormatGate formats;
-  private volatile @Nullable Seen seen;
+  private volatile @Nullable CachedView cachedView;
 
   /** Caches the view for a topology and the reachable members: every write reads it, and it seldom changes. */
-  private record Seen(LocalizedCacheTopology topology, List<Address> heard, GridView view) {}
+  private record CachedView(LocalizedCacheTopology topology, List<Address> reachable, GridView view) {}
 
   /**
    * Creates the map.
@@ -56,7 +56,7 @@ final class CacheMap implements ReplicatedMap {
     this.replicated = replicated;
     this.partial = new PartialWrites(cache.getAdvancedCache());
     this.batched = new BatchedWrites(cache.getAdvancedCache());
-    this.remote = new RemoteReads(
+    this.remote = new RemoteReader(
         () -> topology().getTopologyId(),
         Duration.ofMillis(cache.getCacheConfiguration().clustering().remoteTimeout()));
   }
@@ -82,7 +82,7 @@ final class CacheMap implements ReplicatedMap {
   }
 
   @Override
-  public Set<String> writeTogether(Map<String, byte[]> entries) {
+  public Set<String> writeBatch(Map<String, byte[]> entries) {
     // in a distributed cache, a multi-key write can hold its locks until the remote timeout
     return replicated ? batched.write(entries) : Set.of();
   }
@@ -124,7 +124,7 @@ final class CacheMap implements ReplicatedMap {
   }
 
   @Override
-  public void forEachHere(BiConsumer<String, byte[]> action) {
+  public void forEachLocal(BiConsumer<String, byte[]> action) {
     if (evicts()) {
       segments()
           .forEach(segment -> evicting
@@ -156,16 +156,16 @@ final class CacheMap implements ReplicatedMap {
   }
 
   @Override
-  public byte @Nullable [] getHere(String key) {
+  public byte @Nullable [] getLocal(String key) {
     CacheEntry<?, ?> entry = cache.getAdvancedCache().getDataContainer().peek(key);
     return entry == null ? null : WriteThroughStore.frame(entry.getValue());
   }
 
   @Override
-  public List<Map<String, byte[]>> snapshotHere() {
+  public List<Map<String, byte[]>> localSnapshot() {
     List<Map<String, byte[]>> copies = evicting
         .map(container -> segments().mapToObj(container::snapshot).toList())
-        .orElseGet(ReplicatedMap.super::snapshotHere);
+        .orElseGet(ReplicatedMap.super::localSnapshot);
     checkRunning();
     return copies;
   }
@@ -195,7 +195,7 @@ final class CacheMap implements ReplicatedMap {
   @Override
   public boolean mayContain(String key) {
     try {
-      return !topology().isReadOwner(key) || getHere(key) != null;
+      return !topology().isReadOwner(key) || getLocal(key) != null;
     } catch (UncheckedIOException damaged) {
       return true;
     }
@@ -217,7 +217,7 @@ final class CacheMap implements ReplicatedMap {
     }
   }
 
-  /** Saves a distributed stream. Empty unless this node owned the segment throughout, because a former owner discards its entries. */
+  /** Saves a distributed stream. Empty unless this node owned the segment throughout, because a previous owner discards its entries. */
   private Optional<Map<String, byte[]>> ownCopy(int segment) {
     LocalizedCacheTopology before = topology();
     if (!before.isSegmentReadOwner(segment)) {
@@ -244,11 +244,11 @@ final class CacheMap implements ReplicatedMap {
   @SuppressWarnings("ReferenceEquality") // cheap, and never equates different topologies
   public GridView view() {
     LocalizedCacheTopology topology = topology();
-    List<Address> heard = cache.getCacheManager().getMembers();
-    Seen last = seen;
-    if (last == null || last.topology() != topology || !last.heard().equals(heard)) {
-      last = new Seen(topology, heard, GridViews.of(topology, heard));
-      seen = last; // a racing thread computes the same value
+    List<Address> reachable = cache.getCacheManager().getMembers();
+    CachedView last = cachedView;
+    if (last == null || last.topology() != topology || !last.reachable().equals(reachable)) {
+      last = new CachedView(topology, reachable, GridViews.of(topology, reachable));
+      cachedView = last; // a racing thread computes the same value
     }
     return last.view();
   }

@@ -13,9 +13,9 @@ import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.replica.CatchUpGuard;
 import io.supervised.engine.replica.ReplicaContext;
-import io.supervised.engine.replica.Replicas;
+import io.supervised.engine.replica.ReplicaManager;
 import io.supervised.engine.text.Durations;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -44,15 +44,15 @@ public final class Cluster {
   private static final int ATTEMPTS = 2;
 
   /** The grid may need this long to replace a connection, however short the lease is. */
-  private static final Duration LEAST_LINK_SILENCE = Duration.ofSeconds(1);
+  private static final Duration MIN_LINK_SILENCE = Duration.ofSeconds(1);
 
   private final ClusterOptions options;
   private final ClassLoader loader;
   private final Set<ClassLoader> application;
   private final HashFunctionPartitioner partitioner;
-  private @Nullable Object given;
-  private volatile @Nullable Connection connection;
-  private volatile Optional<Replicas> replicas = Optional.empty();
+  private @Nullable Object providedManager;
+  private volatile @Nullable GridConnection connection;
+  private volatile Optional<ReplicaManager> replicas = Optional.empty();
   private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
 
   /**
@@ -75,78 +75,78 @@ public final class Cluster {
 
   /** The segment of the data grid that stores a key of the registry. */
   public int segmentOfKey(String key) {
-    return KeySegments.segmentOf(key, options.segments(), partitioner);
+    return RegistryKeyPartitioner.segmentOf(key, options.segments(), partitioner);
   }
 
   /**
    * Connects to the other nodes' grid. An attempt can hang if a member dies meanwhile, and is then retried.
    *
-   * @param places the addresses at which nodes may run
+   * @param endpoints the addresses at which nodes may run
    * @param sockets for connections between nodes; the application's data grid has its own
    * @throws StartupException if the others can't be reached; nothing is left open
    */
-  public void connect(NodePorts place, List<NodePorts> places, String name, Sockets sockets) {
-    GridLibrary library = GridLibrary.here();
+  public void connect(NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets) {
+    InfinispanVersionCheck library = InfinispanVersionCheck.detect();
     library.warn();
-    InfinispanJars.check(Cluster.class.getClassLoader(), library.built());
-    Duration patience = options.startTimeout().dividedBy(ATTEMPTS);
+    InfinispanJarCheck.check(Cluster.class.getClassLoader(), library.built());
+    Duration attemptTimeout = options.startTimeout().dividedBy(ATTEMPTS);
     for (int attempt = 1; attempt <= ATTEMPTS && connection == null; attempt++) {
       try {
-        connection = Connection.open(grid(place, places, name, sockets), name, patience.toMillis());
-      } catch (TimeoutException hangs) {
-        ClusterLog.LOG.connectingHangs(options.name(), place, patience, attempt, ATTEMPTS);
+        connection = GridConnection.open(grid(endpoint, endpoints, name, sockets), name, attemptTimeout.toMillis());
+      } catch (TimeoutException timedOut) {
+        ClusterLog.LOG.connectTimedOut(options.name(), endpoint, attemptTimeout, attempt, ATTEMPTS);
       } catch (InterruptedException stop) {
         Thread.currentThread().interrupt();
-        throw failure(place, stop);
+        throw failure(endpoint, stop);
       } catch (ExecutionException failed) {
-        throw failure(place, failed.getCause());
+        throw failure(endpoint, failed.getCause());
       } catch (Exception failed) {
-        throw failure(place, failed);
+        throw failure(endpoint, failed);
       }
     }
     if (connection == null) {
       close();
       throw ClusterLog.LOG.notConnected(
           options.name(),
-          place,
+          endpoint,
           "no answer within " + Durations.format(options.startTimeout()),
           null);
     }
   }
 
-  private Grid grid(NodePorts place, List<NodePorts> places, String name, Sockets sockets)
+  private Grid grid(NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets)
       throws Exception {
-    given = options.dataGrid().get();
-    return given == null
+    providedManager = options.dataGrid().get();
+    return providedManager == null
         ? new OwnGrid(
             options,
             loader,
-            Stack.xml(options.discovery(), place, places, sockets.areSecure()),
+            JGroupsStack.xml(options.discovery(), endpoint, endpoints, sockets.isSecure()),
             name,
             sockets)
-        : new GivenGrid(options, given);
+        : new ProvidedGrid(options, providedManager);
   }
 
-  private StartupException failure(NodePorts place, @Nullable Throwable cause) {
+  private StartupException failure(NodePorts endpoint, @Nullable Throwable cause) {
     close();
-    return cause instanceof StartupException clear
-        ? clear
+    return cause instanceof StartupException startupFailure
+        ? startupFailure
         : ClusterLog.LOG.notConnected(
-            options.name(), place, cause == null ? "" : String.valueOf(cause.getMessage()), cause);
+            options.name(), endpoint, cause == null ? "" : String.valueOf(cause.getMessage()), cause);
   }
 
   /** The address in the grid, by which the consistent hash names this node. */
-  public UUID data() {
+  public UUID gridAddress() {
     return grid().channel().self();
   }
 
   /**
    * Opens the frame channel between nodes, and starts delivering frames.
    *
-   * @param receiving creates the receiver of the frames
+   * @param receiverFactory creates the receiver of the frames
    */
-  public <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiving) {
-    return grid().channel().openFrames(receiving);
+  public <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiverFactory) {
+    return grid().channel().openFrames(receiverFactory);
   }
 
   /** Starts tracking the replicas of the registry. Must be called before {@link #startData}. */
@@ -157,20 +157,20 @@ public final class Cluster {
       catchUp = Optional.of(guard);
       return guard;
     }
-    Replicas opened =
-        grid().channel().openFrames("/replicas", frames -> new Replicas(context, frames));
+    ReplicaManager opened =
+        grid().channel().openFrames("/replicas", frames -> new ReplicaManager(context, frames));
     replicas = Optional.of(opened);
     return opened.guard();
   }
 
   /** Empty unless the registry is partitioned. */
-  public Optional<Replicas> replicas() {
+  public Optional<ReplicaManager> replicas() {
     return replicas;
   }
 
-  /** Removes the fenced nodes among these former members from the data grid, where every write would wait for them. Returns at once. */
+  /** Removes the fenced nodes among these previous members from the data grid, where every write would wait for them. Returns at once. */
   public void evict(List<Member> gone, @Nullable EpochRecord epoch) {
-    Connection open = connection;
+    GridConnection open = connection;
     if (open != null && epoch != null) {
       open.grid()
           .channel()
@@ -189,17 +189,17 @@ public final class Cluster {
     check(cache);
     ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store(), formats);
     options.store().ifPresent(store -> {
-      WriteThroughStore.of(cache).goTo(store, cache.getAdvancedCache().getDataContainer());
-      cache.addListener(new InheritedRows(cache, map, store));
+      WriteThroughStore.of(cache).forwardTo(store, cache.getAdvancedCache().getDataContainer());
+      cache.addListener(new InheritedRowsListener(cache, map, store));
     });
     replicas.ifPresent(tracked -> {
-      cache.addListener(new OutdatedWrites(cache));
+      cache.addListener(new OutdatedWriteRetrier(cache));
       tracked.attach(new DistributedCache(cache, map));
     });
     catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
-    HashListener listener = new HashListener(cache, Caches.factory(options), events);
+    HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), events);
     cache.addListener(listener);
-    listener.tell();
+    listener.reportTopology();
     return map;
   }
 
@@ -214,7 +214,7 @@ public final class Cluster {
         !(hash instanceof ReplicatedConsistentHash),
         hash instanceof DefaultConsistentHash owners ? owners.getNumOwners() : 0);
     if (hash.getNumSegments() != options.segments() || !registry.equals(options.registry())) {
-      throw ClusterLog.LOG.otherData(
+      throw ClusterLog.LOG.registrySettingsDiffer(
           options.name(), options.segments(), options.registry(), hash.getNumSegments(), registry);
     }
   }
@@ -225,8 +225,8 @@ public final class Cluster {
   }
 
   /** Whether the application supplies the data grid, in which case the node may not find the others in it. */
-  public boolean isGiven() {
-    return given != null;
+  public boolean isGridProvided() {
+    return providedManager != null;
   }
 
   /** The number of nodes in the grid, including this one. */
@@ -240,18 +240,18 @@ public final class Cluster {
   }
 
   /** Reports a new control connection to a node, so that the grids merge without delay after a network partition. Returns at once. */
-  public void reached(Address life) {
-    Connection open = connection;
+  public void onPeerConnected(Address lifeAddress) {
+    GridConnection open = connection;
     if (open != null) {
-      open.grid().channel().reached(NodePorts.of(life));
+      open.grid().channel().onPeerConnected(NodePorts.of(lifeAddress));
     }
   }
 
   /** Stops looking for a data grid at an address, until a control connection to it is made. */
-  public void forget(Address life) {
-    Connection open = connection;
+  public void forget(Address lifeAddress) {
+    GridConnection open = connection;
     if (open != null) {
-      open.grid().channel().forget(NodePorts.of(life));
+      open.grid().channel().forget(NodePorts.of(lifeAddress));
     }
   }
 
@@ -261,7 +261,7 @@ public final class Cluster {
    * @param responding receives the nodes that respond, whenever they change; must not wait
    */
   public void probe(List<Member> nodes, Duration lease, Consumer<Set<UUID>> responding) {
-    Duration silence = Collections.max(List.of(lease.dividedBy(3), LEAST_LINK_SILENCE));
+    Duration silence = Collections.max(List.of(lease.dividedBy(3), MIN_LINK_SILENCE));
     ownTransport().ifPresent(transport -> transport.probe(nodes, silence, responding));
   }
 
@@ -273,7 +273,7 @@ public final class Cluster {
   /** Ends an isolation, and merges with the grid of these members. Returns at once. */
   public void rejoin(List<Member> members) {
     if (ownTransport().filter(transport -> transport.isolate(false)).isPresent()) {
-      members.forEach(member -> reached(member.address()));
+      members.forEach(member -> onPeerConnected(member.address()));
     }
   }
 
@@ -282,8 +282,8 @@ public final class Cluster {
   }
 
   /** The startup error for a data grid that has not discovered these members. */
-  public StartupException apart(Set<String> members) {
-    return ClusterLog.LOG.gridsApart(
+  public StartupException gridsNotMergedError(Set<String> members) {
+    return ClusterLog.LOG.gridsNotConnected(
         members,
         options.startTimeout(),
         options.name(),
@@ -294,21 +294,21 @@ public final class Cluster {
    * Simulates a killed process; {@link #close} must still be called. From the application's data grid, only this node's cache and channel
    * forks are removed, which that grid sees as a graceful shutdown.
    */
-  public void cut() {
-    replicas.ifPresent(Replicas::close);
-    grid().cut();
+  public void simulateCrash() {
+    replicas.ifPresent(ReplicaManager::close);
+    grid().simulateCrash();
   }
 
   /** Leaves the grid and closes the open resources that the node owns: the caches, then the channel, then their threads. */
   public void close() {
-    Connection open = connection;
+    GridConnection open = connection;
     if (open != null) {
-      replicas.ifPresent(tracked -> Closing.quietly("replicas", tracked::leave));
+      replicas.ifPresent(tracked -> QuietCloser.closeQuietly("replicas", tracked::leave));
       catchUp.ifPresent(CatchUpGuard::close);
       open.close();
     }
-    if (given == null) { // else the application's Infinispan keeps running
-      Closing.quietly("threads", () -> LoaderRelease.release(application));
+    if (providedManager == null) { // else the application's Infinispan keeps running
+      QuietCloser.closeQuietly("threads", () -> ClassLoaderCleanup.release(application));
     }
     connection = null;
   }

@@ -49,13 +49,13 @@ public record ClusterOptions(
   }
 
   /** These options with a supplier of the application's cache manager. */
-  public ClusterOptions over(Supplier<? extends @Nullable Object> given) {
+  public ClusterOptions withDataGrid(Supplier<? extends @Nullable Object> cacheManager) {
     return new ClusterOptions(
-        name, discovery, segments, distributed, startTimeout, given, credentials, store, replicas);
+        name, discovery, segments, distributed, startTimeout, cacheManager, credentials, store, replicas);
   }
 
   /** These options for a node whose connections are encrypted and authenticated. */
-  public ClusterOptions with(Credentials shown) {
+  public ClusterOptions with(Credentials newCredentials) {
     return new ClusterOptions(
         name,
         discovery,
@@ -63,13 +63,13 @@ public record ClusterOptions(
         distributed,
         startTimeout,
         dataGrid,
-        Optional.of(shown),
+        Optional.of(newCredentials),
         store,
         replicas);
   }
 
   /** These options with a store. */
-  public ClusterOptions with(Store keeping) {
+  public ClusterOptions with(Store newStore) {
     return new ClusterOptions(
         name,
         discovery,
@@ -78,7 +78,7 @@ public record ClusterOptions(
         startTimeout,
         dataGrid,
         credentials,
-        Optional.of(keeping),
+        Optional.of(newStore),
         replicas);
   }
 
@@ -89,10 +89,10 @@ public record ClusterOptions(
   }
 
   /** Describes for the log which peers are trusted. */
-  public String trust() {
+  public String describeTrust() {
     return credentials.isPresent()
         ? "Messages are encrypted, and nodes authenticate with mutual TLS"
-        : discovery.trust();
+        : discovery.describeTrust();
   }
 
   /** The registry mode, in the terms of {@code supervised.registry}. */

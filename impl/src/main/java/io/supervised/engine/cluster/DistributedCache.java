@@ -60,7 +60,7 @@ public final class DistributedCache implements PartitionedCache {
     ConsistentHash hash = topology().getReadConsistentHash();
     return IntStream.range(0, hash.getNumSegments())
         .mapToObj(segment -> hash.locateOwnersForSegment(segment).stream()
-            .map(Caches::uuid)
+            .map(OwnCacheManager::uuid)
             .collect(Collectors.toSet()))
         .toList();
   }

@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import static io.supervised.engine.cluster.Reflection.field;
 
-import io.supervised.engine.spill.Eviction;
+import io.supervised.engine.spill.HeapEvictor;
 import io.supervised.engine.spill.SpillMap;
 import java.lang.reflect.Field;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class EvictingContainer {
   private final Field conflictTimeout;
 
   @SuppressWarnings("unchecked") // the declared types of these fields
-  private EvictingContainer(BasicComponentRegistry components, Eviction eviction)
+  private EvictingContainer(BasicComponentRegistry components, HeapEvictor eviction)
       throws ReflectiveOperationException {
     container = components.getComponent(InternalDataContainer.class).wired();
     conflicts = components.getComponent(InternalConflictManager.class).wired();
@@ -63,7 +63,7 @@ public final class EvictingContainer {
   }
 
   /** Must be called before the cache joins. Empty if this version of Infinispan does not allow it. */
-  static Optional<EvictingContainer> install(Cache<?, ?> cache, Eviction eviction) {
+  static Optional<EvictingContainer> install(Cache<?, ?> cache, HeapEvictor eviction) {
     try {
       return Optional.of(new EvictingContainer(
           ComponentRegistry.componentOf(cache, BasicComponentRegistry.class), eviction));

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.spill.Eviction;
+import io.supervised.engine.spill.HeapEvictor;
 import io.supervised.engine.spill.SpillMap;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
@@ -34,10 +34,10 @@ final class EvictingSegment extends AbstractMap<Object, InternalCacheEntry<Objec
   private static final String LIST_RESIDENT = "\u0005list-resident";
   private static final String LIST_ALL = "\u0005list-all";
 
-  private final Eviction.Segment segment;
+  private final HeapEvictor.Segment segment;
   private final SpillMap entries;
 
-  EvictingSegment(Eviction.Segment segment) {
+  EvictingSegment(HeapEvictor.Segment segment) {
     this.segment = segment;
     this.entries = segment.entries();
   }

@@ -26,7 +26,7 @@ public interface Grid {
   void close();
 
   /** Simulates a killed process as far as possible. The grid must still be stopped and closed. */
-  void cut();
+  void simulateCrash();
 
   /** Describes the registry mode, in a text that is equal on all nodes of one data grid. */
   String registry();

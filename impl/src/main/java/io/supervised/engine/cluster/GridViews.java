@@ -19,11 +19,11 @@ final class GridViews {
    * The view of a topology, restricted to reachable members. An unreachable member does not delay writes but stays in the topology for a
    * while, so the topology alone would imply that it has writes that it lacks.
    *
-   * @param heard the members of the cluster
+   * @param reachable the members of the cluster
    */
-  static GridView of(LocalizedCacheTopology topology, Collection<Address> heard) {
+  static GridView of(LocalizedCacheTopology topology, Collection<Address> reachable) {
     GridView all = of(topology);
-    Set<UUID> members = heard.stream().map(Caches::uuid).collect(Collectors.toSet());
+    Set<UUID> members = reachable.stream().map(OwnCacheManager::uuid).collect(Collectors.toSet());
     members.retainAll(all.members());
     return new GridView(all.topology(), members);
   }
@@ -32,7 +32,7 @@ final class GridViews {
   static GridView of(LocalizedCacheTopology topology) {
     Set<UUID> members = topology.getPhase() == Phase.CONFLICT_RESOLUTION
         ? Set.of()
-        : topology.getActualMembers().stream().map(Caches::uuid).collect(Collectors.toSet());
+        : topology.getActualMembers().stream().map(OwnCacheManager::uuid).collect(Collectors.toSet());
     return new GridView(topology.getTopologyId(), members);
   }
 

@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.call.FrameChannel;
-import io.supervised.engine.cluster.jgroups.ConnectionThreads;
+import io.supervised.engine.cluster.jgroups.ConnectionThreadFactory;
 import io.supervised.engine.cluster.jgroups.FixedStack;
-import io.supervised.engine.cluster.jgroups.ForkedFrames;
+import io.supervised.engine.cluster.jgroups.ForkedFrameChannel;
 import io.supervised.engine.cluster.jgroups.GridMembership;
-import io.supervised.engine.cluster.jgroups.GridSockets;
+import io.supervised.engine.cluster.jgroups.GridSocketFactory;
 import io.supervised.engine.cluster.jgroups.GridTransport;
 import io.supervised.engine.cluster.jgroups.MergeTrigger;
 import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -35,16 +35,16 @@ public final class GroupChannel {
 
   private final JChannel channel;
   private final String fork;
-  private final List<ForkedFrames> frames = new CopyOnWriteArrayList<>();
+  private final List<ForkedFrameChannel> frames = new CopyOnWriteArrayList<>();
 
   /** Creates the node's own channel. */
-  public GroupChannel(String stack, String name, Sockets sockets) throws Exception {
+  public GroupChannel(String stack, String name, NodeSocketFactory sockets) throws Exception {
     this(new JChannel(protocols(stack, sockets)), FORK);
     this.channel.setName(name);
     TP transport = channel.getProtocolStack().getTransport();
-    transport.setThreadFactory(new ConnectionThreads(transport.getThreadFactory()));
-    if (sockets.areSecure() && transport instanceof BasicTCP connections) {
-      connections.setSocketFactory(new GridSockets(sockets));
+    transport.setThreadFactory(new ConnectionThreadFactory(transport.getThreadFactory()));
+    if (sockets.isSecure() && transport instanceof BasicTCP connections) {
+      connections.setSocketFactory(new GridSocketFactory(sockets));
       connections.enableSuspectEvents(true);
     }
   }
@@ -53,9 +53,9 @@ public final class GroupChannel {
    * Omits the socket failure detector under TLS, because its connections cannot be encrypted. Any other closed connection then signals a
    * failure.
    */
-  private static FixedStack protocols(String stack, Sockets sockets) throws IOException {
+  private static FixedStack protocols(String stack, NodeSocketFactory sockets) throws IOException {
     FixedStack all = FixedStack.of(stack);
-    return sockets.areSecure() ? all.without(FD_SOCK2.class.getSimpleName()) : all;
+    return sockets.isSecure() ? all.without(FD_SOCK2.class.getSimpleName()) : all;
   }
 
   /** Wraps a shared channel, which must not be closed. */
@@ -69,25 +69,25 @@ public final class GroupChannel {
   }
 
   UUID self() {
-    return ForkedFrames.uuid(channel.getAddress());
+    return ForkedFrameChannel.uuid(channel.getAddress());
   }
 
   /** Sets the policy that selects the merge coordinator. */
-  void order(MembershipChangePolicy order) {
+  void setMergePolicy(MembershipChangePolicy policy) {
     GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
-    membership.setMembershipChangePolicy(order);
+    membership.setMembershipChangePolicy(policy);
   }
 
   /** The members of this node's view. */
   public Set<UUID> members() {
     return channel.getView().getMembers().stream()
-        .map(ForkedFrames::uuid)
+        .map(ForkedFrameChannel::uuid)
         .collect(Collectors.toSet());
   }
 
   /** The control network has just connected to a node. Has no effect on the application's channel. */
-  public void reached(NodePorts place) {
-    ownTransport().ifPresent(transport -> new MergeTrigger(channel, transport).reached(place));
+  public void onPeerConnected(NodePorts endpoint) {
+    ownTransport().ifPresent(transport -> new MergeTrigger(channel, transport).onPeerConnected(endpoint));
   }
 
   /** Empty for the application's channel. */
@@ -98,22 +98,22 @@ public final class GroupChannel {
   }
 
   /** The control network has given up an address. The application's channel has its own discovery. */
-  public void forget(NodePorts place) {
+  public void forget(NodePorts endpoint) {
     if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
-      new MergeTrigger(channel, transport).forget(place);
+      new MergeTrigger(channel, transport).forget(endpoint);
     }
   }
 
   /** Opens a frame channel alongside the data grid. */
-  <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiving) {
-    return openFrames("", receiving);
+  <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiverFactory) {
+    return openFrames("", receiverFactory);
   }
 
   /** Opens a frame channel in a separate fork. */
   <R extends FrameChannel.Receiver> R openFrames(
-      String suffix, Function<FrameChannel, R> receiving) {
-    ForkedFrames forked = ForkedFrames.over(channel, fork + suffix);
-    R receiver = receiving.apply(forked);
+      String suffix, Function<FrameChannel, R> receiverFactory) {
+    ForkedFrameChannel forked = ForkedFrameChannel.over(channel, fork + suffix);
+    R receiver = receiverFactory.apply(forked);
     forked.open(receiver);
     frames.add(forked);
     return receiver;
@@ -126,12 +126,12 @@ public final class GroupChannel {
   void suspect(Set<UUID> silent) {
     if (channel.getProtocolStack().<GMS>findProtocol(GMS.class)
         instanceof GridMembership membership) {
-      membership.probe(member -> silent.contains(ForkedFrames.uuid(member)));
+      membership.probe(member -> silent.contains(ForkedFrameChannel.uuid(member)));
     }
   }
 
   /** Simulates a kill: the sockets close, no member is notified, and this node installs a view of itself alone. */
-  void cut() {
+  void simulateCrash() {
     @Nullable FD_SOCK2 detector = channel.getProtocolStack().findProtocol(FD_SOCK2.class);
     GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
     channel.getProtocolStack().getTransport().stop();
@@ -144,7 +144,7 @@ public final class GroupChannel {
 
   /** Closes only the frame channels. */
   void closeFrames() {
-    frames.forEach(open -> Closing.quietly("frames", open::close));
+    frames.forEach(open -> QuietCloser.closeQuietly("frames", open::close));
   }
 
   public void close() {

@@ -28,12 +28,12 @@ public final class HashListener {
   @TopologyChanged
   public void changed(TopologyChangedEvent<String, byte[]> event) {
     if (!event.isPre()) {
-      tell();
+      reportTopology();
     }
   }
 
   /** Reads and reports under one lock, so that an older topology is never reported after a newer one. */
-  synchronized void tell() {
+  synchronized void reportTopology() {
     LocalizedCacheTopology topology =
         cache.getAdvancedCache().getDistributionManager().getCacheTopology();
     events.gridChanged(

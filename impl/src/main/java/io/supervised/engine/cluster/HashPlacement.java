@@ -33,24 +33,24 @@ final class HashPlacement<H extends ConsistentHash> implements Placement {
   public Map<Integer, NodeId> among(List<Member> eligible) {
     Map<UUID, NodeId> byData =
         eligible.stream().collect(Collectors.toMap(Member::data, Member::id));
-    List<Address> able = new ArrayList<>();
+    List<Address> candidates = new ArrayList<>();
     for (Address address : hash.getMembers()) {
-      if (byData.containsKey(Caches.uuid(address))) {
-        able.add(address);
+      if (byData.containsKey(OwnCacheManager.uuid(address))) {
+        candidates.add(address);
       }
     }
-    return able.isEmpty() ? Map.of() : owners(restrictedTo(able), byData);
+    return candidates.isEmpty() ? Map.of() : owners(restrictedTo(candidates), byData);
   }
 
-  private ConsistentHash restrictedTo(List<Address> able) {
-    if (able.size() == hash.getMembers().size()) {
+  private ConsistentHash restrictedTo(List<Address> candidates) {
+    if (candidates.size() == hash.getMembers().size()) {
       return hash;
     }
     Map<Address, Float> capacities = hash.getCapacityFactors();
     Map<Address, Float> remaining = capacities == null
         ? null
-        : able.stream().collect(Collectors.toMap(Function.identity(), capacities::get));
-    return factory.updateMembers(hash, able, remaining);
+        : candidates.stream().collect(Collectors.toMap(Function.identity(), capacities::get));
+    return factory.updateMembers(hash, candidates, remaining);
   }
 
   private static Map<Integer, NodeId> owners(ConsistentHash hash, Map<UUID, NodeId> byData) {
@@ -58,7 +58,7 @@ final class HashPlacement<H extends ConsistentHash> implements Placement {
     Map<Address, NodeId> known = new HashMap<>();
     for (int segment = 0; segment < hash.getNumSegments(); segment++) {
       NodeId owner = known.computeIfAbsent(
-          hash.locatePrimaryOwnerForSegment(segment), address -> byData.get(Caches.uuid(address)));
+          hash.locatePrimaryOwnerForSegment(segment), address -> byData.get(OwnCacheManager.uuid(address)));
       if (owner != null) {
         owners.put(segment, owner);
       }

@@ -27,31 +27,31 @@ import org.jspecify.annotations.Nullable;
  * Keeps the registry in the conflict resolution phase until its replicas agree. Infinispan 16.1 ends the phase early if the members change, and
  * abandons the resolution at the next merge or change of coordinator. A stale replica would then count as current.
  *
- * <p>Can be removed, with {@link RetriedResolution}, once Infinispan resumes an interrupted conflict resolution.
+ * <p>Can be removed, with {@link ConflictResolutionRetrier}, once Infinispan resumes an interrupted conflict resolution.
  */
 final class MergeStrategy extends PreferAvailabilityStrategy {
 
   private final PersistentUUIDManager identities;
-  private final RetriedResolution resolution;
+  private final ConflictResolutionRetrier resolution;
 
   private MergeStrategy(
-      EventLogManager events, PersistentUUIDManager identities, RetriedResolution resolution) {
+      EventLogManager events, PersistentUUIDManager identities, ConflictResolutionRetrier resolution) {
     super(events, identities);
     this.identities = identities;
     this.resolution = resolution;
   }
 
   /** Must be called before the cache manager starts. Infinispan has no setting for the strategy, so this sets fields by reflection. */
-  static Optional<RetriedResolution> install(GlobalComponentRegistry components) {
+  static Optional<ConflictResolutionRetrier> install(GlobalComponentRegistry components) {
     try {
       ClusterTopologyManager topologies = components.getComponent(ClusterTopologyManager.class);
-      RetriedResolution resolution = new RetriedResolution(topologies);
+      ConflictResolutionRetrier resolution = new ConflictResolutionRetrier(topologies);
       MergeStrategy strategy = new MergeStrategy(
           components.getComponent(EventLogManager.class),
           components.getComponent(PersistentUUIDManager.class),
           resolution);
       Reflection.field(ClusterTopologyManagerImpl.class, "cacheStatusMap")
-          .set(topologies, new Statuses(strategy));
+          .set(topologies, new CacheStatusMap(strategy));
       return Optional.of(resolution);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
       ClusterLog.LOG.mergesUnprotected(otherVersion.toString());
@@ -75,12 +75,12 @@ final class MergeStrategy extends PreferAvailabilityStrategy {
     resolution.abandon();
     Map<Address, CacheStatusResponse> partitions = new HashMap<>(statuses);
     partitions.replaceAll((member, status) ->
-        isResolving(status.getCacheTopology()) ? apart(member, status) : status);
+        isResolving(status.getCacheTopology()) ? asOwnPartition(member, status) : status);
     super.onPartitionMerge(keepingPhase(context), partitions);
   }
 
   /** Infinispan resolves conflicts only between partitions, so a member whose resolution was interrupted counts as one. */
-  private CacheStatusResponse apart(Address member, CacheStatusResponse status) {
+  private CacheStatusResponse asOwnPartition(Address member, CacheStatusResponse status) {
     CacheTopology shared = status.getCacheTopology();
     CacheTopology own = new CacheTopology(
         shared.getTopologyId(),
@@ -116,14 +116,14 @@ final class MergeStrategy extends PreferAvailabilityStrategy {
   }
 
   /** The coordinator creates a status for each cache after every merge. */
-  private static final class Statuses extends ConcurrentHashMap<String, ClusterCacheStatus> {
+  private static final class CacheStatusMap extends ConcurrentHashMap<String, ClusterCacheStatus> {
 
     private static final long serialVersionUID = 1;
 
     private final transient AvailabilityStrategy strategy;
     private final transient Field field;
 
-    Statuses(AvailabilityStrategy strategy) throws NoSuchFieldException {
+    CacheStatusMap(AvailabilityStrategy strategy) throws NoSuchFieldException {
       this.strategy = strategy;
       this.field = Reflection.field(ClusterCacheStatus.class, "availabilityStrategy");
     }
@@ -132,7 +132,7 @@ final class MergeStrategy extends PreferAvailabilityStrategy {
     public ClusterCacheStatus computeIfAbsent(
         String cache, Function<? super String, ? extends ClusterCacheStatus> factory) {
       return super.computeIfAbsent(
-          cache, cache.equals(Caches.CHILDREN) ? factory.andThen(this::withStrategy) : factory);
+          cache, cache.equals(OwnCacheManager.CHILDREN) ? factory.andThen(this::withStrategy) : factory);
     }
 
     private ClusterCacheStatus withStrategy(ClusterCacheStatus status) {

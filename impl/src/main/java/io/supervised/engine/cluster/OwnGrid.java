@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.jgroups.GridMembership;
-import io.supervised.engine.cluster.jgroups.MergeOrder;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.cluster.jgroups.MergeCoordinatorPolicy;
+import io.supervised.engine.tls.NodeSocketFactory;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 
@@ -11,14 +11,14 @@ final class OwnGrid implements Grid {
 
   private final ClusterOptions options;
   private final GroupChannel channel;
-  private final Caches caches;
+  private final OwnCacheManager caches;
 
-  OwnGrid(ClusterOptions options, ClassLoader loader, String stack, String name, Sockets sockets)
+  OwnGrid(ClusterOptions options, ClassLoader loader, String stack, String name, NodeSocketFactory sockets)
       throws Exception {
     this.options = options;
     this.channel = new GroupChannel(stack, name, sockets);
-    this.caches = new Caches(options, name, channel.raw(), loader);
-    channel.order(new MergeOrder(channel::self, caches::holders));
+    this.caches = new OwnCacheManager(options, name, channel.raw(), loader);
+    channel.setMergePolicy(new MergeCoordinatorPolicy(channel::self, caches::holders));
   }
 
   @Override
@@ -34,9 +34,9 @@ final class OwnGrid implements Grid {
   @Override
   public Cache<String, byte[]> start() {
     Cache<String, byte[]> cache = caches.start();
-    DiscardedRequests.retryAfterMerges(
+    DiscardedRequestRetrier.retryAfterMerges(
         (JGroupsTransport) cache.getAdvancedCache().getRpcManager().getTransport());
-    StalledTopology.watch(
+    StalledTopologyMonitor.watch(
         cache.getAdvancedCache(),
         channel.raw().getProtocolStack().findProtocol(GridMembership.class));
     return cache;
@@ -53,8 +53,8 @@ final class OwnGrid implements Grid {
   }
 
   @Override
-  public void cut() {
-    channel.cut();
+  public void simulateCrash() {
+    channel.simulateCrash();
   }
 
   @Override

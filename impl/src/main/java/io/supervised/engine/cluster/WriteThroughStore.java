@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.spill.Eviction;
+import io.supervised.engine.spill.HeapEvictor;
 import io.supervised.engine.store.Store;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteThroughStore implements NonBlockingStore<Object, Object> {
 
-  /** The property that holds the {@link Eviction}. */
+  /** The property that holds the {@link HeapEvictor}. */
   static final String EVICTION = "eviction";
 
   private volatile Optional<EvictingContainer> evicting = Optional.empty();
@@ -47,7 +47,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   }
 
   /** Starts forwarding entries to the store. */
-  void goTo(Store target, DataContainer<?, ?> entries) {
+  void forwardTo(Store target, DataContainer<?, ?> entries) {
     memory = entries;
     store = target;
   }
@@ -56,7 +56,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   public CompletionStage<Void> start(InitializationContext context) {
     executor = context.getNonBlockingExecutor();
     // the only callback between the creation of the data container and the first state transfer
-    if (context.getConfiguration().properties().get(EVICTION) instanceof Eviction eviction) {
+    if (context.getConfiguration().properties().get(EVICTION) instanceof HeapEvictor eviction) {
       evicting = EvictingContainer.install(context.getCache(), eviction);
     }
     return CompletableFuture.completedStage(null);

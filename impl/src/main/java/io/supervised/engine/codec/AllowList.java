@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class AllowList {
 
   private final Set<Class<?>> reached;
-  private final Map<String, Boolean> namesakes = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> simpleNameMatches = new ConcurrentHashMap<>();
   private final ClassPatterns patterns;
   private final Set<String> archives;
   private final Set<Class<?>> exceptions;
@@ -62,12 +62,12 @@ public final class AllowList {
    * Returns a copy that also allows all exceptions in the archives of these classes, so that an undeclared exception of
    * a bean reaches the caller with its own type.
    */
-  public AllowList withExceptionsBeside(Collection<Class<?>> supervisedTypes) {
-    Set<String> places = supervisedTypes.stream()
+  public AllowList withExceptionsInArchivesOf(Collection<Class<?>> supervisedTypes) {
+    Set<String> locations = supervisedTypes.stream()
         .map(AllowList::archive)
         .filter(Objects::nonNull)
         .collect(Collectors.toSet());
-    return new AllowList(reached, patterns, places, exceptions);
+    return new AllowList(reached, patterns, locations, exceptions);
   }
 
   /**
@@ -78,7 +78,7 @@ public final class AllowList {
     Set<Class<?>> more = new HashSet<>(reached);
     more.addAll(SignatureClosure.ofNamed(named));
     Set<Class<?>> extended = named.stream()
-        .filter(type -> !JdkTypes.include(type))
+        .filter(type -> !JdkTypes.isJdkClass(type))
         .collect(Collectors.toUnmodifiableSet());
     return new AllowList(Set.copyOf(more), patterns, archives, extended);
   }
@@ -110,15 +110,15 @@ public final class AllowList {
 
   /** Whether a signature names an implementation of the type, or a pattern covers the type's own package. */
   boolean mayAllowSubclassOf(Class<?> type) {
-    return patterns.match(type)
+    return patterns.matches(type)
         || reached.stream().anyMatch(other -> other != type && type.isAssignableFrom(other));
   }
 
-  boolean hasNamesake(String className) {
-    return namesakes.computeIfAbsent(
+  boolean hasOtherClassWithSimpleName(String className) {
+    return simpleNameMatches.computeIfAbsent(
         className,
         name -> reached.stream()
-            .filter(other -> !JdkTypes.include(other) && !other.getName().equals(name))
+            .filter(other -> !JdkTypes.isJdkClass(other) && !other.getName().equals(name))
             .anyMatch(other -> simpleName(other.getName()).equals(simpleName(name))));
   }
 
@@ -132,16 +132,16 @@ public final class AllowList {
     }
     return type.isPrimitive()
         || type.isInterface()
-        || JdkTypes.allow(type)
+        || JdkTypes.isAllowed(type)
         || reached.contains(type)
-        || patterns.match(type)
+        || patterns.matches(type)
         || isOwnException(type)
         || isStandardException(type)
-        || isBesideBeans(type)
+        || isExceptionInBeanArchive(type)
         || exceptions.stream().anyMatch(named -> named.isAssignableFrom(type));
   }
 
-  private boolean isBesideBeans(Class<?> type) {
+  private boolean isExceptionInBeanArchive(Class<?> type) {
     return !archives.isEmpty()
         && Throwable.class.isAssignableFrom(type)
         && archives.contains(archive(type));

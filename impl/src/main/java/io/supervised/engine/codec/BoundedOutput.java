@@ -10,16 +10,16 @@ import java.util.Objects;
  */
 final class BoundedOutput extends OutputStream {
 
-  private static final int FIRST_SIZE = 128;
+  private static final int INITIAL_CAPACITY = 128;
 
   private final int limit;
   private byte[] bytes;
   private int count;
-  private boolean overflown;
+  private boolean overflowed;
 
   BoundedOutput(int limit) {
     this.limit = limit;
-    this.bytes = new byte[Math.min(limit, FIRST_SIZE)];
+    this.bytes = new byte[Math.min(limit, INITIAL_CAPACITY)];
   }
 
   @Override
@@ -39,7 +39,7 @@ final class BoundedOutput extends OutputStream {
   /** Ensures capacity for more bytes; to be called before data of that size is built. */
   void require(long more) throws IOException {
     if (more > limit - count) {
-      overflown = true;
+      overflowed = true;
       throw new IOException("more than " + limit + " bytes");
     }
     if (more > bytes.length - count) {
@@ -49,8 +49,8 @@ final class BoundedOutput extends OutputStream {
   }
 
   /** Whether a write was refused, even if the writer ignored the exception. */
-  boolean isOverflown() {
-    return overflown;
+  boolean hasOverflowed() {
+    return overflowed;
   }
 
   int remaining() {

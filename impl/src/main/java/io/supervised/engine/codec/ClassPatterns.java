@@ -49,10 +49,10 @@ record ClassPatterns(Set<String> names, Set<String> packages, Set<String> roots)
     return FORM.matcher(text).matches();
   }
 
-  boolean match(Class<?> type) {
-    String home = type.getPackageName();
+  boolean matches(Class<?> type) {
+    String packageName = type.getPackageName();
     return names.contains(type.getName())
-        || packages.contains(home)
-        || roots.stream().anyMatch(root -> home.equals(root) || home.startsWith(root + "."));
+        || packages.contains(packageName)
+        || roots.stream().anyMatch(root -> packageName.equals(root) || packageName.startsWith(root + "."));
   }
 }

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Codec {
 
-  private final Forms forms;
+  private final CodecContext context;
   private final FormatGate formats;
   private final @Nullable Function<StateSerialization, FieldFormat> byField;
   private final Codec serializing;
   private final int maxBytes;
-  private final Immutability immutability;
+  private final ImmutabilityCheck immutability;
   private final ValueWriter valueWriter;
   private final ValueReader valueReader;
   private final ThrownWriter thrownWriter;
@@ -33,7 +33,7 @@ public final class Codec {
    * Strings are passed uncopied up to the size limit divided by this number, because a character takes up to three
    * bytes.
    */
-  private static final int MOST_TEXTS_OF_ONE_CALL = 4;
+  private static final int SHARED_STRING_LIMIT_DIVISOR = 4;
 
   /**
    * A codec for one application.
@@ -45,14 +45,14 @@ public final class Codec {
    */
   public Codec(AllowList allowed, ClassLoader loader, int maxBytes, References references) {
     this(
-        new Forms(allowed, new RecordTypes(), references, loader),
+        new CodecContext(allowed, new RecordTypes(), references, loader),
         maxBytes,
         () -> FormatGate.CURRENT,
         null);
   }
 
   private Codec(
-      Forms forms,
+      CodecContext context,
       int maxBytes,
       FormatGate formats,
       @Nullable Function<StateSerialization, FieldFormat> byField) {
@@ -62,23 +62,23 @@ public final class Codec {
     this.formats = formats;
     this.byField = byField;
     this.maxBytes = maxBytes;
-    this.forms = forms;
-    this.serializing = byField == null ? this : new Codec(forms, maxBytes, formats, null);
+    this.context = context;
+    this.serializing = byField == null ? this : new Codec(context, maxBytes, formats, null);
     FieldFormat fields =
         byField == null ? null : byField.apply(new StateSerialization(serializing));
-    this.immutability = new Immutability(forms, maxBytes / MOST_TEXTS_OF_ONE_CALL);
-    this.valueWriter = new ValueWriter(forms, maxBytes, fields);
-    this.valueReader = new ValueReader(forms, fields, null);
+    this.immutability = new ImmutabilityCheck(context, maxBytes / SHARED_STRING_LIMIT_DIVISOR);
+    this.valueWriter = new ValueWriter(context, maxBytes, fields);
+    this.valueReader = new ValueReader(context, fields, null);
     ExceptionAdapter adapter = ServiceLoader.load(
             ExceptionAdapter.class, Codec.class.getClassLoader())
         .findFirst()
         .orElse(null);
-    this.thrownWriter = new ThrownWriter(forms, maxBytes, adapter);
-    this.thrownReader = new ThrownReader(forms, adapter);
+    this.thrownWriter = new ThrownWriter(context, maxBytes, adapter);
+    this.thrownReader = new ThrownReader(context, adapter);
   }
 
-  Forms forms() {
-    return forms;
+  CodecContext context() {
+    return context;
   }
 
   FormatGate formats() {
@@ -92,7 +92,7 @@ public final class Codec {
 
   /** The same codec for a node, which writes only what the cluster's format level permits, and objects by field where it can. */
   public Codec with(FormatGate gate, Function<StateSerialization, FieldFormat> format) {
-    return new Codec(forms, maxBytes, gate, format);
+    return new Codec(context, maxBytes, gate, format);
   }
 
   int maxBytes() {
@@ -101,29 +101,29 @@ public final class Codec {
 
   /** The same codec with another size limit. */
   public Codec withMaxBytes(int maxBytes) {
-    return new Codec(forms, maxBytes, formats, byField);
+    return new Codec(context, maxBytes, formats, byField);
   }
 
   /**
    * Encodes values.
    *
-   * @param what their label in messages, {@code argument} or {@code result}; a number is appended if there are several
+   * @param label their label in messages, {@code argument} or {@code result}; a number is appended if there are several
    * @throws SerializationException if a value cannot be serialized, or their total size exceeds the limit
    */
-  public byte[] encode(@Nullable Object[] values, String what) {
-    return valueWriter.write(values, what);
+  public byte[] encode(@Nullable Object[] values, String label) {
+    return valueWriter.write(values, label);
   }
 
   /**
    * Decodes values.
    *
-   * @param what their label, as in {@link #encode}
+   * @param label their label, as in {@link #encode}
    * @throws SerializationException if the bytes name a disallowed or unknown class, or were not produced by
    *     {@code encode}
    */
-  public @Nullable Object[] decode(byte[] bytes, int offset, int length, String what) {
+  public @Nullable Object[] decode(byte[] bytes, int offset, int length, String label) {
     Objects.checkFromIndexSize(offset, length, bytes.length);
-    return valueReader.read(new TaggedReader(bytes, offset, length), what);
+    return valueReader.read(new TaggedReader(bytes, offset, length), label);
   }
 
   /** Encodes any throwable, truncated if it would exceed the size limit. Never throws. */
@@ -137,8 +137,8 @@ public final class Codec {
   }
 
   /** Whether the signatures of the application's beans name another class with the simple name of this one. */
-  public boolean hasNamesake(String className) {
-    return forms.allowed().hasNamesake(className);
+  public boolean hasOtherClassWithSimpleName(String className) {
+    return context.allowed().hasOtherClassWithSimpleName(className);
   }
 
   /**
@@ -169,23 +169,23 @@ public final class Codec {
    * Isolates the values of a local call: returns the values themselves if all are immutable, and otherwise copies as in
    * a remote call.
    *
-   * @param what their label, as in {@link #encode}
+   * @param label their label, as in {@link #encode}
    * @throws SerializationException if a value cannot be serialized, or their total size exceeds the limit
    */
-  public @Nullable Object[] isolatedAll(@Nullable Object[] values, String what) {
+  public @Nullable Object[] isolateAll(@Nullable Object[] values, String label) {
     for (Object value : values) {
-      if (!immutability.holdsFor(value)) {
-        byte[] bytes = encode(values, what);
-        return decode(bytes, 0, bytes.length, what);
+      if (!immutability.isImmutable(value)) {
+        byte[] bytes = encode(values, label);
+        return decode(bytes, 0, bytes.length, label);
       }
     }
     return values.clone();
   }
 
   /** Isolates a single value in the same way. */
-  public @Nullable Object isolated(@Nullable Object value, String what) {
-    return immutability.holdsFor(value)
+  public @Nullable Object isolate(@Nullable Object value, String label) {
+    return immutability.isImmutable(value)
         ? value
-        : isolatedAll(new @Nullable Object[] {value}, what)[0];
+        : isolateAll(new @Nullable Object[] {value}, label)[0];
   }
 }

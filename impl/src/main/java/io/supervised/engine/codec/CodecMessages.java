@@ -114,7 +114,7 @@ interface CodecMessages {
       value = "%s cannot be serialized: class %s belongs to a persistence provider or a container"
           + " and does not work outside it. Send a plain copy, such as a record, with new"
           + " ArrayList<>(...) for each list in it")
-  SerializationException bound(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
+  SerializationException containerBound(@Pos(2) @Param String typeName, @Pos(1) @Param String path);
 
   @Message(
       id = 340,

@@ -21,14 +21,14 @@ final class CollectionViews {
 
   private CollectionViews() {}
 
-  static boolean include(Object object) {
+  static boolean isView(Object object) {
     Class<?> type = object.getClass();
     return (object instanceof Collection<?>
             || object instanceof Map<?, ?>
             || object instanceof Map.Entry<?, ?>)
         && !Modifier.isPublic(type.getModifiers())
-        && JdkTypes.include(type)
-        && !JdkTypes.allow(type);
+        && JdkTypes.isJdkClass(type)
+        && !JdkTypes.isAllowed(type);
   }
 
   /** The number of elements in a copy, each of which takes at least one byte. */
@@ -40,7 +40,7 @@ final class CollectionViews {
   }
 
   /** A collection of the same kind, order and content. */
-  static Object plain(Object view) {
+  static Object plainCopy(Object view) {
     if (view instanceof SortedSet<?> set) {
       return new TreeSet<>(set);
     } else if (view instanceof Set<?> set) {

@@ -15,5 +15,5 @@ public interface FieldFormat {
   byte @Nullable [] write(List<String> names, @Nullable Object[] values, int maxBytes);
 
   @Nullable
-  Object[] read(byte[] bytes, String what) throws IOException;
+  Object[] read(byte[] bytes, String label) throws IOException;
 }

@@ -73,7 +73,7 @@ final class JdkTypes {
   private JdkTypes() {}
 
   /** Whether a non-array class may be deserialized. */
-  static boolean allow(Class<?> type) {
+  static boolean isAllowed(Class<?> type) {
     return NAMES.contains(type.getName())
         || KOTLIN.contains(type.getName())
         || type.getPackageName().startsWith("java.time")
@@ -86,12 +86,12 @@ final class JdkTypes {
   }
 
   /** Whether a class belongs to the JDK, so that its fields are not the application's concern. */
-  static boolean include(Class<?> type) {
+  static boolean isJdkClass(Class<?> type) {
     String module = type.getModule().getName();
     return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
   }
 
-  private static Stream<String> in(String place, String names) {
-    return Stream.of(names.split("\\s+", -1)).map(name -> place + name);
+  private static Stream<String> in(String prefix, String names) {
+    return Stream.of(names.split("\\s+", -1)).map(name -> prefix + name);
   }
 }

@@ -65,7 +65,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     @Nullable Object[] arguments = new @Nullable Object[types.length];
     for (int i = 0; i < types.length; i++) {
       int at = List.of(names).indexOf(shape.names()[i]);
-      arguments[i] = at < 0 ? nothing(types[i]) : values[at];
+      arguments[i] = at < 0 ? defaultValue(types[i]) : values[at];
     }
     return arguments;
   }
@@ -79,7 +79,7 @@ record RecordType(RecordShape shape, List<Method> accessors, Constructor<?> cons
     }
   }
 
-  private static @Nullable Object nothing(Class<?> type) {
+  private static @Nullable Object defaultValue(Class<?> type) {
     return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
   }
 

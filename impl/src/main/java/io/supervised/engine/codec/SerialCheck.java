@@ -31,17 +31,17 @@ final class SerialCheck {
 
   private static final int MAX_COMPARED_LEVELS = 4;
 
-  private final Forms forms;
-  private final Obstacle obstacle;
-  private final List<Object> heirs = new ArrayList<>();
+  private final CodecContext context;
+  private final SerializationFailure firstFailure;
+  private final List<Object> withPlainSuperclass = new ArrayList<>();
   private final IdentityHashMap<Object, Boolean> complete = new IdentityHashMap<>(2);
   private int written;
   private boolean hasReplaced;
   private int deepest;
 
-  SerialCheck(Forms forms, Obstacle obstacle) {
-    this.forms = forms;
-    this.obstacle = obstacle;
+  SerialCheck(CodecContext context, SerializationFailure firstFailure) {
+    this.context = context;
+    this.firstFailure = firstFailure;
   }
 
   /** Records an object that is written to the stream. */
@@ -52,11 +52,11 @@ final class SerialCheck {
     if (object instanceof Serializable
         && !(object instanceof Externalizable)
         && !plainSuperclasses(type).isEmpty()) {
-      heirs.add(object);
+      withPlainSuperclass.add(object);
     }
   }
 
-  /** Reports the first fault in the values of the stream to the obstacle, and throws. */
+  /** Reports the first fault in the values of the stream to {@code firstFailure}, and throws. */
   void verify(@Nullable Object[] values) throws IOException {
     if (hasReplaced || written > SAFE_DEPTH) {
       for (Object value : values) {
@@ -66,39 +66,39 @@ final class SerialCheck {
     if (deepest > SAFE_DEPTH) {
       var unused = copy(values);
     }
-    if (heirs.isEmpty()) {
+    if (withPlainSuperclass.isEmpty()) {
       return;
     }
-    @Nullable Object[] copies = copy(heirs.toArray());
+    @Nullable Object[] copies = copy(withPlainSuperclass.toArray());
     for (int at = 0; at < copies.length; at++) {
-      Object heir = heirs.get(at);
+      Object original = withPlainSuperclass.get(at);
       Object copy = copies[at];
       if (copy != null
-          && copy.getClass() == heir.getClass()
-          && !sameFields(plainSuperclasses(heir.getClass()), heir, copy, 0)) {
-        throw obstacle.found(
-            Obstacle.Kind.INHERITED, heir.getClass().getTypeName(), candidate -> candidate == heir);
+          && copy.getClass() == original.getClass()
+          && !sameFields(plainSuperclasses(original.getClass()), original, copy, 0)) {
+        throw firstFailure.report(
+            SerializationFailure.Kind.INHERITED, original.getClass().getTypeName(), candidate -> candidate == original);
       }
     }
   }
 
   private @Nullable Object[] copy(@Nullable Object[] values) throws IOException {
     BoundedOutput bytes = new BoundedOutput(Integer.MAX_VALUE);
-    try (ValueOutput out = new ValueOutput(bytes, forms, obstacle)) {
+    try (ValueOutput out = new ValueOutput(bytes, context, firstFailure)) {
       for (Object value : values) {
         out.writeObject(value);
       }
     }
     byte[] stream = bytes.toByteArray();
-    StreamFilter filter = new StreamFilter(forms.allowed(), stream.length);
+    StreamFilter filter = new StreamFilter(context.allowed(), stream.length);
     @Nullable Object[] copies = new Object[values.length];
-    try (ValueInput in = new ValueInput(new ByteArrayInputStream(stream), forms, filter)) {
+    try (ValueInput in = new ValueInput(new ByteArrayInputStream(stream), context, filter)) {
       for (int at = 0; at < copies.length; at++) {
         copies[at] = in.readObject();
       }
     } catch (IOException | ClassNotFoundException unreadable) {
       throw filter.isTooDeep()
-          ? obstacle.found(Obstacle.Kind.TOO_DEEP, filter.latest(), candidate -> false)
+          ? firstFailure.report(SerializationFailure.Kind.TOO_DEEP, filter.latest(), candidate -> false)
           : new IOException("it cannot be read back: " + unreadable, unreadable);
     }
     return copies;
@@ -107,16 +107,16 @@ final class SerialCheck {
   /** Follows references in the order of the stream. */
   private void visit(@Nullable Object object, int depth) throws IOException {
     if (object == null
-        || TaggedWriter.knows(object)
+        || TaggedWriter.hasShortForm(object)
         || object instanceof Enum
-        || forms.references().of(object) != null) {
+        || context.references().of(object) != null) {
       return;
     }
     Boolean earlier = complete.putIfAbsent(object, false);
     if (earlier != null) {
       if (!earlier && isCreatedLast(object)) {
-        throw obstacle.found(
-            Obstacle.Kind.CYCLE, object.getClass().getTypeName(), candidate -> candidate == object);
+        throw firstFailure.report(
+            SerializationFailure.Kind.CYCLE, object.getClass().getTypeName(), candidate -> candidate == object);
       }
       return;
     }
@@ -155,13 +155,13 @@ final class SerialCheck {
       (object instanceof Serializable
               ? fields.sorted(Comparator.comparing(Field::getName))
               : fields)
-          .forEach(field -> parts.add(ObstaclePath.valueOf(field, object)));
+          .forEach(field -> parts.add(ObjectPath.valueOf(field, object)));
     }
     return parts;
   }
 
   private static Stream<Field> fields(Class<?> type) {
-    return JdkTypes.include(type)
+    return JdkTypes.isJdkClass(type)
         ? Stream.empty()
         : Stream.of(type.getDeclaredFields())
             .filter(SignatureClosure::isSerialized)
@@ -170,10 +170,10 @@ final class SerialCheck {
 
   private static List<Class<?>> plainSuperclasses(Class<?> type) {
     Class<?> parent = type.getSuperclass();
-    return parent == null || JdkTypes.include(parent)
+    return parent == null || JdkTypes.isJdkClass(parent)
         ? List.of()
         : StateSerialization.hierarchy(parent).stream()
-            .filter(at -> !Serializable.class.isAssignableFrom(at) && !JdkTypes.include(at))
+            .filter(at -> !Serializable.class.isAssignableFrom(at) && !JdkTypes.isJdkClass(at))
             .toList();
   }
 
@@ -181,7 +181,7 @@ final class SerialCheck {
     return classes.stream()
         .flatMap(SerialCheck::fields)
         .allMatch(field ->
-            same(ObstaclePath.valueOf(field, one), ObstaclePath.valueOf(field, other), level));
+            same(ObjectPath.valueOf(field, one), ObjectPath.valueOf(field, other), level));
   }
 
   /** Also compares the content of classes without {@code equals}; below a few levels, the classes alone. */
@@ -207,7 +207,7 @@ final class SerialCheck {
           && IntStream.range(0, these.size())
               .allMatch(at -> same(these.get(at), those.get(at), level + 1));
     }
-    return (JdkTypes.include(one.getClass()) || one.getClass().isArray())
+    return (JdkTypes.isJdkClass(one.getClass()) || one.getClass().isArray())
         ? one.toString().equals(other.toString())
         : sameFields(StateSerialization.hierarchy(one.getClass()), one, other, level + 1);
   }

@@ -53,15 +53,15 @@ final class SignatureClosure {
   }
 
   private void enterBean(Class<?> type, Set<Class<?>> beans) {
-    if (JdkTypes.include(type) || !beans.add(type)) {
+    if (JdkTypes.isJdkClass(type) || !beans.add(type)) {
       return;
     }
-    tolerantly(() -> Stream.of(type.getDeclaredMethods()).forEach(this::enterMethod));
-    tolerantly(() -> Stream.of(type.getDeclaredFields())
+    ignoringMissingClasses(() -> Stream.of(type.getDeclaredMethods()).forEach(this::enterMethod));
+    ignoringMissingClasses(() -> Stream.of(type.getDeclaredFields())
         .filter(field -> field.isAnnotationPresent(Keep.class))
         .map(Field::getGenericType)
         .forEach(this::addAll));
-    tolerantly(() -> superTypes(type).forEach(parent -> {
+    ignoringMissingClasses(() -> superTypes(type).forEach(parent -> {
       if (parent instanceof ParameterizedType generic) {
         addAll(generic.getActualTypeArguments());
       }
@@ -102,17 +102,17 @@ final class SignatureClosure {
     if (type.isPrimitive() || !reached.add(type)) {
       return;
     }
-    if (JdkTypes.include(type)) {
+    if (JdkTypes.isJdkClass(type)) {
       Stream.ofNullable(type.getSuperclass()).forEach(this::addAll);
       return;
     }
-    tolerantly(() -> superTypes(type).forEach(this::addAll));
+    ignoringMissingClasses(() -> superTypes(type).forEach(this::addAll));
     if (type.isSealed()) {
-      tolerantly(() -> addAll(type.getPermittedSubclasses()));
+      ignoringMissingClasses(() -> addAll(type.getPermittedSubclasses()));
     }
     // an enum constant is serialized by name, without its fields
     if (!type.isEnum()) {
-      tolerantly(() -> Stream.of(type.getDeclaredFields())
+      ignoringMissingClasses(() -> Stream.of(type.getDeclaredFields())
           .filter(SignatureClosure::isSerialized)
           .map(Field::getGenericType)
           .forEach(this::addAll));
@@ -142,7 +142,7 @@ final class SignatureClosure {
   }
 
   /** Tolerates classes whose optional dependencies are missing: a class that cannot be loaded cannot be sent either. */
-  static void tolerantly(Runnable reflection) {
+  static void ignoringMissingClasses(Runnable reflection) {
     try {
       reflection.run();
     } catch (LinkageError

@@ -41,7 +41,7 @@ public record StateSerialization(Codec codec) {
   }
 
   public static boolean isJdk(Class<?> type) {
-    return JdkTypes.include(type);
+    return JdkTypes.isJdkClass(type);
   }
 
   /** Whether all fields of a class are the application's own, and none is an enclosing instance or a captured variable. */
@@ -84,7 +84,7 @@ public record StateSerialization(Codec codec) {
 
   /** Whether an object is a view such as {@code keySet()}, which is stored as a copy. */
   public static boolean isView(Object object) {
-    return CollectionViews.include(object);
+    return CollectionViews.isView(object);
   }
 
   /** Whether all members can read what a format level adds. */
@@ -103,8 +103,8 @@ public record StateSerialization(Codec codec) {
 
   /** A plain copy of a view such as {@code keySet()}; null for any other object. */
   public @Nullable Object copyOfView(Object object) {
-    return CollectionViews.include(object) && CollectionViews.size(object) <= maxBytes()
-        ? CollectionViews.plain(object)
+    return CollectionViews.isView(object) && CollectionViews.size(object) <= maxBytes()
+        ? CollectionViews.plainCopy(object)
         : null;
   }
 
@@ -113,17 +113,17 @@ public record StateSerialization(Codec codec) {
   }
 
   public References references() {
-    return codec.forms().references();
+    return codec.context().references();
   }
 
   public boolean allows(Class<?> type) {
-    return codec.forms().allowed().allows(type);
+    return codec.context().allowed().allows(type);
   }
 
   /** Loads a class without initializing it; empty if it is missing. */
   public Optional<Class<?>> load(String name) {
     try {
-      return Optional.of(Class.forName(name, false, codec.forms().loader()));
+      return Optional.of(Class.forName(name, false, codec.context().loader()));
     } catch (ClassNotFoundException | LinkageError missing) {
       return Optional.empty();
     }
@@ -150,22 +150,22 @@ public record StateSerialization(Codec codec) {
         return references().resolve(reference);
       }
     };
-    Forms forms = new Forms(
-        codec.forms().allowed(),
-        codec.forms().records(),
+    CodecContext context = new CodecContext(
+        codec.context().allowed(),
+        codec.context().records(),
         observing,
-        codec.forms().loader());
-    return new ValueWriter(forms, maxBytes(), null).write(new Object[] {value}, path);
+        codec.context().loader());
+    return new ValueWriter(context, maxBytes(), null).write(new Object[] {value}, path);
   }
 
   /** As {@link Codec#decode}, for a frame that another release may have written: a value can be a {@link MissingClass}. */
   public @Nullable Object[] decode(byte[] frame, String path, Consumer<FieldChange> changes) {
-    return new ValueReader(codec.forms(), null, changes)
+    return new ValueReader(codec.context(), null, changes)
         .read(new TaggedReader(frame, 0, frame.length), path);
   }
 
   public SerializationException notAllowed(Class<?> type, String path) {
-    return BoundTypes.refused(type.getTypeName(), path);
+    return ContainerBoundTypes.refused(type.getTypeName(), path);
   }
 
   public SerializationException tooLarge(Class<?> type, String path) {

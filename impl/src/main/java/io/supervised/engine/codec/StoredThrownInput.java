@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 final class StoredThrownInput extends StoredValueInput {
   private final @Nullable Throwable cause;
 
-  StoredThrownInput(InputStream in, Forms forms, StreamFilter filter, @Nullable Throwable cause)
+  StoredThrownInput(InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
       throws IOException {
-    super(in, forms, filter, change -> {
+    super(in, context, filter, change -> {
       if (change.removed()) {
         throw new IllegalStateException(change.toString());
       }

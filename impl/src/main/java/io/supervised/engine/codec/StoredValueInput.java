@@ -24,13 +24,13 @@ class StoredValueInput extends ValueInput {
 
   StoredValueInput(
       InputStream in,
-      Forms forms,
+      CodecContext context,
       StreamFilter filter,
       Consumer<StateSerialization.FieldChange> changes)
       throws IOException {
-    super(in, forms, filter);
+    super(in, context, filter);
     this.changes = changes;
-    this.allowed = forms.allowed();
+    this.allowed = context.allowed();
   }
 
   @Override
@@ -47,7 +47,7 @@ class StoredValueInput extends ValueInput {
   @Override
   protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
     Class<?> type = super.resolveClass(description);
-    if (!allowed.allows(type) && !Surrogates.include(type)) {
+    if (!allowed.allows(type) && !Surrogates.isSurrogate(type)) {
       throw new ClassNotFoundException(type.getName());
     }
     return type;
@@ -67,7 +67,7 @@ class StoredValueInput extends ValueInput {
         }
       }
       ObjectStreamClass local = ObjectStreamClass.lookup(type);
-      if (local != null && !JdkTypes.include(type) && reportsChangesOf(type)) {
+      if (local != null && !JdkTypes.isJdkClass(type) && reportsChangesOf(type)) {
         compare(type, names(stored), names(local));
       }
       return local != null

@@ -43,7 +43,7 @@ final class StreamFilter implements ObjectInputFilter {
       resolved = null;
       return Status.ALLOWED;
     }
-    if (!allowed.allows(type) && !Surrogates.include(type)) {
+    if (!allowed.allows(type) && !Surrogates.isSurrogate(type)) {
       refuse(type.getTypeName());
       return Status.REJECTED;
     }

@@ -26,7 +26,7 @@ final class Surrogates {
     return TYPES.get(name);
   }
 
-  static boolean include(Class<?> type) {
+  static boolean isSurrogate(Class<?> type) {
     return TYPES.get(type.getName()) == type;
   }
 }

@@ -22,7 +22,7 @@ final class TaggedWriter {
   }
 
   /** Whether a value has a short form. All such values are immutable, so shared references need not be preserved. */
-  static boolean knows(@Nullable Object value) {
+  static boolean hasShortForm(@Nullable Object value) {
     return value == null
         || value instanceof String
         || value instanceof Integer
@@ -36,7 +36,7 @@ final class TaggedWriter {
         || value instanceof Short
         || value instanceof Byte
         || value instanceof Character
-        || (value instanceof Optional<?> optional && knows(optional.orElse(null)));
+        || (value instanceof Optional<?> optional && hasShortForm(optional.orElse(null)));
   }
 
   /** Writes a value that has a short form. */

@@ -9,9 +9,9 @@ final class ThrownInput extends ValueInput {
 
   private final @Nullable Throwable cause;
 
-  ThrownInput(InputStream in, Forms forms, StreamFilter filter, @Nullable Throwable cause)
+  ThrownInput(InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
       throws IOException {
-    super(in, forms, filter);
+    super(in, context, filter);
     this.cause = cause;
   }
 

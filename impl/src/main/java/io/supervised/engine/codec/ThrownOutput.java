@@ -14,9 +14,9 @@ final class ThrownOutput extends ValueOutput {
 
   private final ThrownParts parts;
 
-  ThrownOutput(BoundedOutput out, Forms forms, Obstacle obstacle, ThrownParts parts)
+  ThrownOutput(BoundedOutput out, CodecContext context, SerializationFailure firstFailure, ThrownParts parts)
       throws IOException {
-    super(out, forms, obstacle);
+    super(out, context, firstFailure);
     this.parts = parts;
   }
 

@@ -17,23 +17,23 @@ final class ThrownReader {
 
   private static final int MAX_DEPTH = 32;
 
-  private final Forms forms;
+  private final CodecContext context;
   private final @Nullable ExceptionAdapter adapter;
   private final boolean stored;
 
-  ThrownReader(Forms forms, @Nullable ExceptionAdapter adapter) {
-    this(forms, adapter, false);
+  ThrownReader(CodecContext context, @Nullable ExceptionAdapter adapter) {
+    this(context, adapter, false);
   }
 
-  private ThrownReader(Forms forms, @Nullable ExceptionAdapter adapter, boolean stored) {
+  private ThrownReader(CodecContext context, @Nullable ExceptionAdapter adapter, boolean stored) {
     this.stored = stored;
-    this.forms = forms;
+    this.context = context;
     this.adapter = adapter;
   }
 
   /** The reader for throwables that an earlier release may have stored. */
   ThrownReader ofStored() {
-    return new ThrownReader(forms, adapter, true);
+    return new ThrownReader(context, adapter, true);
   }
 
   /**
@@ -102,16 +102,16 @@ final class ThrownReader {
   }
 
   private @Nullable Throwable restored(byte[] serialized, @Nullable String message, Links links) {
-    StreamFilter filter = new StreamFilter(forms.allowed(), serialized.length);
+    StreamFilter filter = new StreamFilter(context.allowed(), serialized.length);
     ByteArrayInputStream bytes = new ByteArrayInputStream(serialized);
     try (ValueInput in = stored
-        ? new StoredThrownInput(bytes, forms, filter, links.cause())
-        : new ThrownInput(bytes, forms, filter, links.cause())) {
+        ? new StoredThrownInput(bytes, context, filter, links.cause())
+        : new ThrownInput(bytes, context, filter, links.cause())) {
       Object read = in.readObject();
       if (read instanceof Map<?, ?> description && adapter != null) {
-        read = adapter.rebuild(description, message, links.cause(), forms.loader());
+        read = adapter.rebuild(description, message, links.cause(), context.loader());
       } else if (read instanceof Throwable thrown && bytes.available() > 0 && adapter != null) {
-        adapter.restoreTransient(thrown, (Map<?, ?>) in.readObject(), forms.loader());
+        adapter.restoreTransient(thrown, (Map<?, ?>) in.readObject(), context.loader());
       }
       return read instanceof Throwable thrown && filter.refused() == null
           ? links.addedTo(thrown)

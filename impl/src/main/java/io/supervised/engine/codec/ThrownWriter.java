@@ -38,12 +38,12 @@ final class ThrownWriter {
       new Detail(1, 1, 100, 2),
       new Detail(1, 0, 100, 0));
 
-  private final Forms forms;
+  private final CodecContext context;
   private final int maxBytes;
   private final @Nullable ExceptionAdapter adapter;
 
-  ThrownWriter(Forms forms, int maxBytes, @Nullable ExceptionAdapter adapter) {
-    this.forms = forms;
+  ThrownWriter(CodecContext context, int maxBytes, @Nullable ExceptionAdapter adapter) {
+    this.context = context;
     this.maxBytes = maxBytes;
     this.adapter = adapter;
   }
@@ -153,9 +153,9 @@ final class ThrownWriter {
     }
 
     private byte[] serialize(List<?> values, ThrownParts parts, int limit) {
-      Obstacle obstacle = new Obstacle();
+      SerializationFailure firstFailure = new SerializationFailure();
       BoundedOutput form = new BoundedOutput(limit);
-      try (ThrownOutput stream = new ThrownOutput(form, forms, obstacle, parts)) {
+      try (ThrownOutput stream = new ThrownOutput(form, context, firstFailure, parts)) {
         for (Object value : values) {
           stream.writeObject(value);
         }
@@ -163,7 +163,7 @@ final class ThrownWriter {
       } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
         return new byte[0];
       }
-      if (obstacle.isFound() || form.isOverflown()) {
+      if (firstFailure.isFound() || form.hasOverflowed()) {
         return new byte[0];
       }
       return form.toByteArray();

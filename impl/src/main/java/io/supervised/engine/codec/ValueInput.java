@@ -24,12 +24,12 @@ class ValueInput extends ObjectInputStream {
       "double", double.class,
       "void", void.class);
 
-  private final Forms forms;
+  private final CodecContext context;
   private final StreamFilter filter;
 
-  ValueInput(InputStream in, Forms forms, StreamFilter filter) throws IOException {
+  ValueInput(InputStream in, CodecContext context, StreamFilter filter) throws IOException {
     super(in);
-    this.forms = forms;
+    this.context = context;
     this.filter = filter;
     setObjectInputFilter(filter);
     enableResolveObject(true);
@@ -44,7 +44,7 @@ class ValueInput extends ObjectInputStream {
   protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
     String name = description.getName();
     Class<?> known = PRIMITIVES.containsKey(name) ? PRIMITIVES.get(name) : Surrogates.find(name);
-    return known == null ? Class.forName(name, false, forms.loader()) : known;
+    return known == null ? Class.forName(name, false, context.loader()) : known;
   }
 
   @Override
@@ -65,7 +65,7 @@ class ValueInput extends ObjectInputStream {
   }
 
   private Object resolved(Reference reference) throws IOException {
-    Object resolved = forms.references().resolve(reference);
+    Object resolved = context.references().resolve(reference);
     if (resolved == null) {
       filter.refuse(reference.type());
       throw new InvalidClassException(reference.type(), "not a supervised type on this node");
@@ -76,10 +76,10 @@ class ValueInput extends ObjectInputStream {
 
   private Object record(RecordShape shape, @Nullable Object[] values) throws IOException {
     Class<?> type = shape.type();
-    if (!type.isRecord() || !forms.allowed().allows(type)) {
+    if (!type.isRecord() || !context.allowed().allows(type)) {
       filter.refuse(type.getTypeName());
       throw new InvalidClassException(type.getTypeName(), "not an allowed record");
     }
-    return forms.records().get(type).create(shape.names(), values);
+    return context.records().get(type).create(shape.names(), values);
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.codec;
 
-import io.supervised.engine.codec.Obstacle.Kind;
+import io.supervised.engine.codec.SerializationFailure.Kind;
 import io.supervised.engine.codec.References.Reference;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -16,60 +16,60 @@ import org.jspecify.annotations.Nullable;
 class ValueOutput extends ObjectOutputStream {
 
   private final BoundedOutput bytes;
-  private final Forms forms;
-  private final Obstacle obstacle;
+  private final CodecContext context;
+  private final SerializationFailure firstFailure;
   private final SerialCheck check;
 
-  ValueOutput(BoundedOutput out, Forms forms, Obstacle obstacle) throws IOException {
+  ValueOutput(BoundedOutput out, CodecContext context, SerializationFailure firstFailure) throws IOException {
     super(out);
     this.bytes = out;
-    this.forms = forms;
-    this.obstacle = obstacle;
-    this.check = new SerialCheck(forms, obstacle);
+    this.context = context;
+    this.firstFailure = firstFailure;
+    this.check = new SerialCheck(context, firstFailure);
     enableReplaceObject(true);
   }
 
   /** Throws if the values that were written would not be restored exactly. */
   void verify(@Nullable Object[] values) throws IOException {
-    if (!obstacle.isFound() && !bytes.isOverflown()) {
+    if (!firstFailure.isFound() && !bytes.hasOverflowed()) {
       check.verify(values);
     }
   }
 
   @Override
   protected @Nullable Object replaceObject(Object object) throws IOException {
-    if (obstacle.isFound()) {
+    if (firstFailure.isFound()) {
       return object;
     }
     if (object instanceof IOException exception) {
-      obstacle.passedBy(exception);
+      firstFailure.recordSerialized(exception);
     }
-    Reference reference = forms.references().of(object);
+    Reference reference = context.references().of(object);
     if (reference != null) {
       return reference;
     }
     check.written(object);
     Class<?> type = object.getClass();
     if (object instanceof SerializedLambda lambda) {
-      throw obstacle.found(
+      throw firstFailure.report(
           Kind.CODE,
           lambda.getCapturingClass().replace('/', '.') + "$$Lambda",
           candidate -> isCode(candidate.getClass()));
     } else if (isCode(type)) {
-      throw obstacle.found(Kind.CODE, type.getTypeName(), candidate -> candidate == object);
-    } else if (CollectionViews.include(object)) {
+      throw firstFailure.report(Kind.CODE, type.getTypeName(), candidate -> candidate == object);
+    } else if (CollectionViews.isView(object)) {
       bytes.require(CollectionViews.size(object));
-      return CollectionViews.plain(object);
+      return CollectionViews.plainCopy(object);
     } else if (object instanceof Serializable) {
       return object;
     } else if (object instanceof Record) {
       annotateClass(type); // before its accessors run
-      RecordType record = forms.records().get(type);
+      RecordType record = context.records().get(type);
       return new RecordSurrogate(record.shape(), record.values(object));
     }
     OptionalSurrogate surrogate = OptionalSurrogate.of(object);
     if (surrogate == null) {
-      throw obstacle.found(
+      throw firstFailure.report(
           StateSerialization.isPlain(type) ? Kind.PLAIN : Kind.NOT_SERIALIZABLE,
           type.getTypeName(),
           candidate -> candidate == object);
@@ -79,8 +79,8 @@ class ValueOutput extends ObjectOutputStream {
 
   @Override
   protected void annotateClass(Class<?> type) throws IOException {
-    if (!obstacle.isFound() && !forms.allowed().allows(type) && !Surrogates.include(type)) {
-      throw obstacle.found(
+    if (!firstFailure.isFound() && !context.allowed().allows(type) && !Surrogates.isSurrogate(type)) {
+      throw firstFailure.report(
           Kind.NOT_ALLOWED,
           type.getTypeName(),
           candidate -> type.isInstance(candidate) || candidate == type);
@@ -89,8 +89,8 @@ class ValueOutput extends ObjectOutputStream {
 
   @Override
   protected void annotateProxyClass(Class<?> type) throws IOException {
-    if (!obstacle.isFound()) {
-      throw obstacle.found(Kind.CODE, type.getTypeName(), candidate -> candidate == type);
+    if (!firstFailure.isFound()) {
+      throw firstFailure.report(Kind.CODE, type.getTypeName(), candidate -> candidate == type);
     }
   }
 

@@ -13,22 +13,22 @@ import org.jspecify.annotations.Nullable;
 /** Reads what {@link ValueWriter} writes, and reports any invalid input as a {@link SerializationException}. */
 final class ValueReader {
 
-  private final Forms forms;
+  private final CodecContext context;
   private final @Nullable FieldFormat byField;
   private final @Nullable Consumer<StateSerialization.FieldChange> changes;
 
   /** With {@code changes}, the reader is for stored frames, which another release may have written. */
   ValueReader(
-      Forms forms,
+      CodecContext context,
       @Nullable FieldFormat byField,
       @Nullable Consumer<StateSerialization.FieldChange> changes) {
-    this.forms = forms;
+    this.context = context;
     this.byField = byField;
     this.changes = changes;
   }
 
   @Nullable
-  Object[] read(TaggedReader in, String what) {
+  Object[] read(TaggedReader in, String label) {
     int size = in.remaining();
     try {
       @Nullable Object[] values = new @Nullable Object[in.size(1)];
@@ -36,7 +36,7 @@ final class ValueReader {
       if (objects.isEmpty()) {
         in.end();
       } else if (byField != null && !in.isJavaStream()) {
-        @Nullable Object[] read = byField.read(in.rest().readAllBytes(), what);
+        @Nullable Object[] read = byField.read(in.rest().readAllBytes(), label);
         if (read.length != objects.cardinality()) {
           throw new StreamCorruptedException(
               read.length + " objects for " + objects.cardinality() + " marks");
@@ -46,13 +46,13 @@ final class ValueReader {
           values[at] = read[next++];
         }
       } else {
-        readObjects(in, values, objects, what);
+        readObjects(in, values, objects, label);
       }
       return values;
     } catch (SerializationException e) {
       throw e;
     } catch (IOException | RuntimeException | StackOverflowError e) {
-      throw MESSAGES.unreadable("unknown", what, size, e, e);
+      throw MESSAGES.unreadable("unknown", label, size, e, e);
     }
   }
 
@@ -71,15 +71,15 @@ final class ValueReader {
   }
 
   private void readObjects(
-      TaggedReader in, @Nullable Object[] values, BitSet objects, String what) {
+      TaggedReader in, @Nullable Object[] values, BitSet objects, String label) {
     int size = in.remaining();
-    StreamFilter filter = new StreamFilter(forms.allowed(), size);
+    StreamFilter filter = new StreamFilter(context.allowed(), size);
     int at = objects.nextSetBit(0);
     Throwable failure = null;
     InputStream rest = in.rest();
     try (ValueInput stream = changes != null
-        ? new StoredValueInput(rest, forms, filter, changes)
-        : new ValueInput(rest, forms, filter)) {
+        ? new StoredValueInput(rest, context, filter, changes)
+        : new ValueInput(rest, context, filter)) {
       for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
         at = next;
         values[at] = stream.readValue();
@@ -96,7 +96,7 @@ final class ValueReader {
     }
     // a class may swallow the exception for a refused field
     if (failure != null || filter.refused() != null) {
-      throw explain(ObstaclePath.start(what, at, values.length), size, failure, filter);
+      throw explain(ObjectPath.start(label, at, values.length), size, failure, filter);
     }
   }
 
@@ -104,7 +104,7 @@ final class ValueReader {
       String path, int size, @Nullable Throwable failure, StreamFilter filter) {
     String refused = filter.refused();
     if (refused != null) {
-      return BoundTypes.refused(refused, path);
+      return ContainerBoundTypes.refused(refused, path);
     } else if (filter.isTooDeep() || failure == null || failure instanceof StackOverflowError) {
       return MESSAGES.tooDeep(filter.latest(), path, StreamFilter.MAX_DEPTH);
     } else if (failure instanceof ClassNotFoundException missing) {

@@ -11,37 +11,37 @@ import org.jspecify.annotations.Nullable;
 /** Turns the values of one call into a frame: how many, each in its short form or as a mark, then the marked ones by field or as a Java stream. */
 final class ValueWriter {
 
-  private final Forms forms;
+  private final CodecContext context;
   private final int maxBytes;
 
   private final @Nullable FieldFormat byField;
 
-  ValueWriter(Forms forms, int maxBytes, @Nullable FieldFormat byField) {
+  ValueWriter(CodecContext context, int maxBytes, @Nullable FieldFormat byField) {
     this.byField = byField;
-    this.forms = forms;
+    this.context = context;
     this.maxBytes = maxBytes;
   }
 
-  byte[] write(@Nullable Object[] values, String what) {
+  byte[] write(@Nullable Object[] values, String label) {
     BoundedOutput bytes = new BoundedOutput(maxBytes);
-    BitSet objects = writeShortForms(values, what, bytes);
-    if (!objects.isEmpty() && !writeByField(values, objects, what, bytes)) {
-      writeObjects(values, objects, what, bytes);
+    BitSet objects = writeShortForms(values, label, bytes);
+    if (!objects.isEmpty() && !writeByField(values, objects, label, bytes)) {
+      writeObjects(values, objects, label, bytes);
     }
     return bytes.toByteArray();
   }
 
   /** Writes all values that have a short form; the indexes of the others are returned. */
-  private BitSet writeShortForms(@Nullable Object[] values, String what, BoundedOutput bytes) {
+  private BitSet writeShortForms(@Nullable Object[] values, String label, BoundedOutput bytes) {
     TaggedWriter out = new TaggedWriter(bytes);
-    boolean alone = countUnknown(values) == 1;
+    boolean alone = countWithoutShortForm(values) == 1;
     BitSet objects = new BitSet();
     int at = 0;
     try {
       out.size(values.length);
       for (; at < values.length; at++) {
         Object value = values[at];
-        if (TaggedWriter.knows(value)) {
+        if (TaggedWriter.hasShortForm(value)) {
           out.value(value);
         } else if (alone && value instanceof byte[] array) {
           out.bytes(array); // no other value can share it
@@ -54,16 +54,16 @@ final class ValueWriter {
       int last = Math.min(at, values.length - 1);
       throw MESSAGES.tooLarge(
           last < 0 ? "unknown" : typeName(values[last]),
-          ObstaclePath.start(what, Math.max(last, 0), values.length),
+          ObjectPath.start(label, Math.max(last, 0), values.length),
           maxBytes);
     }
     return objects;
   }
 
-  private static long countUnknown(@Nullable Object[] values) {
+  private static long countWithoutShortForm(@Nullable Object[] values) {
     int unknown = 0;
     for (Object value : values) {
-      if (!TaggedWriter.knows(value)) {
+      if (!TaggedWriter.hasShortForm(value)) {
         unknown++;
       }
     }
@@ -71,12 +71,12 @@ final class ValueWriter {
   }
 
   private boolean writeByField(
-      @Nullable Object[] values, BitSet objects, String what, BoundedOutput bytes) {
+      @Nullable Object[] values, BitSet objects, String label, BoundedOutput bytes) {
     byte[] document = byField == null
         ? null
         : byField.write(
             objects.stream()
-                .mapToObj(at -> ObstaclePath.start(what, at, values.length))
+                .mapToObj(at -> ObjectPath.start(label, at, values.length))
                 .toList(),
             objects.stream().mapToObj(at -> values[at]).toArray(),
             bytes.remaining());
@@ -92,11 +92,11 @@ final class ValueWriter {
   }
 
   private void writeObjects(
-      @Nullable Object[] values, BitSet objects, String what, BoundedOutput bytes) {
-    Obstacle obstacle = new Obstacle();
+      @Nullable Object[] values, BitSet objects, String label, BoundedOutput bytes) {
+    SerializationFailure firstFailure = new SerializationFailure();
     int at = objects.nextSetBit(0);
     Throwable failure = null;
-    try (ValueOutput out = new ValueOutput(bytes, forms, obstacle)) {
+    try (ValueOutput out = new ValueOutput(bytes, context, firstFailure)) {
       for (int next = at; next >= 0; next = objects.nextSetBit(next + 1)) {
         at = next;
         out.writeObject(values[at]);
@@ -105,20 +105,20 @@ final class ValueWriter {
     } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
       failure = e;
     }
-    if (failure != null || obstacle.isFound() || bytes.isOverflown()) {
-      at = obstacle.indexIn(values, at);
-      String start = ObstaclePath.start(what, at, values.length);
-      IOException stop = obstacle.stop(values);
-      SerializationException known = stop == null ? obstacle.exception(values[at], start) : null;
+    if (failure != null || firstFailure.isFound() || bytes.hasOverflowed()) {
+      at = firstFailure.indexIn(values, at);
+      String start = ObjectPath.start(label, at, values.length);
+      IOException abortCause = firstFailure.abortCause(values);
+      SerializationException known = abortCause == null ? firstFailure.exception(values[at], start) : null;
       throw known == null
-          ? explain(typeName(values[at]), start, stop == null ? failure : stop, bytes)
+          ? explain(typeName(values[at]), start, abortCause == null ? failure : abortCause, bytes)
           : known;
     }
   }
 
   private SerializationException explain(
       String typeName, String start, @Nullable Throwable reason, BoundedOutput bytes) {
-    if (bytes.isOverflown()) {
+    if (bytes.hasOverflowed()) {
       return MESSAGES.tooLarge(typeName, start, maxBytes);
     } else if (reason == null || reason instanceof StackOverflowError) {
       return MESSAGES.tooDeep(typeName, start, StreamFilter.MAX_DEPTH);

@@ -160,7 +160,7 @@ final class CallChanges {
       receipt.commit(result, thrown, () -> state.hasState(requireNonNull(savepoint)));
       checkpoint(state);
     } else if (target == null) {
-      checkpointBesideOthers(state);
+      checkpointWithoutReceipt(state);
     }
   }
 
@@ -179,7 +179,7 @@ final class CallChanges {
         committed != null ? committed : savepoint != null ? savepoint : state.checkpoint());
   }
 
-  private void checkpointBesideOthers(StateKeeper state) {
+  private void checkpointWithoutReceipt(StateKeeper state) {
     if (state.rules().isStateless() && !isDurable()) {
       return;
     }

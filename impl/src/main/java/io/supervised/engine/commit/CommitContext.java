@@ -2,7 +2,7 @@ package io.supervised.engine.commit;
 
 import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.ledger.Ledger;
-import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.StateOwner;
 import io.supervised.engine.state.WriteOutcome;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ public interface CommitContext {
 
   /** Gives a new instance its state. */
   interface Initializer {
-    void restore(Subject instance) throws Exception;
+    void restore(StateOwner instance) throws Exception;
   }
 
   /** Keeps the mailbox from starting the next call. The executor accepts one task, after which the mailbox continues. */

@@ -10,7 +10,7 @@ import io.supervised.engine.state.InstanceState;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.StateRules;
 import io.supervised.engine.state.StateWriter;
-import io.supervised.engine.state.Subject;
+import io.supervised.engine.state.StateOwner;
 import io.supervised.engine.state.WriteOutcome;
 import java.lang.reflect.Method;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class StateKeeper {
   /** Null unless the restored state has left something to remember. */
   private volatile @Nullable InstanceState retained;
 
-  private volatile @Nullable Subject subject;
+  private volatile @Nullable StateOwner subject;
   private volatile Snapshot checkpoint = Snapshot.NONE;
 
   /** Whether a call may have changed the instance since the checkpoint. */
@@ -106,7 +106,7 @@ public final class StateKeeper {
   }
 
   /** Restores a new instance; throws whatever its code throws. */
-  public void open(Subject created) throws Exception {
+  public void open(StateOwner created) throws Exception {
     load();
     restore(created);
     takeInitialCheckpoint();
@@ -117,7 +117,7 @@ public final class StateKeeper {
     }
   }
 
-  private void restore(Subject created) throws Exception {
+  private void restore(StateOwner created) throws Exception {
     Snapshot saved = Ledger.strip(checkpoint);
     if (!rules.isStateless()) {
       InstanceState state = instanceState();
@@ -161,7 +161,7 @@ public final class StateKeeper {
         Snapshot state = rules.isStateless()
             ? checkpoint
             : instanceState().take(requireNonNull(subject), with, !pending.isEmpty());
-        return ledger.write(pending, state).begunIn(checkpoint.begun());
+        return ledger.write(pending, state).withLineage(checkpoint.lineageRound());
       } catch (RuntimeException failed) {
         if (attempt == SNAPSHOT_ATTEMPTS || !isRace(failed)) {
           throw failed;
@@ -239,7 +239,7 @@ public final class StateKeeper {
     return !stale && !child.hasBackgroundWork();
   }
 
-  /** The {@code stateVersion} that a node needs to take over the child; 0 if it has nothing to hand over. */
+  /** The {@code stateVersion} that a node needs to run the child; 0 if it has no state to hand off. */
   public int requiredVersion() {
     return used && !isCurrent() ? rules.version() : checkpoint.version();
   }
@@ -297,7 +297,7 @@ public final class StateKeeper {
         return true;
       }
       try {
-        Subject running = requireNonNull(subject);
+        StateOwner running = requireNonNull(subject);
         if (instanceState().overwrite(child.childName(), running, Ledger.strip(savepoint), codec)) {
           inRollbackCallbacks = Thread.currentThread();
           StateRules.invoke(running, rules.callbacks().afterRollback());
@@ -359,7 +359,7 @@ public final class StateKeeper {
 
   @Nullable
   Object copyOf(@Nullable Object result) {
-    return codec.isolated(result, "result");
+    return codec.isolate(result, "result");
   }
 
   // ---- the end
@@ -384,7 +384,7 @@ public final class StateKeeper {
    */
   public synchronized Optional<CompletableFuture<WriteOutcome>> replace(
       Snapshot expected, Snapshot next) {
-    if (!expected.hasSameContent(checkpoint) || !setCheckpoint(next.begunIn(checkpoint.begun()))) {
+    if (!expected.hasSameContent(checkpoint) || !setCheckpoint(next.withLineage(checkpoint.lineageRound()))) {
       return Optional.empty();
     }
     freeze();

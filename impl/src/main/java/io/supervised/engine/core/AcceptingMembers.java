@@ -10,9 +10,9 @@ import java.util.TreeMap;
  *
  * @param since when each became a member
  * @param drained the members that request a drain, and when each last announced it
- * @param lastSaid when this node last broadcast a drain or rebalance request
+ * @param lastSent when this node last broadcast a drain or rebalance request
  */
-record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long lastSaid) {
+record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long lastSent) {
 
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
@@ -27,28 +27,28 @@ record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long
     return drained.getOrDefault(member, LONG_AGO) > earliest;
   }
 
-  AcceptingMembers saying(long now) {
+  AcceptingMembers withLastSent(long now) {
     return new AcceptingMembers(since, drained, now);
   }
 
-  AcceptingMembers hearing(NodeId member, boolean wantsNothing, long now) {
+  AcceptingMembers withDrain(NodeId member, boolean draining, long now) {
     SortedMap<NodeId, Long> changed = new TreeMap<>(drained);
-    if (wantsNothing) {
+    if (draining) {
       changed.put(member, now);
     } else {
       changed.remove(member);
     }
-    return new AcceptingMembers(since, Collections.unmodifiableSortedMap(changed), lastSaid);
+    return new AcceptingMembers(since, Collections.unmodifiableSortedMap(changed), lastSent);
   }
 
   /** Ends the rebalancing delay of all members. */
-  AcceptingMembers settled() {
+  AcceptingMembers withoutDelay() {
     SortedMap<NodeId, Long> changed = new TreeMap<>(since);
     changed.replaceAll((member, joined) -> LONG_AGO);
-    return new AcceptingMembers(Collections.unmodifiableSortedMap(changed), drained, lastSaid);
+    return new AcceptingMembers(Collections.unmodifiableSortedMap(changed), drained, lastSent);
   }
 
-  AcceptingMembers enrolling(EpochRecord epoch, long now) {
+  AcceptingMembers inNewEpoch(EpochRecord epoch, long now) {
     SortedMap<NodeId, Long> members = new TreeMap<>(since);
     members.keySet().retainAll(epoch.ids());
     epoch.ids().forEach(id -> members.putIfAbsent(id, now));
@@ -57,6 +57,6 @@ record AcceptingMembers(Map<NodeId, Long> since, Map<NodeId, Long> drained, long
     return new AcceptingMembers(
         Collections.unmodifiableSortedMap(members),
         Collections.unmodifiableSortedMap(stillDrained),
-        lastSaid);
+        lastSent);
   }
 }

@@ -16,18 +16,18 @@ import java.util.TreeSet;
  * @param reported members that have reported their grants
  * @param moves the moves that count against the limits
  * @param lastGrant number of the last grant in this epoch
- * @param lastSaid when the leader last resent its unanswered messages, by the monotonic clock
+ * @param lastSent when the leader last resent its unanswered messages, by the monotonic clock
  */
 record Assignment(
     SortedMap<Integer, Entry> table,
     List<Duplicate> duplicates,
     Set<NodeId> reported,
-    Moves moves,
+    MoveSlots moves,
     long lastGrant,
-    long lastSaid) {
+    long lastSent) {
 
   static final Assignment NONE = new Assignment(
-      Collections.emptySortedMap(), List.of(), Set.of(), Moves.NONE, 0, Long.MIN_VALUE / 2);
+      Collections.emptySortedMap(), List.of(), Set.of(), MoveSlots.NONE, 0, Long.MIN_VALUE / 2);
 
   /** A grant that must be released. */
   record Duplicate(int segment, NodeId holder, Rival rival) {}
@@ -51,11 +51,11 @@ record Assignment(
 
   Assignment with(SortedMap<Integer, Entry> changed, long grants) {
     return new Assignment(
-        Collections.unmodifiableSortedMap(changed), duplicates, reported, moves, grants, lastSaid);
+        Collections.unmodifiableSortedMap(changed), duplicates, reported, moves, grants, lastSent);
   }
 
-  Assignment with(Moves changed) {
-    return new Assignment(table, duplicates, reported, changed, lastGrant, lastSaid);
+  Assignment with(MoveSlots changed) {
+    return new Assignment(table, duplicates, reported, changed, lastGrant, lastSent);
   }
 
   /** Whether a segment is known to run under exactly that grant. */
@@ -64,7 +64,7 @@ record Assignment(
     return entry != null && entry.stage() == Stage.HELD && entry.grant().equals(grant);
   }
 
-  Assignment sayingAgain(long now) {
+  Assignment withLastSent(long now) {
     return new Assignment(table, duplicates, reported, moves, lastGrant, now);
   }
 
@@ -74,7 +74,7 @@ record Assignment(
         .filter(duplicate -> !duplicate.holder().equals(member)
             || !duplicate.rival().yields().equals(released.get(duplicate.segment())))
         .toList();
-    return new Assignment(table, left, reported, moves, lastGrant, lastSaid);
+    return new Assignment(table, left, reported, moves, lastGrant, lastSent);
   }
 
   /** Adds the grants of one more member. Of two grants of one segment, the later one wins. */
@@ -103,6 +103,6 @@ record Assignment(
         Collections.unmodifiableSet(by),
         moves,
         lastGrant,
-        lastSaid);
+        lastSent);
   }
 }

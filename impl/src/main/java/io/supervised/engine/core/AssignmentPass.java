@@ -21,21 +21,21 @@ final class AssignmentPass {
   private final Map<NodeId, SortedMap<Integer, GrantId>> moves = new TreeMap<>();
   private final Map<Integer, NodeId> destinations;
   private final Map<NodeId, Long> running = new HashMap<>();
-  private Moves underWay;
+  private MoveSlots inFlight;
   private long lastGrant;
 
   AssignmentPass(State state, EpochRecord epoch) {
     this.state = state;
     this.epoch = epoch;
-    this.limits = state.setup().limits();
+    this.limits = state.config().limits();
     this.table = new TreeMap<>(state.assignment().table());
-    this.destinations = Destinations.of(state, state.members()).wanted();
+    this.destinations = SegmentDestinations.of(state, state.members()).wanted();
     for (Entry entry : table.values()) {
       if (entry.stage() == Stage.HELD) {
         running.merge(entry.holder(), 1L, Long::sum);
       }
     }
-    this.underWay = state.assignment().moves().at(state.mono());
+    this.inFlight = state.assignment().moves().at(state.mono());
     this.lastGrant = state.assignment().lastGrant();
   }
 
@@ -44,14 +44,14 @@ final class AssignmentPass {
     destinations.forEach(this::place);
     grantTheRest();
     return new Step(
-        state.with(state.assignment().with(table, lastGrant).with(underWay)),
-        Leader.orders(epoch.epoch(), moves, grants));
+        state.with(state.assignment().with(table, lastGrant).with(inFlight)),
+        Leader.commands(epoch.epoch(), moves, grants));
   }
 
   private void place(int segment, NodeId wanted) {
     Entry entry = table.get(segment);
     if (entry == null) {
-      grantIfInformed(segment, wanted);
+      grantIfInSync(segment, wanted);
     } else if (!entry.holder().equals(wanted)
         && entry.stage() != Stage.MOVING
         && canTake(wanted)
@@ -60,8 +60,8 @@ final class AssignmentPass {
     }
   }
 
-  private void grantIfInformed(int segment, NodeId to) {
-    if (isInformed(to)) {
+  private void grantIfInSync(int segment, NodeId to) {
+    if (isInSync(to)) {
       grant(segment, to);
     }
   }
@@ -71,25 +71,25 @@ final class AssignmentPass {
    * Held segments do wait, because they would otherwise move twice.
    */
   private void grantTheRest() {
-    List<Member> informed = new ArrayList<>();
+    List<Member> inSync = new ArrayList<>();
     boolean anyDrains = false;
     for (Member member : state.members()) {
-      if (isInformed(member.id())) {
-        informed.add(member);
+      if (isInSync(member.id())) {
+        inSync.add(member);
         anyDrains |= state.isDraining(member.id());
       }
     }
-    if ((informed.size() == state.members().size() || catchUpTogether()) && !anyDrains) {
+    if ((inSync.size() == state.members().size() || catchUpTogether()) && !anyDrains) {
       return;
     }
-    Destinations now = Destinations.of(state, informed);
+    SegmentDestinations now = SegmentDestinations.of(state, inSync);
     now.wanted().forEach(this::grantIfFree);
-    now.lastResort().forEach(this::grantIfFree); // against segments for nobody
+    now.lastResort().forEach(this::grantIfFree); // against unassigned segments
   }
 
   /** If no member began the epoch in sync, all catch up with the same view of the data grid. The first one must not get every segment. */
   private boolean catchUpTogether() {
-    return epoch.ids().stream().noneMatch(epoch::isInformed);
+    return epoch.ids().stream().noneMatch(epoch::isInSync);
   }
 
   private void grantIfFree(int segment, NodeId to) {
@@ -109,19 +109,19 @@ final class AssignmentPass {
     table.put(segment, entry.in(Stage.MOVING));
     moves.computeIfAbsent(entry.holder(), none -> new TreeMap<>()).put(segment, entry.grant());
     if (!state.isLeaving(entry.holder())) {
-      underWay = underWay.begun(segment, state.mono() + limits.patience());
+      inFlight = inFlight.begun(segment, state.mono() + limits.timeout());
     }
   }
 
   /** Whether the node is in sync, and may therefore receive segments. */
-  private boolean isInformed(NodeId node) {
-    return RegistryCatchUp.knows(state, epoch, node);
+  private boolean isInSync(NodeId node) {
+    return RegistryCatchUp.isInSync(state, epoch, node);
   }
 
   /** Whether the node is ready enough to justify stopping a segment that runs elsewhere: in sync and in recent contact. */
   private boolean canTake(NodeId node) {
     long latest = state.mono() - 2 * state.timing().renewEvery();
-    return isInformed(node) && (node.equals(state.id()) || state.peers().lastHeard(node) >= latest);
+    return isInSync(node) && (node.equals(state.id()) || state.peers().lastSeenAt(node) >= latest);
   }
 
   /** Whether the limits allow the move. They do not apply to a leaving holder, which has already stopped its children. */
@@ -130,7 +130,7 @@ final class AssignmentPass {
       return true;
     }
     boolean isNew = state.acceptingMembers().isNewSince(wanted, state.mono() - limits.delay());
-    return underWay.size() < mostFor(wanted)
+    return inFlight.size() < maxMovesTo(wanted)
         && (state.isDraining(holder) || (!isNew && isGridSettled()));
   }
 
@@ -149,8 +149,8 @@ final class AssignmentPass {
    * The limit on concurrent moves to a node. A node that runs nothing yet is slow at first, which prolongs the downtime of moved
    * children. Its limit therefore starts at one and grows by one with each running segment, unless all segments may move at once.
    */
-  private long mostFor(NodeId wanted) {
-    boolean limited = limits.most() < destinations.size();
-    return limited ? Math.min(limits.most(), 1 + running.getOrDefault(wanted, 0L)) : limits.most();
+  private long maxMovesTo(NodeId wanted) {
+    boolean limited = limits.maxConcurrent() < destinations.size();
+    return limited ? Math.min(limits.maxConcurrent(), 1 + running.getOrDefault(wanted, 0L)) : limits.maxConcurrent();
   }
 }

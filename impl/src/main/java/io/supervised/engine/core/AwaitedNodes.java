@@ -7,19 +7,19 @@ import java.util.function.Predicate;
 
 /**
  * Explains to users which nodes a new node is waiting for while it has neither found nor bootstrapped a cluster. See
- * {@link FoundingQuorum}.
+ * {@link BootstrapQuorum}.
  */
 public final class AwaitedNodes {
 
   private final State state;
-  private final Hosts hosts;
+  private final ClusterHosts hosts;
   private final Set<NodeId> candidates;
 
   /** Uses the state of the new node. */
   public AwaitedNodes(State state) {
     this.state = state;
-    this.hosts = state.setup().hosts();
-    this.candidates = FoundingQuorum.holders(state, FoundingQuorum.candidates(state));
+    this.hosts = state.config().hosts();
+    this.candidates = BootstrapQuorum.holders(state, BootstrapQuorum.candidates(state));
   }
 
   /** The addresses at which nodes are awaited before this node can bootstrap with those it has found. */
@@ -27,11 +27,11 @@ public final class AwaitedNodes {
     if (hosts.hasDatabase()) {
       return state.nodeTable().rows().values().stream()
           .map(each -> each.row().address())
-          .filter(address -> !address.equals(state.self().address())) // a former incarnation
+          .filter(address -> !address.equals(state.self().address())) // a previous incarnation
           .distinct()
           .toList();
     }
-    if (FoundingQuorum.isUnlisted(state)) {
+    if (BootstrapQuorum.isUnlisted(state)) {
       return hosts.addresses();
     }
     if (hosts.needsAll()) {
@@ -41,7 +41,7 @@ public final class AwaitedNodes {
   }
 
   private boolean isNotHere(Address address) {
-    return !FoundingQuorum.isOneOf(candidates, state.peers().at(address));
+    return !BootstrapQuorum.isOneOf(candidates, state.peers().at(address));
   }
 
   /**
@@ -49,7 +49,7 @@ public final class AwaitedNodes {
    * have a disk.
    */
   public List<Address> silent() {
-    if (state.setup().disks()) {
+    if (state.config().disks()) {
       return areTooFew() ? List.of() : others(this::isNotHere);
     }
     return hosts.needsAll() || areTooFew() ? List.of() : uncovered();
@@ -60,7 +60,7 @@ public final class AwaitedNodes {
    *
    * @param names formats an address as users know it
    */
-  public String whatIsMissing(Function<Address, String> names) {
+  public String describeMissing(Function<Address, String> names) {
     if (LinkWatcher.isCandidate(state)) {
       return "a running cluster responds, but admits this node only when every member reaches it;"
           + " check routes and firewalls between the nodes that SUPV04700 names";
@@ -70,7 +70,7 @@ public final class AwaitedNodes {
           + addresses().stream().map(names).toList()
           + "; check that they and this node can reach each other and the database";
     }
-    if (FoundingQuorum.isUnlisted(state)) {
+    if (BootstrapQuorum.isUnlisted(state)) {
       return "this node is not in supervised.transport.hosts, so it can only join a running cluster of "
           + addresses().stream().map(names).toList() + " whose members all run this release";
     }
@@ -93,14 +93,14 @@ public final class AwaitedNodes {
   }
 
   private long present() {
-    return FoundingQuorum.countAddresses(state, candidates);
+    return BootstrapQuorum.countAddresses(state, candidates);
   }
 
   private List<Address> uncovered() {
     return others(address -> {
       Contact contact = state.peers().contacts().get(address);
       return contact == null
-          || !(contact.isVacant() || FoundingQuorum.isOneOf(candidates, contact.node()));
+          || !(contact.isVacant() || BootstrapQuorum.isOneOf(candidates, contact.node()));
     });
   }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the record to accept; null until enough voters have promised
  * @param accepted the voters that have accepted the record
  * @param begun when it began
- * @param lastAsked when the request was last sent
+ * @param lastRequested when the request was last sent
  */
 record Ballot(
     Epoch number,
@@ -37,7 +37,7 @@ record Ballot(
     @Nullable EpochRecord value,
     Set<NodeId> accepted,
     long begun,
-    long lastAsked) {
+    long lastRequested) {
 
   /** A promise, and when it arrived. */
   record Promised(Promise promise, long at) {}
@@ -53,7 +53,7 @@ record Ballot(
         : accepted;
   }
 
-  Ballot asking(long now) {
+  Ballot withLastRequested(long now) {
     return new Ballot(
         number,
         base,
@@ -82,7 +82,7 @@ record Ballot(
         value,
         accepted,
         begun,
-        lastAsked);
+        lastRequested);
   }
 
   Ballot proposing(EpochRecord record) {
@@ -97,7 +97,7 @@ record Ballot(
         record,
         accepted,
         begun,
-        lastAsked);
+        lastRequested);
   }
 
   Ballot acceptedBy(NodeId voter) {
@@ -114,7 +114,7 @@ record Ballot(
         value,
         Collections.unmodifiableSet(more),
         begun,
-        lastAsked);
+        lastRequested);
   }
 
   /** The proposal of the highest ballot, which may already be decided and must therefore be proposed again. */

@@ -57,15 +57,15 @@ public record ClusterSettings(
 
   /** Reports only the addresses if they differ, because a different quorum size is then merely a consequence. */
   private static void compareQuorum(List<String> differences, String here, String there) {
-    String placesHere = places(here);
-    String placesThere = places(there);
+    String addressesHere = addresses(here);
+    String addressesThere = addresses(there);
     if (here.startsWith(UNLISTED) != there.startsWith(UNLISTED)) {
       differences.add(
           "a node outside supervised.transport.hosts needs format level 2 and this release on all members");
-    } else if (placesHere.equals(placesThere)) {
+    } else if (addressesHere.equals(addressesThere)) {
       compare(differences, "supervised.quorum.size", here, there);
     } else {
-      compare(differences, keyOf(placesHere, placesThere), placesHere, placesThere);
+      compare(differences, keyOf(addressesHere, addressesThere), addressesHere, addressesThere);
     }
   }
 
@@ -82,7 +82,7 @@ public record ClusterSettings(
   }
 
   /** Empty if a node uses another format: malformed input must not crash this node. */
-  private static String places(String quorum) {
+  private static String addresses(String quorum) {
     int at = quorum.indexOf(OF);
     return at < 0 ? "" : quorum.substring(at + OF.length());
   }

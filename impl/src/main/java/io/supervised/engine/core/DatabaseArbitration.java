@@ -21,7 +21,7 @@ final class DatabaseArbitration {
   }
 
   static Time claimEnd(State state) {
-    return state.setup().hosts().hasDatabase() ? state.claim().until() : Time.FOREVER;
+    return state.config().hosts().hasDatabase() ? state.claim().until() : Time.FOREVER;
   }
 
   /** Whether a new node may bootstrap, or a member without a lease should resign to let one. */
@@ -34,17 +34,17 @@ final class DatabaseArbitration {
   /** Whether the row of a former member has been deleted, as read during the present epoch. */
   static boolean isUnregistered(State state, NodeId node) {
     NodeTableView table = state.nodeTable();
-    return table.requestedAt() >= state.witness().installedAt()
+    return table.requestedAt() >= state.voterState().installedAt()
         && !table.rows().containsKey(node)
-        && state.mono() - state.peers().lastHeard(node) > state.setup().hosts().claimMillis();
+        && state.mono() - state.peers().lastSeenAt(node) > state.config().hosts().claimMillis();
   }
 
   static Step tick(State state) {
-    Hosts hosts = state.setup().hosts();
-    if (!hosts.hasDatabase() || state.standing() == State.Standing.GONE) {
+    ClusterHosts hosts = state.config().hosts();
+    if (!hosts.hasDatabase() || state.status() == State.MemberStatus.GONE) {
       return Step.of(state);
     }
-    boolean urgent = !state.hasQuorum() || state.isWitness(state.id());
+    boolean urgent = !state.hasQuorum() || state.isVoter(state.id());
     long interval = urgent ? state.timing().lease() / 3 : hosts.claimMillis() / 6;
     return state.mono() - state.nodeTable().sentAt() >= interval
         ? heartbeat(state)
@@ -59,7 +59,7 @@ final class DatabaseArbitration {
         state.self().address(),
         table.beat(),
         !generation.equals(Epoch.NONE),
-        state.setup().hosts().claimMillis());
+        state.config().hosts().claimMillis());
     List<NodeRow> expired = new ArrayList<>();
     for (Observed each : table.rows().values()) {
       if (hasExpired(state, each) || isDead(state, each)) {
@@ -89,22 +89,22 @@ final class DatabaseArbitration {
         && contact.since().mono() > observed.since(); // against vacancies older than a row
   }
 
-  static Step read(State state, Input.TableRead read) {
+  static Step onTableRead(State state, Input.TableRead read) {
     Effect.Heartbeat request = read.request();
-    if (state.standing() == State.Standing.RESIGNING
+    if (state.status() == State.MemberStatus.RESIGNING
         || !request.row().node().equals(state.id())
         || !request.generation().equals(state.claim().generation())
         || request.sent().mono() < state.nodeTable().requestedAt()) {
       return Step.of(state);
     }
-    State seen = RegistryCatchUp.lookUp(state.with(state.nodeTable().reading(read, state.mono())));
+    State seen = RegistryCatchUp.updateInSync(state.with(state.nodeTable().reading(read, state.mono())));
     if (!request.row().claims()) {
       return claimIfFree(seen, read.generation());
     }
     if (!read.generation().equals(request.generation())) { // against superseded generations
       return seen.epoch() == null
           ? heartbeat(seen.with(Claim.NONE).with(seen.proposer().withdrawing(seen.mono())))
-          : Epochs.resign(seen);
+          : EpochInstaller.resign(seen);
     }
     long ttl = request.row().ttlMillis();
     Time end = request.sent().plus(ttl, ttl); // against slow databases
@@ -112,11 +112,11 @@ final class DatabaseArbitration {
     if (state.epoch() == null) {
       return Step.of(awaitPredecessors(confirmed));
     }
-    return state.needsNoLease() ? LeaseKeeper.ask(confirmed) : Step.of(confirmed);
+    return state.needsNoLease() ? LeaseKeeper.requestRenewal(confirmed) : Step.of(confirmed);
   }
 
   private static Step claimIfFree(State state, Epoch latest) {
-    boolean free = !hearsMember(state)
+    boolean free = !isInContactWithMember(state)
         && state.nodeTable().isClaimedOnlyBy(Set.of()); // against superseding a running cluster
     return free
         ? heartbeat(state.with(Claim.of(new Epoch(latest.round() + 1, state.id()))))
@@ -124,13 +124,13 @@ final class DatabaseArbitration {
   }
 
   /** Members that have only lost the database still have the state. */
-  private static boolean hearsMember(State state) {
-    Peers peers = state.peers();
+  private static boolean isInContactWithMember(State state) {
+    PeerObservations peers = state.peers();
     long earliest = state.mono() - state.timing().lease() / 2;
-    return peers.heard().nodes().stream()
-        .anyMatch(node -> peers.lastHeard(node) >= earliest
+    return peers.lastSeen().nodes().stream()
+        .anyMatch(node -> peers.lastSeenAt(node) >= earliest
             && !peers.isDead(node)
-            && !peers.seekers().containsKey(node));
+            && !peers.candidates().containsKey(node));
   }
 
   private static State awaitPredecessors(State state) {

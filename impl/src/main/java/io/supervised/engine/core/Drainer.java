@@ -15,14 +15,14 @@ final class Drainer {
   private Drainer() {}
 
   static Step drain(State state, boolean wanted) {
-    return tellAll(state.draining(wanted), new Drain(wanted)).then(Leader::assign);
+    return broadcast(state.draining(wanted), new Drain(wanted)).then(Leader::assign);
   }
 
   static Step tick(State state) {
     return state.draining()
-            && state.mono() - state.acceptingMembers().lastSaid()
+            && state.mono() - state.acceptingMembers().lastSent()
                 >= state.timing().retry() // against lost drains
-        ? tellAll(state, new Drain(true))
+        ? broadcast(state, new Drain(true))
         : Step.of(state);
   }
 
@@ -33,17 +33,17 @@ final class Drainer {
         : Step.of(state);
   }
 
-  static Step announced(State state, NodeId from, Drain drain) {
+  static Step onDrain(State state, NodeId from, Drain drain) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || !epoch.has(from)) {
       return Step.of(state);
     }
-    State told = state.with(state.acceptingMembers().hearing(from, drain.wanted(), state.mono()));
-    return told.isDraining(from) == state.isDraining(from) ? Step.of(told) : Leader.assign(told);
+    State updated = state.with(state.acceptingMembers().withDrain(from, drain.wanted(), state.mono()));
+    return updated.isDraining(from) == state.isDraining(from) ? Step.of(updated) : Leader.assign(updated);
   }
 
   static Step rebalance(State state) {
-    return tellAll(state, new Rebalance()).then(Drainer::settle);
+    return broadcast(state, new Rebalance()).then(Drainer::settle);
   }
 
   static Step settle(State state, NodeId from) {
@@ -51,16 +51,16 @@ final class Drainer {
   }
 
   private static Step settle(State state) {
-    return Leader.assign(state.with(state.acceptingMembers().settled()));
+    return Leader.assign(state.with(state.acceptingMembers().withoutDelay()));
   }
 
-  private static Step tellAll(State state, Message message) {
-    List<Effect> news = new ArrayList<>();
+  private static Step broadcast(State state, Message message) {
+    List<Effect> effects = new ArrayList<>();
     for (Member member : state.members()) {
       if (!member.id().equals(state.id())) {
-        news.add(new Send(member.id(), message));
+        effects.add(new Send(member.id(), message));
       }
     }
-    return new Step(state.with(state.acceptingMembers().saying(state.mono())), news);
+    return new Step(state.with(state.acceptingMembers().withLastSent(state.mono())), effects);
   }
 }

@@ -30,14 +30,14 @@ public sealed interface Effect {
   record DuplicateResolved(int segment, Token stopped, Token stays) implements Effect {}
 
   /** The agreed membership changed; all lists oldest first. */
-  record MembersChanged(List<Member> members, List<Member> gone, List<Member> come)
+  record MembersChanged(List<Member> members, List<Member> removed, List<Member> added)
       implements Effect {}
 
   /** This member has lost or regained quorum. */
   record QuorumChanged(boolean present) implements Effect {}
 
   /** This node continues as a new incarnation. The previous one has ended, and all peers must be notified. */
-  record NewLife(NodeId self) implements Effect {}
+  record NewIncarnation(NodeId self) implements Effect {}
 
   /** Nodes may be at these addresses, which the network does not know yet. */
   record Reach(List<Address> addresses) implements Effect {}

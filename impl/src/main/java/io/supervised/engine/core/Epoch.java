@@ -9,7 +9,7 @@ import java.util.Comparator;
 public record Epoch(long round, NodeId leader) implements Comparable<Epoch> {
 
   /** The predecessor of the first epoch. */
-  public static final Epoch NONE = new Epoch(0, NodeId.NOBODY);
+  public static final Epoch NONE = new Epoch(0, NodeId.NONE);
 
   private static final Comparator<Epoch> ORDER =
       Comparator.comparingLong(Epoch::round).thenComparing(Epoch::leader);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param enrolled the members, oldest first
  * @param ghosts nodes that were evicted without proof of death and may still be running, with their addresses
- * @param hostLists see {@link HostLists#toRecord}
+ * @param hostLists see {@link HostListTracker#toRecord}
  * @param generation of a cluster with {@link DatabaseArbitration}, otherwise {@link Epoch#NONE}
  */
 public record EpochRecord(
@@ -30,12 +30,12 @@ public record EpochRecord(
    * A member.
    *
    * @param since the epoch that admitted it, by which a node detects that it was evicted in between
-   * @param informed whether it is known to be in sync
+   * @param inSync whether it is known to be in sync
    */
-  public record Enrolled(Member member, Epoch since, boolean informed) {
+  public record Enrolled(Member member, Epoch since, boolean inSync) {
 
-    Enrolled informed(boolean now) {
-      return new Enrolled(member, since, informed || now);
+    Enrolled inSync(boolean now) {
+      return new Enrolled(member, since, inSync || now);
     }
   }
 
@@ -76,18 +76,18 @@ public record EpochRecord(
   }
 
   /** Whether a former member was evicted for its silence, and has not returned as a new incarnation. */
-  public boolean hasFenced(Member former) {
-    return ghosts.containsKey(former.id())
-        && members().stream().noneMatch(member -> member.data().equals(former.data()));
+  public boolean hasFenced(Member previous) {
+    return ghosts.containsKey(previous.id())
+        && members().stream().noneMatch(member -> member.data().equals(previous.data()));
   }
 
   boolean has(NodeId id) {
     return enrolled.containsKey(id);
   }
 
-  boolean isInformed(NodeId id) {
+  boolean isInSync(NodeId id) {
     Enrolled found = enrolled.get(id);
-    return found != null && found.informed();
+    return found != null && found.inSync();
   }
 
   @Nullable
@@ -108,8 +108,8 @@ public record EpochRecord(
     return addresses;
   }
 
-  List<NodeId> oldest(int most) {
-    return enrolled.keySet().stream().limit(most).toList();
+  List<NodeId> oldest(int max) {
+    return enrolled.keySet().stream().limit(max).toList();
   }
 
   boolean isOnlyMember(NodeId id) {

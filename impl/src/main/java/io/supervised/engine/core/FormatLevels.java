@@ -36,7 +36,7 @@ public final class FormatLevels {
   }
 
   /** Why the cluster refuses a candidate that could not read what the members may have written. */
-  static Optional<String> objection(Member candidate, @Nullable EpochRecord epoch) {
+  static Optional<String> refusalReason(Member candidate, @Nullable EpochRecord epoch) {
     if (epoch == null || of(candidate) >= of(epoch)) {
       return Optional.empty();
     }

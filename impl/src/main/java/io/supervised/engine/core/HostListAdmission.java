@@ -15,18 +15,18 @@ record HostListAdmission(
     List<HostList> lists, List<Member> members, Member candidate, HostList wanted) {
 
   /** Why these members cannot admit the candidate, and what the operator can do. */
-  static Optional<String> objection(State state, Member candidate, List<Member> members) {
-    List<HostList> lists = HostLists.after(state, members);
+  static Optional<String> refusalReason(State state, Member candidate, List<Member> members) {
+    List<HostList> lists = HostListTracker.after(state, members);
     if (lists.isEmpty()) {
       return Optional.empty();
     }
-    if (!HostLists.isElastic(candidate) && lists.size() > 1) {
+    if (!HostListTracker.isElastic(candidate) && lists.size() > 1) {
       return Optional.of(
           "supervised.transport.hosts is being changed, which this node does not support; upgrade it");
     }
     return HostList.heldBy(candidate)
         .filter(wanted -> !wanted.equals(lists.get(0)))
-        .flatMap(wanted -> new HostListAdmission(lists, members, candidate, wanted).objection());
+        .flatMap(wanted -> new HostListAdmission(lists, members, candidate, wanted).refusalReason());
   }
 
   /**
@@ -39,7 +39,7 @@ record HostListAdmission(
     boolean sameProcess =
         found != null && (found.equals(candidate.id()) || candidate.id().succeeds(found));
     return !sameProcess
-        && !HostLists.toRecord(
+        && !HostListTracker.toRecord(
                 state, Stream.concat(members.stream(), Stream.of(candidate)).toList())
             .isEmpty();
   }
@@ -48,7 +48,7 @@ record HostListAdmission(
     return lists.get(0);
   }
 
-  private Optional<String> objection() {
+  private Optional<String> refusalReason() {
     if (wanted.addresses().equals(current().addresses())) {
       return Optional.of(difference("supervised.quorum.size"));
     }
@@ -91,7 +91,7 @@ record HostListAdmission(
       return Optional.of(
           "first start the new host with the cluster's list, and change its list last");
     }
-    return HostLists.hosts(wanted, members) >= wanted.floor()
+    return HostListTracker.hosts(wanted, members) >= wanted.floor()
         ? Optional.empty()
         : Optional.of(
             "first start more hosts of the new list, or the next restart would stop the cluster");
@@ -102,8 +102,8 @@ record HostListAdmission(
     List<Member> listed = Stream.concat(members.stream(), Stream.of(candidate))
         .filter(current()::has)
         .toList();
-    return HostLists.rival(current(), members).isEmpty()
-        && HostLists.hosts(pending, listed) >= pending.blockers();
+    return HostListTracker.rival(current(), members).isEmpty()
+        && HostListTracker.hosts(pending, listed) >= pending.blockers();
   }
 
   /** An added host that is not a member may already hold the new list. */

@@ -17,7 +17,7 @@ public record Input(Time time, Event event) {
   public record Received(NodeId from, Message message) implements Event {}
 
   /** A connection to the address has just been established, and this incarnation answered. */
-  public record Met(Address address, NodeId node) implements Event {}
+  public record Connected(Address address, NodeId node) implements Event {}
 
   /**
    * Nothing listens at the address: a connection was refused.
@@ -53,7 +53,7 @@ public record Input(Time time, Event event) {
   public record SegmentClosed(int segment, Token token, long openMillis) implements Event {}
 
   /** A segment that is to move is idle, and briefly blocks new work. */
-  public record SegmentIdle(Effect.AwaitIdle order) implements Event {}
+  public record SegmentIdle(Effect.AwaitIdle request) implements Event {}
 
   /** The delay before a segment reopens has elapsed. */
   public record RetryDue(int segment, Token token) implements Event {}

@@ -35,7 +35,7 @@ final class Leader {
 
   private Leader() {}
 
-  static Step reported(State state, NodeId from, Report report) {
+  static Step onReport(State state, NodeId from, Report report) {
     EpochRecord epoch = state.epoch();
     if (!state.leads()
         || epoch == null
@@ -45,33 +45,33 @@ final class Leader {
       return Step.of(state);
     }
     return assign(state
-        .with(state.peers().sayingInformed(from, report.informed()))
+        .with(state.peers().withInSync(from, report.inSync()))
         .with(state.assignment().reportedBy(from, report.claims())));
   }
 
-  static Step held(State state, NodeId from, Held held) {
+  static Step onHeld(State state, NodeId from, Held held) {
     return update(
             state,
             held.epoch(),
             from,
             held.segments(),
             entry -> entry.stage() == Stage.GRANTED ? entry.in(Stage.HELD) : entry)
-        .then(now -> settled(now, held));
+        .then(now -> completeMoves(now, held));
   }
 
   /** Completes the moves whose segments run again, so that further moves may begin, immediately or after a pause. */
-  private static Step settled(State state, Held held) {
+  private static Step completeMoves(State state, Held held) {
     Assignment assignment = state.assignment();
     SortedMap<Integer, GrantId> running = new TreeMap<>(held.segments());
     running.entrySet().removeIf(claim -> !assignment.isHeld(claim.getKey(), claim.getValue()));
-    Moves left =
-        assignment.moves().over(running, state.mono() + state.setup().limits().pause());
+    MoveSlots left =
+        assignment.moves().completed(running, state.mono() + state.config().limits().pause());
     return left.equals(assignment.moves())
         ? Step.of(state)
         : assign(state.with(assignment.with(left)));
   }
 
-  static Step released(State state, NodeId from, Release release) {
+  static Step onRelease(State state, NodeId from, Release release) {
     State yielded = state.leads() && state.isIn(release.epoch())
         ? state.with(state.assignment().yieldedBy(from, release.segments()))
         : state;
@@ -116,17 +116,17 @@ final class Leader {
   }
 
   /** Orders the release of duplicate grants. */
-  private static Step resolve(State state) {
+  private static Step resolveDuplicates(State state) {
     Map<NodeId, SortedMap<Integer, Rival>> yields = new TreeMap<>();
     for (Duplicate duplicate : state.assignment().duplicates()) {
       yields
           .computeIfAbsent(duplicate.holder(), none -> new TreeMap<>())
           .put(duplicate.segment(), duplicate.rival());
     }
-    List<Effect> orders = new ArrayList<>();
+    List<Effect> commands = new ArrayList<>();
     yields.forEach(
-        (holder, segments) -> orders.add(new Send(holder, new Yield(state.base(), segments))));
-    return new Step(state, orders);
+        (holder, segments) -> commands.add(new Send(holder, new Yield(state.base(), segments))));
+    return new Step(state, commands);
   }
 
   /** The members that may hold grants that they have not reported yet. */
@@ -142,21 +142,21 @@ final class Leader {
 
   /** Resends unanswered messages, and continues to assign if another move is allowed. */
   static Step tick(State state) {
-    return sayAgain(state)
+    return resend(state)
         .then(now -> now.assignment().moves().hasFreed(now.mono()) ? assign(now) : Step.of(now));
   }
 
-  private static Step sayAgain(State state) {
+  private static Step resend(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null
         || !state.leads()
-        || state.mono() - state.assignment().lastSaid() < state.timing().retry()) {
+        || state.mono() - state.assignment().lastSent() < state.timing().retry()) {
       return Step.of(state);
     }
-    State now = state.with(state.assignment().sayingAgain(state.mono()));
+    State now = state.with(state.assignment().withLastSent(state.mono()));
     Set<NodeId> missing = missing(now, epoch);
     if (missing.isEmpty()) {
-      return new Step(now, unanswered(now, epoch)).then(Leader::resolve).then(Leader::assign);
+      return new Step(now, unanswered(now, epoch)).then(Leader::resolveDuplicates).then(Leader::assign);
     }
     missing.remove(state.id());
     return Step.of(
@@ -178,17 +178,17 @@ final class Leader {
         moves.computeIfAbsent(entry.holder(), none -> new TreeMap<>()).put(segment, entry.grant());
       }
     });
-    return orders(epoch.epoch(), moves, grants);
+    return commands(epoch.epoch(), moves, grants);
   }
 
-  static List<Effect> orders(
+  static List<Effect> commands(
       Epoch epoch,
       Map<NodeId, SortedMap<Integer, GrantId>> moves,
       Map<NodeId, SortedMap<Integer, Long>> grants) {
-    List<Effect> orders = new ArrayList<>();
-    moves.forEach((holder, segments) -> orders.add(new Send(holder, new Move(epoch, segments))));
-    grants.forEach((holder, segments) -> orders.add(new Send(holder, new Grant(epoch, segments))));
-    return orders;
+    List<Effect> commands = new ArrayList<>();
+    moves.forEach((holder, segments) -> commands.add(new Send(holder, new Move(epoch, segments))));
+    grants.forEach((holder, segments) -> commands.add(new Send(holder, new Grant(epoch, segments))));
+    return commands;
   }
 
   /** Broadcasts the table if it differs from the last one published. */
@@ -201,27 +201,27 @@ final class Leader {
       Entry entry = table.get(segment);
       holders.add(entry == null || state.peers().isDead(entry.holder()) ? null : entry.holder());
     }
-    Routes told = state.routes();
-    if (epoch.epoch().equals(told.epoch()) && holders.equals(told.holders())) {
+    SegmentRoutes published = state.routes();
+    if (epoch.epoch().equals(published.epoch()) && holders.equals(published.holders())) {
       return Step.of(state);
     }
-    Routes next = new Routes(epoch.epoch(), told.version() + 1, holders);
-    Effect[] news = epoch.ids().stream()
+    SegmentRoutes next = new SegmentRoutes(epoch.epoch(), published.version() + 1, holders);
+    Effect[] effects = epoch.ids().stream()
         .filter(id -> !id.equals(state.id()))
         .map(id -> new Send(id, table(next)))
         .toArray(Effect[]::new);
-    return Step.of(state.with(next), news);
+    return Step.of(state.with(next), effects);
   }
 
   /** Sends the table to a member that has an older version. */
   static Step remind(State state, NodeId member, long version) {
-    Routes routes = state.routes();
+    SegmentRoutes routes = state.routes();
     boolean behind =
         state.leads() && routes.versionIn(state.base()) > version; // against lost tables
     return behind ? Step.of(state, new Send(member, table(routes))) : Step.of(state);
   }
 
-  private static Table table(Routes routes) {
+  private static Table table(SegmentRoutes routes) {
     return new Table(requireNonNull(routes.epoch()), routes.version(), routes.holders());
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost whether it was in force before
  * @param lapsedAt when it last ceased to be in force, by the monotonic clock
  * @param number of the last request to renew it
- * @param lastAsked when that was, by the monotonic clock
+ * @param lastRequested when that was, by the monotonic clock
  * @param requests the requests that may still be granted, oldest first and numbered consecutively
  */
 record Lease(
@@ -21,7 +21,7 @@ record Lease(
     boolean lost,
     long lapsedAt,
     long number,
-    long lastAsked,
+    long lastRequested,
     List<Request> requests) {
 
   private static final int REQUESTS_REMEMBERED = 6;
@@ -33,7 +33,7 @@ record Lease(
     return new Lease(Time.NEVER, false, lost, now, 0, Long.MIN_VALUE / 2, List.of());
   }
 
-  Lease asking(Time now) {
+  Lease requesting(Time now) {
     List<Request> changed = new ArrayList<>(requests);
     changed.add(new Request(now, List.of(), false));
     if (changed.size() > REQUESTS_REMEMBERED) {
@@ -54,21 +54,21 @@ record Lease(
   }
 
   Lease granted(long request, NodeId by, boolean claimed) {
-    Request asked = request(request);
-    if (asked == null) {
+    Request pending = request(request);
+    if (pending == null) {
       return this;
     }
-    List<NodeId> more = new ArrayList<>(asked.granted());
+    List<NodeId> more = new ArrayList<>(pending.granted());
     if (!more.contains(by)) {
       more.add(by);
     }
     List<Request> changed = new ArrayList<>(requests);
-    changed.set(indexOf(request), new Request(asked.sent(), more, asked.claimed() || claimed));
-    return new Lease(until, inForce, lost, lapsedAt, number, lastAsked, changed);
+    changed.set(indexOf(request), new Request(pending.sent(), more, pending.claimed() || claimed));
+    return new Lease(until, inForce, lost, lapsedAt, number, lastRequested, changed);
   }
 
   Lease validUntil(Time end) {
-    return new Lease(Time.later(until, end), inForce, lost, lapsedAt, number, lastAsked, requests);
+    return new Lease(Time.later(until, end), inForce, lost, lapsedAt, number, lastRequested, requests);
   }
 
   /** Discards the requests to the voters of an earlier epoch, but keeps the lease that they granted. */
@@ -77,14 +77,14 @@ record Lease(
   }
 
   Lease surrendered() {
-    return new Lease(Time.NEVER, inForce, lost, lapsedAt, number, lastAsked, List.of());
+    return new Lease(Time.NEVER, inForce, lost, lapsedAt, number, lastRequested, List.of());
   }
 
   Lease lapsing(long now) {
-    return new Lease(until, false, true, now, number, lastAsked, requests);
+    return new Lease(until, false, true, now, number, lastRequested, requests);
   }
 
   Lease comingIntoForce() {
-    return new Lease(until, true, false, lapsedAt, number, lastAsked, requests);
+    return new Lease(until, true, false, lapsedAt, number, lastRequested, requests);
   }
 }

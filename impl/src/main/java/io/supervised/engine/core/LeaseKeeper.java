@@ -57,8 +57,8 @@ final class LeaseKeeper {
    * epoch in which to request one. A database outage does not count: no new epoch or bootstrap would end it.
    */
   static long missingSince(State state) {
-    long since = Math.max(state.lease().lapsedAt(), state.witness().installedAt());
-    if (!state.setup().hosts().hasDatabase()) { // against epochs during an outage
+    long since = Math.max(state.lease().lapsedAt(), state.voterState().installedAt());
+    if (!state.config().hosts().hasDatabase()) { // against epochs during an outage
       return since;
     }
     return DatabaseArbitration.holdsClaim(state)
@@ -67,35 +67,35 @@ final class LeaseKeeper {
   }
 
   static Step tick(State state) {
-    return state.mono() - state.lease().lastAsked() >= state.timing().renewEvery()
-        ? ask(state)
+    return state.mono() - state.lease().lastRequested() >= state.timing().renewEvery()
+        ? requestRenewal(state)
         : Step.of(state);
   }
 
-  static Step ask(State state) {
+  static Step requestRenewal(State state) {
     EpochRecord epoch = requireNonNull(state.epoch());
-    Lease asking = state.lease().asking(state.now());
+    Lease requesting = state.lease().requesting(state.now());
     if (epoch.isOnlyMember(state.id()) && state.needsNoLease()) {
-      return Step.of(state.with(asking), validity(state));
+      return Step.of(state.with(requesting), validity(state));
     }
     Renew renew = new Renew(
         epoch.epoch(),
-        asking.number(),
-        !asking.inForce(),
+        requesting.number(),
+        !requesting.inForce(),
         state.routes().versionIn(epoch.epoch()),
-        state.informed());
-    List<Effect> questions = new ArrayList<>();
+        state.isInSync());
+    List<Effect> requests = new ArrayList<>();
     if (state.needsNoLease()) {
-      questions.add(validity(state));
+      requests.add(validity(state));
     }
-    for (NodeId witness : state.witnesses()) {
-      questions.add(new Send(witness, renew));
+    for (NodeId voter : state.voters()) {
+      requests.add(new Send(voter, renew));
     }
-    return new Step(state.with(asking), questions);
+    return new Step(state.with(requesting), requests);
   }
 
   /** Handles a member's renewal request. */
-  static Step asked(State state, NodeId from, Renew renew) {
+  static Step onRenew(State state, NodeId from, Renew renew) {
     EpochRecord epoch = state.epoch();
     if (epoch == null) {
       return Step.of(state);
@@ -108,40 +108,40 @@ final class LeaseKeeper {
     }
     boolean lapsed = renew.lapsed()
         && DatabaseArbitration.holdsClaim(state); // against evictions during an outage
-    State told = state.with(state
+    State updated = state.with(state
         .peers()
-        .sayingLapsed(from, lapsed, state.mono())
-        .sayingInformed(from, renew.informed()));
-    boolean news = told.peers().informed().size() > state.peers().informed().size();
-    return grant(RegistryCatchUp.lookUp(told), from, renew)
+        .withLapsed(from, lapsed, state.mono())
+        .withInSync(from, renew.inSync()));
+    boolean newlyInSync = updated.peers().inSync().size() > state.peers().inSync().size();
+    return grant(RegistryCatchUp.updateInSync(updated), from, renew)
         .then(now -> Leader.remind(now, from, renew.table()))
-        .then(now -> news ? Leader.assign(now) : Step.of(now));
+        .then(now -> newlyInSync ? Leader.assign(now) : Step.of(now));
   }
 
   private static Step grant(State state, NodeId member, Renew renew) {
-    if (!state.isWitness(state.id()) || !state.witness().grants(member)) {
+    if (!state.isVoter(state.id()) || !state.voterState().grants(member)) {
       return Step.of(state);
     }
     Renewed renewed = new Renewed(renew.epoch(), renew.number());
-    boolean claims = state.setup().hosts().hasDatabase()
+    boolean claims = state.config().hosts().hasDatabase()
         && DatabaseArbitration.holdsClaim(state); // against leases on expired claims
     return Step.of(
-        state.with(state.witness().granting(member, state.mono())),
+        state.with(state.voterState().granting(member, state.mono())),
         new Send(member, claims ? new Message.RenewedWithClaim(renewed) : renewed));
   }
 
-  static Step renewed(State state, NodeId witness, Renewed renewed, boolean claimed) {
+  static Step onRenewed(State state, NodeId voter, Renewed renewed, boolean claimed) {
     EpochRecord epoch = state.epoch();
-    if (epoch == null || !state.isIn(renewed.epoch()) || !state.isWitness(witness)) {
+    if (epoch == null || !state.isIn(renewed.epoch()) || !state.isVoter(voter)) {
       return Step.of(state);
     }
-    Lease granted = state.lease().granted(renewed.number(), witness, claimed);
+    Lease granted = state.lease().granted(renewed.number(), voter, claimed);
     Request request = granted.request(renewed.number());
     if (request == null || !suffices(state, epoch, request.granted())) {
       return Step.of(state.with(granted));
     }
     if (!request.claimed()
-        && state.setup().hosts().hasDatabase()) { // against leases without a claim
+        && state.config().hosts().hasDatabase()) { // against leases without a claim
       return Step.of(state.with(granted));
     }
     long valid = state.timing().valid();
@@ -153,8 +153,8 @@ final class LeaseKeeper {
 
   /** Whether a majority of the voters, at enough addresses, has granted the request. */
   private static boolean suffices(State state, EpochRecord epoch, List<NodeId> granted) {
-    return 2 * granted.size() > state.witnesses().size() // against leases from half
-        && HostLists.blockBootstrap(state, epoch, granted); // against leases from too few hosts
+    return 2 * granted.size() > state.voters().size() // against leases from half
+        && HostListTracker.blockBootstrap(state, epoch, granted); // against leases from too few hosts
   }
 
   /**
@@ -163,7 +163,7 @@ final class LeaseKeeper {
    */
   static Step boundBy(State before, State accepting) {
     if (!before.needsNoLease()
-        || accepting.needsNoLease()) { // against witnesses that are alone no more
+        || accepting.needsNoLease()) { // against voters that are no longer alone
       return Step.of(accepting);
     }
     if (!DatabaseArbitration.holdsClaim(accepting)) {

@@ -3,7 +3,7 @@ package io.supervised.engine.core;
 import io.supervised.engine.core.Effect.Send;
 import io.supervised.engine.core.Message.Farewell;
 import io.supervised.engine.core.Message.Leaving;
-import io.supervised.engine.core.State.Standing;
+import io.supervised.engine.core.State.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,38 +20,38 @@ final class Leaver {
     ProposerState proposer = state.proposer();
     EpochRecord epoch = state.epoch();
     if (epoch == null
-        || !state.holdings().leaving()
-        || state.mono() - proposer.lastSought() < state.timing().retry()) {
+        || !state.heldSegments().leaving()
+        || state.mono() - proposer.lastSeekSent() < state.timing().retry()) {
       return Step.of(state);
     }
-    boolean departed = state.holdings().bySegment().isEmpty();
+    boolean departed = state.heldSegments().bySegment().isEmpty();
     if (departed && epoch.isOnlyMember(state.id())) {
-      return Step.of(state.in(Standing.GONE));
+      return Step.of(state.in(MemberStatus.GONE));
     }
-    List<Effect> news = new ArrayList<>();
+    List<Effect> effects = new ArrayList<>();
     for (NodeId member : epoch.ids()) {
-      news.add(new Send(member, new Leaving(departed)));
+      effects.add(new Send(member, new Leaving(departed)));
     }
-    return new Step(state.with(proposer.seeking(state.mono())), news);
+    return new Step(state.with(proposer.seeking(state.mono())), effects);
   }
 
-  static Step announced(State state, NodeId from, Leaving leaving) {
+  static Step onLeaving(State state, NodeId from, Leaving leaving) {
     EpochRecord epoch = state.epoch();
     if (epoch == null || !epoch.has(from)) {
       return Step.of(state);
     }
     return Leader.assign(
-        state.with(state.peers().seeingOff(from, leaving.departed(), state.mono())));
+        state.with(state.peers().withLeaving(from, leaving.departed(), state.mono())));
   }
 
   /** Ends the node without waiting for its removal. It runs no children, and never will again. */
   static Step farewell(State state) {
-    List<Effect> news = new ArrayList<>();
+    List<Effect> effects = new ArrayList<>();
     for (Member member : state.members()) {
       if (!member.id().equals(state.id())) {
-        news.add(new Send(member.id(), new Farewell()));
+        effects.add(new Send(member.id(), new Farewell()));
       }
     }
-    return new Step(state.in(Standing.GONE), news);
+    return new Step(state.in(MemberStatus.GONE), effects);
   }
 }

@@ -65,9 +65,9 @@ final class LinkGraph {
 
   /** For a node whose reports do not arrive here, another member's report counts. */
   private boolean isRunning(NodeId node) {
-    Boolean heard = steady.get(node);
-    return heard != null
-        ? heard
+    Boolean reportsSteadily = steady.get(node);
+    return reportsSteadily != null
+        ? reportsSteadily
         : !state.peers().isDead(node)
             && reports.values().stream().anyMatch(links -> links.reaches(node, isMember(node)));
   }
@@ -94,7 +94,7 @@ final class LinkGraph {
   }
 
   /** The members that have a broken link to another member, oldest first. */
-  List<NodeId> divided() {
+  List<NodeId> membersWithBrokenLinks() {
     return state.members().stream()
         .map(Member::id)
         .filter(member -> !unreachableFrom(member).isEmpty())
@@ -103,7 +103,7 @@ final class LinkGraph {
 
   /** The member to evict: the one with the most broken links, including those to candidates; then not the leader; then the youngest. */
   Optional<NodeId> toEvict() {
-    List<NodeId> divided = divided();
+    List<NodeId> divided = membersWithBrokenLinks();
     return divided.stream()
         .filter(this::isDispensable)
         .max(Comparator.comparingInt(this::brokenLinks)
@@ -124,11 +124,11 @@ final class LinkGraph {
     List<NodeId> rest = epoch.ids().stream()
         .filter(other -> !other.equals(member) && isRunning(other))
         .toList();
-    int voters = state.witnesses().size();
-    long votes = rest.stream().filter(state::isWitness).count();
+    int voters = state.voters().size();
+    long votes = rest.stream().filter(state::isVoter).count();
     // a resignation proves the end of the incarnation, so one of two voters decides alone
-    return (2 * votes > voters || (voters == 2 && votes == 1 && state.isWitness(member)))
-        && HostLists.blockBootstrap(state, epoch, rest)
-        && rest.stream().anyMatch(other -> RegistryCatchUp.knows(state, epoch, other));
+    return (2 * votes > voters || (voters == 2 && votes == 1 && state.isVoter(member)))
+        && HostListTracker.blockBootstrap(state, epoch, rest)
+        && rest.stream().anyMatch(other -> RegistryCatchUp.isInSync(state, epoch, other));
   }
 }

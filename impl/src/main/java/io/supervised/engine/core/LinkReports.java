@@ -26,7 +26,7 @@ record LinkReports(
     long excludedAt) {
 
   static final LinkReports NONE =
-      new LinkReports(Map.of(), null, Long.MIN_VALUE / 2, NodeId.NOBODY, Long.MIN_VALUE / 2);
+      new LinkReports(Map.of(), null, Long.MIN_VALUE / 2, NodeId.NONE, Long.MIN_VALUE / 2);
 
   /**
    * The latest report of one node.

@@ -4,8 +4,8 @@ import io.supervised.engine.core.Effect.Send;
 import io.supervised.engine.core.LinkReports.Report;
 import io.supervised.engine.core.Message.Exclude;
 import io.supervised.engine.core.Message.Links;
-import io.supervised.engine.core.Peers.Seeker;
-import io.supervised.engine.core.State.Standing;
+import io.supervised.engine.core.PeerObservations.Candidate;
+import io.supervised.engine.core.State.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,14 +61,14 @@ public final class LinkWatcher {
   private static List<Member> watched(State state) {
     List<Member> nodes = new ArrayList<>(state.members());
     MembershipWatcher.joiners(state).stream()
-        .map(Seeker::member)
+        .map(Candidate::member)
         .filter(candidate -> FormatLevels.of(candidate) >= LEVEL)
         .forEach(nodes::add);
     return nodes;
   }
 
   static Step tick(State state) {
-    return state.standing() == Standing.MEMBER && state.watchesLinks()
+    return state.status() == MemberStatus.MEMBER && state.watchesLinks()
         ? report(state).then(LinkWatcher::evict)
         : Step.of(state);
   }
@@ -87,10 +87,10 @@ public final class LinkWatcher {
     Links report = new Links(state.base(), missing, candidates);
     LinkReports links = state.links();
     Report last = links.byNode().get(state.id());
-    boolean news = last == null
+    boolean changed = last == null
         || !last.links().hasSameNodes(report)
         || nodes.stream().anyMatch(node -> isNewCandidate(state, node));
-    if (!news && state.mono() - links.sentAt() < state.timing().renewEvery()) {
+    if (!changed && state.mono() - links.sentAt() < state.timing().renewEvery()) {
       return Step.of(state);
     }
     State reported = state.with(links
@@ -112,12 +112,12 @@ public final class LinkWatcher {
   }
 
   private static boolean isNewCandidate(State state, Member node) {
-    Seeker seeker = state.peers().seekers().get(node.id());
-    return seeker != null && seeker.first() > state.links().sentAt();
+    Candidate candidate = state.peers().candidates().get(node.id());
+    return candidate != null && candidate.first() > state.links().sentAt();
   }
 
   private static boolean isKnown(State state, NodeId node) {
-    return state.member(node).isPresent() || state.peers().seekers().containsKey(node);
+    return state.member(node).isPresent() || state.peers().candidates().containsKey(node);
   }
 
   private static Optional<Report> currentReport(State state, NodeId node) {
@@ -126,16 +126,16 @@ public final class LinkWatcher {
 
   /** A candidate is in the data grid before it is admitted, and its broken links would stall the grid. */
   private static Step excludeCandidates(State state) {
-    if (state.peers().seekers().isEmpty() || !isSteady(state)) {
+    if (state.peers().candidates().isEmpty() || !isSteady(state)) {
       return Step.of(state);
     }
     LinkGraph graph = LinkGraph.confirmed(state);
     return new Step(
         state,
         MembershipWatcher.joiners(state).stream()
-            .map(seeker -> exclusion(state, graph, seeker.member().id()))
-            .filter(order -> !order.unreachable().isEmpty())
-            .<Effect>map(order -> new Send(order.node(), order))
+            .map(candidate -> exclusion(state, graph, candidate.member().id()))
+            .filter(command -> !command.unreachable().isEmpty())
+            .<Effect>map(command -> new Send(command.node(), command))
             .toList());
   }
 
@@ -148,8 +148,8 @@ public final class LinkWatcher {
     if (!state.leads()
         || !isSteady(state)
         || state.proposer().ballot() != null
-        || state.witness().hasAccepted()
-        || state.witness().isFencing(state.timing(), state.mono())) {
+        || state.voterState().hasAccepted()
+        || state.voterState().isFencing(state.timing(), state.mono())) {
       return Step.of(state);
     }
     NodeId member = LinkGraph.suspected(state).toEvict().orElse(null);
@@ -160,49 +160,49 @@ public final class LinkWatcher {
     boolean anotherPending =
         !member.equals(links.excluded()) && state.member(links.excluded()).isPresent();
     long pause = anotherPending ? state.timing().silentAfter() : state.timing().retry();
-    Exclude order = exclusion(state, LinkGraph.confirmed(state), member);
+    Exclude command = exclusion(state, LinkGraph.confirmed(state), member);
     if (state.mono() - links.excludedAt() < pause
-        || order.unreachable().isEmpty()) { // against broken links
+        || command.unreachable().isEmpty()) { // against broken links
       return Step.of(state);
     }
     return new Step(
         state.with(links.excluding(member, state.mono())),
-        state.members().stream().<Effect>map(each -> new Send(each.id(), order)).toList());
+        state.members().stream().<Effect>map(each -> new Send(each.id(), command)).toList());
   }
 
-  static Step reported(State state, NodeId from, Links links) {
+  static Step onLinks(State state, NodeId from, Links links) {
     EpochRecord epoch = state.epoch();
-    State heard = epoch != null && isKnown(state, from)
+    State updated = epoch != null && isKnown(state, from)
         ? state.with(state.links().reporting(from, links, state.timing(), state.mono()))
         : state;
     if (links.isReply() || state.member(from).isPresent()) {
-      return Step.of(heard);
+      return Step.of(updated);
     }
     if (epoch != null && epoch.epoch().isAfter(links.epoch())) {
-      return Step.of(heard, new Send(from, new Message.Commit(epoch)));
+      return Step.of(updated, new Send(from, new Message.Commit(epoch)));
     }
     return Step.of(
-        epoch == null ? state.with(state.links().sending(state.mono())) : heard,
+        epoch == null ? state.with(state.links().sending(state.mono())) : updated,
         new Send(from, Links.REPLY));
   }
 
-  static Step excluded(State state, NodeId from, Exclude order) {
-    if (!order.node().equals(state.id())) {
-      return from.equals(order.epoch().leader())
-          ? Step.of(state, new Send(order.node(), order))
+  static Step onExclude(State state, NodeId from, Exclude command) {
+    if (!command.node().equals(state.id())) {
+      return from.equals(command.epoch().leader())
+          ? Step.of(state, new Send(command.node(), command))
           : Step.of(state);
     }
-    Effect isolation = new Effect.LeaveGrid(order.unreachable());
-    if (state.standing() == Standing.FRESH) {
+    Effect isolation = new Effect.LeaveGrid(command.unreachable());
+    if (state.status() == MemberStatus.FRESH) {
       return Step.of(state, isolation);
     }
-    return state.isIn(order.epoch())
-        ? Step.of(state, isolation).then(LeaseKeeper::surrender).then(Epochs::resign)
+    return state.isIn(command.epoch())
+        ? Step.of(state, isolation).then(LeaseKeeper::surrender).then(EpochInstaller::resign)
         : Step.of(state);
   }
 
   /** A member that a ballot has evicted leaves the data grid too, if it has a broken link. */
-  static Step evicted(State state) {
+  static Step onEvicted(State state) {
     List<Member> unreachable = LinkGraph.confirmed(state).unreachableFrom(state.id());
     return unreachable.isEmpty()
         ? Step.of(state)
@@ -235,8 +235,8 @@ public final class LinkWatcher {
 
   /** No member has the data, or a link is broken between members that cannot be spared. */
   private static boolean needsCandidates(State state, EpochRecord epoch) {
-    return epoch.ids().stream().noneMatch(member -> RegistryCatchUp.knows(state, epoch, member))
-        || (!LinkGraph.confirmed(state).divided().isEmpty()
+    return epoch.ids().stream().noneMatch(member -> RegistryCatchUp.isInSync(state, epoch, member))
+        || (!LinkGraph.confirmed(state).membersWithBrokenLinks().isEmpty()
             && LinkGraph.suspected(state).toEvict().isEmpty());
   }
 }

@@ -32,7 +32,7 @@ public record Member(
     return new ClusterNode(name, id.incarnation());
   }
 
-  Member reborn(Set<String> nextLabels) {
+  Member nextIncarnation(Set<String> nextLabels) {
     return new Member(id.next(), name, address, data, settings, nextLabels);
   }
 }

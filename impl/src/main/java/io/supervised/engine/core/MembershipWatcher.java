@@ -1,6 +1,6 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Peers.Seeker;
+import io.supervised.engine.core.PeerObservations.Candidate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,38 +21,38 @@ final class MembershipWatcher {
   private MembershipWatcher() {}
 
   /** Handles a connection that this incarnation answered, which proves any previous incarnation at the address dead. */
-  static Step met(State state, Address address, NodeId node) {
-    Peers peers = state.peers().finding(address, new Contact(node, state.now()));
-    State met =
-        state.with(saysNothing(state, address, node) ? peers : peers.hearing(node, state.mono()));
+  static Step onConnected(State state, Address address, NodeId node) {
+    PeerObservations peers = state.peers().withContact(address, new Contact(node, state.now()));
+    State connected =
+        state.with(isHung(state, address, node) ? peers : peers.withLastSeen(node, state.mono()));
     NodeId before = state.peers().at(address);
-    return before == null || before.equals(node) ? Step.of(met) : proved(met, before);
+    return before == null || before.equals(node) ? Step.of(connected) : onProvedDead(connected, before);
   }
 
   /**
    * Whether no message has arrived from the node since it last answered a connection: its protocol hangs, but its network layer
    * works.
    */
-  private static boolean saysNothing(State state, Address address, NodeId node) {
+  private static boolean isHung(State state, Address address, NodeId node) {
     Contact last = state.peers().contacts().get(address);
     return last != null
         && node.equals(last.node())
-        && state.peers().lastHeard(node) <= last.since().mono();
+        && state.peers().lastSeenAt(node) <= last.since().mono();
   }
 
   /** Handles a refused connection, which proves dead the incarnation that was found at the address before the attempt began. */
-  static Step refused(State state, Address address, Time begun) {
+  static Step onRefused(State state, Address address, Time begun) {
     Contact before = state.peers().contacts().get(address);
-    if (before != null && before.since().mono() >= begun.mono()) { // against refusals from before
+    if (before != null && before.since().mono() >= begun.mono()) { // against stale refusals
       return Step.of(state);
     }
-    State vacant = state.with(state.peers().finding(address, vacancy(state, address, begun)));
+    State vacant = state.with(state.peers().withContact(address, vacancy(state, address, begun)));
     NodeId gone = before == null ? null : before.node();
-    return gone == null ? Step.of(vacant) : proved(vacant, gone);
+    return gone == null ? Step.of(vacant) : onProvedDead(vacant, gone);
   }
 
-  static Step foreign(State state, Address address, Time begun) {
-    return Step.of(state.with(state.peers().finding(address, vacancy(state, address, begun))));
+  static Step onForeign(State state, Address address, Time begun) {
+    return Step.of(state.with(state.peers().withContact(address, vacancy(state, address, begun))));
   }
 
   private static Contact vacancy(State state, Address address, Time begun) {
@@ -60,18 +60,18 @@ final class MembershipWatcher {
     return new Contact(
         null,
         begun,
-        before != null && FoundingQuorum.isVacant(state, before, 0)
+        before != null && BootstrapQuorum.isVacant(state, before, 0)
             ? before.vacantSince()
             : state.mono());
   }
 
   /** Handles the proof that an incarnation has ended. */
-  static Step proved(State state, NodeId dead) {
+  static Step onProvedDead(State state, NodeId dead) {
     if (dead.equals(state.id())) {
       return Step.of(state);
     }
-    return Leader.assign(state.with(state.peers().burying(dead, state.mono())))
-        .then(now -> now.standing() == State.Standing.MEMBER ? tick(now) : Step.of(now));
+    return Leader.assign(state.with(state.peers().withDead(dead, state.mono())))
+        .then(now -> now.status() == State.MemberStatus.MEMBER ? tick(now) : Step.of(now));
   }
 
   /**
@@ -81,7 +81,7 @@ final class MembershipWatcher {
   static boolean isGone(State state, NodeId ghost, Address address) {
     Contact contact = state.peers().contacts().get(address);
     NodeId found = contact == null ? null : contact.node();
-    if (found != null && found.succeeds(ghost)) { // against ghosts that live on
+    if (found != null && found.succeeds(ghost)) { // against ghosts with a new incarnation
       EpochRecord epoch = state.epoch();
       return (epoch != null && epoch.has(found) && !state.peers().isDead(found))
           || isGone(state, found, address);
@@ -91,7 +91,7 @@ final class MembershipWatcher {
         || address.equals(state.self().address())
         || (contact != null
             && !ghost.equals(contact.node())
-            && contact.since().mono() >= state.witness().installedAt());
+            && contact.since().mono() >= state.voterState().installedAt());
   }
 
   /**
@@ -99,30 +99,30 @@ final class MembershipWatcher {
    * epochs of a leader that reaches all members would prolong a partial partition. Every member gets two renewal intervals to
    * respond.
    */
-  static long heardIn(State state, NodeId member) {
+  static long lastSeenInNextEpoch(State state, NodeId member) {
     EpochRecord before = state.epoch();
-    boolean expected = before != null && before.has(member) && state.isWitness(state.id());
+    boolean expected = before != null && before.has(member) && state.isVoter(state.id());
     if (!expected) { // against forgotten silence
       return state.mono();
     }
     Timing timing = state.timing();
     return Math.max(
-        state.peers().lastHeard(member),
+        state.peers().lastSeenAt(member),
         state.mono() - timing.silentAfter() + 2 * timing.renewEvery());
   }
 
   /** Begins a ballot if one is needed and it is this node's turn. */
   static Step tick(State state) {
     EpochRecord epoch = state.epoch();
-    if (epoch == null || !state.isWitness(state.id())) {
+    if (epoch == null || !state.isVoter(state.id())) {
       return Step.of(state);
     }
     if (state.proposer().ballot() != null) {
-      return Proposer.insist(state);
+      return Proposer.retry(state);
     }
     long waited = state.mono() - neededSince(state, epoch);
     boolean now = waited >= 0
-        && state.mono() >= state.proposer().quietUntil()
+        && state.mono() >= state.proposer().backoffUntil()
         && waited >= rank(state) * state.timing().stagger()
         && (waited >= state.timing().linkSilentAfter()
             || !LinkWatcher.isAtFault(state)); // against evictions by the faulty voter
@@ -144,26 +144,26 @@ final class MembershipWatcher {
    * incarnation is still a member, must not trigger a series of epochs, because each gives its members more time to respond.
    */
   private static long isAwaitedSince(State state, EpochRecord epoch) {
-    if (!state.leads() || state.peers().seekers().isEmpty() || !canTakeIn(state, epoch)) {
+    if (!state.leads() || state.peers().candidates().isEmpty() || !canAdmit(state, epoch)) {
       return NEVER;
     }
     return joiners(state).stream()
-        .filter(seeker ->
-            NextEpoch.canJoin(state, seeker.member(), state.members())) // against epochs for nobody
-        .mapToLong(Seeker::first)
+        .filter(candidate ->
+            NextEpoch.canJoin(state, candidate.member(), state.members())) // against epochs that admit no node
+        .mapToLong(Candidate::first)
         .min()
         .orElse(NEVER);
   }
 
   /** Since when the member has been dead or departed, or has been silent or without a lease for too long. */
   private static long isOutSince(State state, NodeId id) {
-    Peers peers = state.peers();
+    PeerObservations peers = state.peers();
     Long died = peers.dead().get(id);
     if (died != null) {
       return died;
     }
     long since = NEVER;
-    if (Exclusion.hasLeft(state, id) && !state.witnesses().equals(List.of(id))) {
+    if (EvictionPolicy.hasLeft(state, id) && !state.voters().equals(List.of(id))) {
       since = peers.leaving().getOrDefault(id, since);
     }
     return isSuspect(state, id) ? Math.min(since, suspectSince(state, id)) : since;
@@ -172,10 +172,10 @@ final class MembershipWatcher {
   /** Since when an accepted proposal has been overdue, or this node has lacked a lease for no visible reason. */
   private static long isStuckSince(State state) {
     Timing timing = state.timing();
-    Witness witness = state.witness();
+    VoterState voterState = state.voterState();
     long since = NEVER;
-    if (witness.hasAccepted()) {
-      since = Math.min(since, witness.acceptedAt() + timing.acceptHangs());
+    if (voterState.hasAccepted()) {
+      since = Math.min(since, voterState.acceptedAt() + timing.acceptTimeout());
     }
     if (!state.lease().inForce()) {
       since = Math.min(since, LeaseKeeper.missingSince(state) + 2 * timing.lease());
@@ -200,7 +200,7 @@ final class MembershipWatcher {
   }
 
   static long silentSince(State state, NodeId id) {
-    return state.peers().lastHeard(id) + state.timing().silentAfter();
+    return state.peers().lastSeenAt(id) + state.timing().silentAfter();
   }
 
   private static long suspectSince(State state, NodeId id) {
@@ -218,7 +218,7 @@ final class MembershipWatcher {
     if (epoch == null) {
       return ClusterBootstrap.rank(state);
     }
-    List<NodeId> order = new ArrayList<>(state.witnesses());
+    List<NodeId> order = new ArrayList<>(state.voters());
     NodeId leader = epoch.epoch().leader();
     if (order.remove(leader)) {
       order.add(0, leader);
@@ -231,14 +231,14 @@ final class MembershipWatcher {
   }
 
   /** The non-members that have recently asked for admission. */
-  static List<Seeker> joiners(State state) {
+  static List<Candidate> joiners(State state) {
     EpochRecord epoch = state.epoch();
     long earliest = state.mono() - state.timing().lease() / 2;
-    return state.peers().seekers().values().stream()
-        .filter(seeker -> !seeker.adrift()
-            && (epoch == null || !epoch.has(seeker.member().id()))
-            && seeker.last() >= earliest
-            && !state.peers().isDead(seeker.member().id()))
+    return state.peers().candidates().values().stream()
+        .filter(candidate -> !candidate.adrift()
+            && (epoch == null || !epoch.has(candidate.member().id()))
+            && candidate.last() >= earliest
+            && !state.peers().isDead(candidate.member().id()))
         .toList();
   }
 
@@ -246,11 +246,11 @@ final class MembershipWatcher {
    * Whether a candidate can be admitted immediately: a ballot that waits for a member would block all other changes. An admission
    * would also abort the ballot with which another voter resolves a partial partition.
    */
-  private static boolean canTakeIn(State state, EpochRecord epoch) {
+  private static boolean canAdmit(State state, EpochRecord epoch) {
     long earliest = state.mono() - 2 * state.timing().renewEvery();
     return state.isLeasedFor(0)
-        && !state.witness().isFencing(state.timing(), state.mono()) // against aborted evictions
+        && !state.voterState().isFencing(state.timing(), state.mono()) // against aborted evictions
         && epoch.ids().stream()
-            .allMatch(id -> id.equals(state.id()) || state.peers().lastHeard(id) >= earliest);
+            .allMatch(id -> id.equals(state.id()) || state.peers().lastSeenAt(id) >= earliest);
   }
 }

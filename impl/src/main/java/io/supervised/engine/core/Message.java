@@ -48,7 +48,7 @@ public sealed interface Message {
    * @param accepted the proposal of the highest ballot that it has accepted, or null
    * @param waits for how many milliseconds each suspect may still have a lease that this voter helped to grant
    * @param age of the promising node, in milliseconds
-   * @param informed whether it is in sync
+   * @param inSync whether it is in sync
    */
   record Promise(
       Epoch base,
@@ -56,7 +56,7 @@ public sealed interface Message {
       @Nullable Proposal accepted,
       Map<NodeId, Long> waits,
       long age,
-      boolean informed)
+      boolean inSync)
       implements Message {}
 
   /** A proposer asks a voter to accept the record of the epoch after the base. */
@@ -75,9 +75,9 @@ public sealed interface Message {
    *
    * @param lapsed whether it has none at the moment
    * @param table the last version of the leader's table that it has received
-   * @param informed whether it is in sync
+   * @param inSync whether it is in sync
    */
-  record Renew(Epoch epoch, long number, boolean lapsed, long table, boolean informed)
+  record Renew(Epoch epoch, long number, boolean lapsed, long table, boolean inSync)
       implements Message {}
 
   /** A voter grants the lease request with this number. */
@@ -89,9 +89,9 @@ public sealed interface Message {
   /**
    * A member reports its grants, by segment, to the leader of a new epoch.
    *
-   * @param informed whether it is in sync
+   * @param inSync whether it is in sync
    */
-  record Report(Epoch epoch, SortedMap<Integer, GrantId> claims, boolean informed)
+  record Report(Epoch epoch, SortedMap<Integer, GrantId> claims, boolean inSync)
       implements Message {}
 
   /** The leader grants these segments, with the numbers of the grants. */

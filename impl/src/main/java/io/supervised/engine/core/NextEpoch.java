@@ -1,7 +1,7 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.EpochRecord.Enrolled;
-import io.supervised.engine.core.Peers.Seeker;
+import io.supervised.engine.core.PeerObservations.Candidate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +20,25 @@ final class NextEpoch {
         next.epoch(),
         next.enrolled(),
         next.ghosts(),
-        HostLists.toRecord(state, next.members()),
+        HostListTracker.toRecord(state, next.members()),
         state.claim().generation());
   }
 
   private static EpochRecord first(State state, Ballot ballot) {
     List<Member> accepted = new ArrayList<>(List.of(state.self()));
     for (NodeId id : ballot.promises().keySet()) {
-      Seeker seeker = state.peers().seekers().get(id);
-      if (seeker != null && canJoin(state, seeker.member(), accepted)) {
-        accepted.add(seeker.member());
+      Candidate candidate = state.peers().candidates().get(id);
+      if (candidate != null && canJoin(state, candidate.member(), accepted)) {
+        accepted.add(candidate.member());
       }
     }
-    boolean nothingToKnow = !state.remembers()
+    boolean startsEmpty = !state.hasEarlierData()
         && ballot.promises().values().stream()
-            .noneMatch(promised -> promised.promise().informed()); // against beginning with nothing
+            .noneMatch(promised -> promised.promise().inSync()); // against bootstrapping without earlier data
     return EpochRecord.of(
         ballot.number(),
         accepted.stream()
-            .map(member -> new Enrolled(member, ballot.number(), nothingToKnow))
+            .map(member -> new Enrolled(member, ballot.number(), startsEmpty))
             .toList(),
         Map.of());
   }
@@ -48,9 +48,9 @@ final class NextEpoch {
     Map<NodeId, Address> ghosts = new TreeMap<>(base.ghosts());
     for (Enrolled each : base.enrolled().values()) {
       NodeId id = each.member().id();
-      if (id.equals(state.id()) || !Exclusion.applies(state, ballot, id)) {
-        enrolled.add(each.informed(isInformed(state, ballot, base, id)));
-      } else if (!Exclusion.hasLeft(state, id)) {
+      if (id.equals(state.id()) || !EvictionPolicy.removes(state, ballot, id)) {
+        enrolled.add(each.inSync(isInSync(state, ballot, base, id)));
+      } else if (!EvictionPolicy.hasLeft(state, id)) {
         ghosts.put(id, each.member().address());
       }
     }
@@ -65,10 +65,10 @@ final class NextEpoch {
     return EpochRecord.of(ballot.number(), enrolled, ghosts);
   }
 
-  private static boolean isInformed(State state, Ballot ballot, EpochRecord base, NodeId member) {
+  private static boolean isInSync(State state, Ballot ballot, EpochRecord base, NodeId member) {
     Ballot.Promised promised = ballot.promises().get(member);
-    return RegistryCatchUp.knows(state, base, member)
-        || (promised != null && promised.promise().informed());
+    return RegistryCatchUp.isInSync(state, base, member)
+        || (promised != null && promised.promise().inSync());
   }
 
   /** Only a node with a lease admits others: a group that has lost its quorum must not regain one by growing. */
@@ -79,10 +79,10 @@ final class NextEpoch {
     List<Member> members =
         new ArrayList<>(enrolled.stream().map(Enrolled::member).toList());
     List<Member> newcomers = new ArrayList<>();
-    for (Seeker seeker : MembershipWatcher.joiners(state)) {
-      if (canJoin(state, seeker.member(), members)) {
-        newcomers.add(seeker.member());
-        members.add(seeker.member());
+    for (Candidate candidate : MembershipWatcher.joiners(state)) {
+      if (canJoin(state, candidate.member(), members)) {
+        newcomers.add(candidate.member());
+        members.add(candidate.member());
       }
     }
     return newcomers;
@@ -90,17 +90,17 @@ final class NextEpoch {
 
   /** Whether these members can currently admit the candidate. */
   static boolean canJoin(State state, Member candidate, List<Member> members) {
-    return objection(candidate, members).isEmpty()
-        && FormatLevels.objection(candidate, state.epoch()).isEmpty()
+    return refusalReason(candidate, members).isEmpty()
+        && FormatLevels.refusalReason(candidate, state.epoch()).isEmpty()
         && hasRoom(state, candidate, members)
         && LinkWatcher.admits(state, candidate, members) // against returns over broken links
-        && !HostListAdmission.isOutdated(state, candidate, members) // against lists of the dead
-        && HostListAdmission.objection(state, candidate, members).isEmpty();
+        && !HostListAdmission.isOutdated(state, candidate, members) // against lists of dead processes
+        && HostListAdmission.refusalReason(state, candidate, members).isEmpty();
   }
 
   /** Whether the cluster is below its maximum size. A node replaces its own previous incarnation. */
   static boolean hasRoom(State state, Member candidate, List<Member> members) {
-    Hosts hosts = state.setup().hosts();
+    ClusterHosts hosts = state.config().hosts();
     return !hosts.changing()
         || hosts.hasDatabase()
         || members.stream()
@@ -108,13 +108,13 @@ final class NextEpoch {
                 .filter(address -> !address.equals(candidate.address()))
                 .distinct()
                 .count()
-            < hosts.most();
+            < hosts.maxNodes();
   }
 
   /** The reason why at least one of these members cannot admit the candidate. */
-  static Optional<String> objection(Member candidate, List<Member> members) {
+  static Optional<String> refusalReason(Member candidate, List<Member> members) {
     for (Member member : members) {
-      ClusterSettings settings = HostLists.isElastic(candidate) && HostLists.isElastic(member)
+      ClusterSettings settings = HostListTracker.isElastic(candidate) && HostListTracker.isElastic(member)
           ? candidate.settings().withQuorumOf(member.settings())
           : candidate.settings();
       List<String> differences = settings.differencesFrom(member.settings());

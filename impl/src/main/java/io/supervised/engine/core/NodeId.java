@@ -6,9 +6,9 @@ import java.util.UUID;
 public record NodeId(UUID incarnation) implements Comparable<NodeId> {
 
   /** The proposer of the epoch before the first. */
-  static final NodeId NOBODY = new NodeId(new UUID(0, 0));
+  static final NodeId NONE = new NodeId(new UUID(0, 0));
 
-  /** Sorts before every node. {@link #NOBODY} does not, because UUIDs compare as signed numbers. */
+  /** Sorts before every node. {@link #NONE} does not, because UUIDs compare as signed numbers. */
   static final NodeId LOWEST = new NodeId(new UUID(Long.MIN_VALUE, Long.MIN_VALUE));
 
   /** The arbiter between two equal partitions. It votes, but is never a member. */

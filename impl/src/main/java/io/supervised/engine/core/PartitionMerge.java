@@ -17,25 +17,25 @@ final class PartitionMerge {
   static Step tick(State state) {
     EpochRecord epoch = state.epoch();
     if (epoch == null
-        || !state.setup().available()
+        || !state.config().available()
         || !state.leads()
-        || state.mono() - state.proposer().lastSought() < state.timing().renewEvery()) {
+        || state.mono() - state.proposer().lastSeekSent() < state.timing().renewEvery()) {
       return Step.of(state);
     }
-    List<Effect> news = new ArrayList<>();
+    List<Effect> effects = new ArrayList<>();
     for (Contact contact : state.peers().contacts().values()) {
       NodeId node = contact.node();
       if (node != null && !epoch.has(node)) {
-        news.add(new Send(node, new Commit(epoch)));
+        effects.add(new Send(node, new Commit(epoch)));
       }
     }
-    return new Step(state.with(state.proposer().seeking(state.mono())), news);
+    return new Step(state.with(state.proposer().seeking(state.mono())), effects);
   }
 
   /**
    * Sends the later epoch to the leader of an earlier one. Every member does so, because the later epoch's leader may be dead.
    */
-  static Step heardOfEarlier(State state, EpochRecord earlier) {
+  static Step onEarlierEpoch(State state, EpochRecord earlier) {
     EpochRecord epoch = state.epoch();
     NodeId leader = earlier.epoch().leader();
     return epoch == null || leader.equals(state.id())

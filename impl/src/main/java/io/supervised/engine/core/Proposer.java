@@ -25,18 +25,18 @@ final class Proposer {
   /** Begins a ballot higher than all known ones, based on the current view of the members. */
   static Step begin(State state) {
     ProposerState proposer = state.proposer();
-    long promised = state.witness().acceptor().promised().round();
+    long promised = state.voterState().acceptor().promised().round();
     long known = Math.max(proposer.highestRound(), promised); // against rounds used twice
     long round = 1 + Math.max(state.base().round(), known);
     if (state.epoch() == null) {
-      round = Math.max(round, state.now().wall()); // against rounds of a former cluster
+      round = Math.max(round, state.now().wall()); // against rounds of a previous cluster
     }
     Ballot ballot = new Ballot(
         new Epoch(round, state.id()),
         state.base(),
         Set.copyOf(deadMembers(state)),
         state.isLeasedFor(0) // against survivors without a lease
-            && !state.witness().swayed(), // against survivors bound to another
+            && !state.voterState().promisedOther(), // against survivors bound to another
         Set.copyOf(MembershipWatcher.suspects(state)),
         needsTieBreaker(state),
         Map.of(),
@@ -44,10 +44,10 @@ final class Proposer {
         Set.of(),
         state.mono(),
         state.mono());
-    return ask(state.with(proposer.beginning(ballot)));
+    return sendRequests(state.with(proposer.beginning(ballot)));
   }
 
-  static Step promised(State state, NodeId from, Promise promise) {
+  static Step onPromise(State state, NodeId from, Promise promise) {
     Ballot ballot = state.proposer().ballot();
     if (ballot == null || !ballot.number().equals(promise.ballot()) || !ballot.collectsPromises()) {
       return Step.of(state);
@@ -56,7 +56,7 @@ final class Proposer {
         state.with(state.proposer().with(ballot.promisedBy(from, promise, state.mono()))));
   }
 
-  static Step accepted(State state, NodeId from, Accepted accepted) {
+  static Step onAccepted(State state, NodeId from, Accepted accepted) {
     Ballot ballot = state.proposer().ballot();
     if (ballot == null || !ballot.number().equals(accepted.ballot()) || ballot.collectsPromises()) {
       return Step.of(state);
@@ -65,57 +65,57 @@ final class Proposer {
   }
 
   /** Backs off because a higher ballot is in progress. Younger nodes wait longer. */
-  static Step rejected(State state, Reject reject) {
-    ProposerState knowing = state.proposer().knowing(reject.promised().round());
-    Ballot ballot = knowing.ballot();
+  static Step onReject(State state, Reject reject) {
+    ProposerState updated = state.proposer().withHighestRound(reject.promised().round());
+    Ballot ballot = updated.ballot();
     if (ballot == null
         || !ballot.base().equals(reject.base())
         || !reject.promised().isAfter(ballot.number())) {
-      return Step.of(state.with(knowing));
+      return Step.of(state.with(updated));
     }
-    long patience =
+    long backoff =
         state.timing().retry() + MembershipWatcher.rank(state) * state.timing().stagger();
-    return Step.of(state.with(knowing.withdrawing(state.mono() + patience)));
+    return Step.of(state.with(updated.withdrawing(state.mono() + backoff)));
   }
 
   /** Advances the ballot as far as the replies allow. */
   static Step advance(State state) {
     Ballot ballot = state.proposer().ballot();
-    if (ballot == null || !Quorum.of(state, ballot, ballot.answered())) {
+    if (ballot == null || !Quorum.isReached(state, ballot, ballot.answered())) {
       return Step.of(state);
     }
     EpochRecord value = ballot.value();
     if (value != null) {
       return decide(state, value);
     }
-    if (!Exclusion.isSafe(state, ballot) || Exclusion.isFutile(state, ballot)) {
+    if (!EvictionPolicy.isSafe(state, ballot) || EvictionPolicy.isFutile(state, ballot)) {
       return Step.of(state);
     }
     EpochRecord proposed = ballot
         .binding()
         .filter(binding -> binding.generation().equals(state.claim().generation()))
         .filter(binding -> state.epoch() != null
-            || FoundingQuorum.mayLive(ballot, binding)) // against stillborn epochs
+            || BootstrapQuorum.mayTakeEffect(ballot, binding)) // against epochs that cannot take effect
         .orElseGet(() -> NextEpoch.compose(state, ballot));
-    return ask(state.with(state.proposer().with(ballot.proposing(proposed))));
+    return sendRequests(state.with(state.proposer().with(ballot.proposing(proposed))));
   }
 
   /** Resends unanswered requests, or restarts the ballot if more failures are known than when it began. */
-  static Step insist(State state) {
+  static Step retry(State state) {
     Ballot ballot = state.proposer().ballot();
     if (ballot == null) {
       return Step.of(state);
     }
-    if (knowsMore(state, ballot)) {
+    if (hasNewFailures(state, ballot)) {
       return begin(state);
     }
-    Step asked =
-        state.mono() - ballot.lastAsked() >= state.timing().retry() ? ask(state) : Step.of(state);
-    return asked.then(Proposer::advance);
+    Step sent =
+        state.mono() - ballot.lastRequested() >= state.timing().retry() ? sendRequests(state) : Step.of(state);
+    return sent.then(Proposer::advance);
   }
 
   /** Whether a node that has not answered was found dead or silent after the ballot began. */
-  private static boolean knowsMore(State state, Ballot ballot) {
+  private static boolean hasNewFailures(State state, Ballot ballot) {
     EpochRecord base = state.epoch();
     Set<NodeId> missing = new TreeSet<>(base == null ? founders(state, ballot) : base.ids());
     missing.removeAll(ballot.answered());
@@ -127,28 +127,28 @@ final class Proposer {
                 && MembershipWatcher.isSuspect(state, id)));
   }
 
-  private static Step ask(State state) {
+  private static Step sendRequests(State state) {
     Ballot ballot = state.proposer().ballot();
     if (ballot == null) {
       return Step.of(state);
     }
     EpochRecord value = ballot.value();
-    Message question = value == null
+    Message request = value == null
         ? new Prepare(ballot.base(), ballot.number(), ballot.suspects())
         : new Accept(ballot.base(), ballot.number(), value);
-    List<Effect> questions = new ArrayList<>();
+    List<Effect> requests = new ArrayList<>();
     for (NodeId voter : voters(state, ballot)) {
       if (!ballot.answered().contains(voter)) {
-        questions.add(new Send(voter, question));
+        requests.add(new Send(voter, request));
       }
     }
-    return new Step(state.with(state.proposer().with(ballot.asking(state.mono()))), questions);
+    return new Step(state.with(state.proposer().with(ballot.withLastRequested(state.mono()))), requests);
   }
 
   private static Set<NodeId> voters(State state, Ballot ballot) {
     EpochRecord base = state.epoch();
     Set<NodeId> voters =
-        new LinkedHashSet<>(base == null ? founders(state, ballot) : state.witnesses());
+        new LinkedHashSet<>(base == null ? founders(state, ballot) : state.voters());
     voters.removeIf(state.peers()::isDead);
     if (ballot.withTieBreaker()) {
       voters.add(NodeId.TIE_BREAKER);
@@ -158,20 +158,20 @@ final class Proposer {
 
   private static Set<NodeId> founders(State state, Ballot ballot) {
     return ballot.collectsPromises()
-        ? FoundingQuorum.candidates(state)
+        ? BootstrapQuorum.candidates(state)
         : ballot.promises().keySet();
   }
 
   private static boolean needsTieBreaker(State state) {
     EpochRecord base = state.epoch();
-    if (base == null || !state.setup().tieBreaker()) {
+    if (base == null || !state.config().tieBreaker()) {
       return false;
     }
-    List<NodeId> witnesses = state.witnesses();
-    long able = witnesses.stream()
+    List<NodeId> voters = state.voters();
+    long able = voters.stream()
         .filter(id -> !state.peers().isDead(id) && !MembershipWatcher.isSuspect(state, id))
         .count();
-    return 2 * able == witnesses.size();
+    return 2 * able == voters.size();
   }
 
   private static Set<NodeId> deadMembers(State state) {
@@ -184,14 +184,14 @@ final class Proposer {
   }
 
   private static Step decide(State state, EpochRecord decided) {
-    Set<NodeId> audience = new LinkedHashSet<>(decided.ids());
+    Set<NodeId> recipients = new LinkedHashSet<>(decided.ids());
     EpochRecord base = state.epoch();
     if (base != null) {
-      audience.addAll(base.ids());
+      recipients.addAll(base.ids());
     }
-    audience.remove(state.id());
-    Effect[] news =
-        audience.stream().map(id -> new Send(id, new Commit(decided))).toArray(Effect[]::new);
-    return Step.of(state, news).then(now -> Epochs.decided(now, decided));
+    recipients.remove(state.id());
+    Effect[] effects =
+        recipients.stream().map(id -> new Send(id, new Commit(decided))).toArray(Effect[]::new);
+    return Step.of(state, effects).then(now -> EpochInstaller.onDecided(now, decided));
   }
 }

@@ -7,48 +7,48 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ballot the ballot in progress, or null
  * @param highestRound the highest round it knows of; never decreases, so that no round is used twice
- * @param quietUntil until when it begins no ballot, because another node's is in progress; by the monotonic clock
+ * @param backoffUntil until when it begins no ballot, because another node's is in progress; by the monotonic clock
  * @param coveredSince since when enough is known of all addresses to bootstrap, or {@link Long#MAX_VALUE}
- * @param lastSought when it last looked for a cluster, or announced that it is leaving
+ * @param lastSeekSent when it last looked for a cluster, or announced that it is leaving
  */
 record ProposerState(
     @Nullable Ballot ballot,
     long highestRound,
-    long quietUntil,
+    long backoffUntil,
     long coveredSince,
-    long lastSought) {
+    long lastSeekSent) {
 
   static final ProposerState NONE =
       new ProposerState(null, 0, Long.MIN_VALUE / 2, Long.MAX_VALUE, Long.MIN_VALUE / 2);
 
   ProposerState with(Ballot running) {
-    return new ProposerState(running, highestRound, quietUntil, coveredSince, lastSought);
+    return new ProposerState(running, highestRound, backoffUntil, coveredSince, lastSeekSent);
   }
 
   ProposerState beginning(Ballot begun) {
     return new ProposerState(
         begun,
         Math.max(highestRound, begun.number().round()),
-        quietUntil,
+        backoffUntil,
         coveredSince,
-        lastSought);
+        lastSeekSent);
   }
 
-  ProposerState knowing(long round) {
+  ProposerState withHighestRound(long round) {
     return round <= highestRound
         ? this
-        : new ProposerState(ballot, round, quietUntil, coveredSince, lastSought);
+        : new ProposerState(ballot, round, backoffUntil, coveredSince, lastSeekSent);
   }
 
   ProposerState withdrawing(long until) {
-    return new ProposerState(null, highestRound, until, coveredSince, lastSought);
+    return new ProposerState(null, highestRound, until, coveredSince, lastSeekSent);
   }
 
   ProposerState covered(long since) {
-    return new ProposerState(ballot, highestRound, quietUntil, since, lastSought);
+    return new ProposerState(ballot, highestRound, backoffUntil, since, lastSeekSent);
   }
 
   ProposerState seeking(long now) {
-    return new ProposerState(ballot, highestRound, quietUntil, coveredSince, now);
+    return new ProposerState(ballot, highestRound, backoffUntil, coveredSince, now);
   }
 }

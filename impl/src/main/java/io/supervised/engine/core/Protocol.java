@@ -8,7 +8,7 @@ import io.supervised.engine.core.Input.Foreign;
 import io.supervised.engine.core.Input.GridChanged;
 import io.supervised.engine.core.Input.HostsFound;
 import io.supervised.engine.core.Input.Leave;
-import io.supervised.engine.core.Input.Met;
+import io.supervised.engine.core.Input.Connected;
 import io.supervised.engine.core.Input.Rebalance;
 import io.supervised.engine.core.Input.Received;
 import io.supervised.engine.core.Input.Refused;
@@ -38,7 +38,7 @@ import io.supervised.engine.core.Message.Report;
 import io.supervised.engine.core.Message.Seek;
 import io.supervised.engine.core.Message.Table;
 import io.supervised.engine.core.Message.Yield;
-import io.supervised.engine.core.State.Standing;
+import io.supervised.engine.core.State.MemberStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -63,7 +63,7 @@ public final class Protocol {
   /** Total and deterministic: an input that makes no sense in this state changes nothing. */
   public static Step step(State state, Input input) {
     State now = state.at(input.time());
-    if (now.standing() == Standing.GONE) {
+    if (now.status() == MemberStatus.GONE) {
       return Step.of(now);
     }
     return withinNode(LeaseKeeper.lapse(now)
@@ -105,31 +105,31 @@ public final class Protocol {
 
   private static Step handle(State state, Event event) {
     if (event instanceof Received received) {
-      State heard = state.with(state.peers().hearing(received.from(), state.mono()));
-      return receive(heard, received.from(), received.message());
+      State updated = state.with(state.peers().withLastSeen(received.from(), state.mono()));
+      return receive(updated, received.from(), received.message());
     } else if (event instanceof Tick) {
       return tick(state).then(DatabaseArbitration::tick);
     } else if (event instanceof Input.TableRead read) {
-      return DatabaseArbitration.read(state, read);
-    } else if (event instanceof Met met) {
-      return MembershipWatcher.met(state, met.address(), met.node());
+      return DatabaseArbitration.onTableRead(state, read);
+    } else if (event instanceof Connected connected) {
+      return MembershipWatcher.onConnected(state, connected.address(), connected.node());
     } else if (event instanceof Refused refused) {
-      return MembershipWatcher.refused(state, refused.address(), refused.begun());
+      return MembershipWatcher.onRefused(state, refused.address(), refused.begun());
     } else if (event instanceof Foreign foreign) {
-      return MembershipWatcher.foreign(state, foreign.address(), foreign.begun());
+      return MembershipWatcher.onForeign(state, foreign.address(), foreign.begun());
     } else if (event instanceof HostsFound found) {
-      return Neighbourhood.found(state, found.addresses());
+      return AddressExchange.onHostsFound(state, found.addresses());
     } else if (event instanceof GridChanged changed) {
-      return RegistryCatchUp.gridChanged(state, changed.placement(), changed.grid());
+      return RegistryCatchUp.onGridChanged(state, changed.placement(), changed.grid());
     } else if (event instanceof Input.GridReached reached) {
       return Step.of(state.with(state.links().inGrid(reached.nodes())));
     } else if (event instanceof SegmentOpened opened) {
-      return SegmentHolder.opened(state, opened.segment(), opened.token());
+      return SegmentHolder.onOpened(state, opened.segment(), opened.token());
     } else if (event instanceof SegmentClosed closed) {
-      return SegmentHolder.closed(state, closed.segment(), closed.token(), closed.openMillis())
-          .then(Epochs::beginNewLife);
+      return SegmentHolder.onClosed(state, closed.segment(), closed.token(), closed.openMillis())
+          .then(EpochInstaller::beginNewIncarnation);
     } else if (event instanceof SegmentIdle idle) {
-      return SegmentHolder.idle(state, idle.order());
+      return SegmentHolder.onIdle(state, idle.request());
     } else if (event instanceof RetryDue due) {
       return SegmentHolder.retry(state, due.segment(), due.token());
     } else if (event instanceof Drain drain) {
@@ -145,7 +145,7 @@ public final class Protocol {
   }
 
   private static Step tick(State state) {
-    return switch (state.standing()) {
+    return switch (state.status()) {
       case FRESH -> ClusterBootstrap.tick(state);
       case MEMBER ->
         LeaseKeeper.tick(state)
@@ -153,73 +153,73 @@ public final class Protocol {
             .then(Drainer::tick)
             .then(MembershipWatcher::tick)
             .then(Leader::tick)
-            .then(ClusterBootstrap::adrift)
+            .then(ClusterBootstrap::seekIfAdrift)
             .then(PartitionMerge::tick)
             .then(LinkWatcher::tick);
-      case RESIGNING -> Epochs.beginNewLife(state);
+      case RESIGNING -> EpochInstaller.beginNewIncarnation(state);
       case GONE -> Step.of(state);
     };
   }
 
   private static Step receive(State state, NodeId from, Message message) {
-    if (state.standing() == Standing.RESIGNING) {
+    if (state.status() == MemberStatus.RESIGNING) {
       return Step.of(state);
     }
     if (message instanceof Renew renew) {
-      return LeaseKeeper.asked(state, from, renew);
+      return LeaseKeeper.onRenew(state, from, renew);
     } else if (message instanceof Renewed renewed) {
-      return LeaseKeeper.renewed(state, from, renewed, false);
+      return LeaseKeeper.onRenewed(state, from, renewed, false);
     } else if (message instanceof Message.RenewedWithClaim claimed) {
-      return LeaseKeeper.renewed(state, from, claimed.renewed(), true);
+      return LeaseKeeper.onRenewed(state, from, claimed.renewed(), true);
     } else if (message instanceof Message.Links links) {
-      return LinkWatcher.reported(state, from, links);
-    } else if (message instanceof Message.Exclude order) {
-      return LinkWatcher.excluded(state, from, order);
+      return LinkWatcher.onLinks(state, from, links);
+    } else if (message instanceof Message.Exclude command) {
+      return LinkWatcher.onExclude(state, from, command);
     } else if (message instanceof Seek seek) {
-      return ClusterBootstrap.sought(state, seek).then(now -> Neighbourhood.tell(now, from));
+      return ClusterBootstrap.onSeek(state, seek).then(now -> AddressExchange.sendNeighbours(now, from));
     } else if (message instanceof Neighbours neighbours) {
-      return Neighbourhood.told(state, neighbours);
+      return AddressExchange.onNeighbours(state, neighbours);
     } else if (message instanceof Refuse refuse) {
-      return ClusterBootstrap.refused(state, refuse);
+      return ClusterBootstrap.onRefuse(state, refuse);
     } else if (message instanceof Elsewhere) {
-      return ClusterBootstrap.elsewhere(state);
+      return ClusterBootstrap.onElsewhere(state);
     } else if (message instanceof Prepare prepare) {
-      return Voter.prepared(state, from, prepare);
+      return Voter.onPrepare(state, from, prepare);
     } else if (message instanceof Promise promise) {
-      return Proposer.promised(state, from, promise);
+      return Proposer.onPromise(state, from, promise);
     } else if (message instanceof Accept accept) {
-      return Voter.accepted(state, from, accept);
+      return Voter.onAccept(state, from, accept);
     } else if (message instanceof Accepted accepted) {
-      return Proposer.accepted(state, from, accepted);
+      return Proposer.onAccepted(state, from, accepted);
     } else if (message instanceof Reject reject) {
-      return Proposer.rejected(state, reject);
+      return Proposer.onReject(state, reject);
     } else if (message instanceof Commit commit) {
-      return Epochs.decided(state, commit.epoch());
+      return EpochInstaller.onDecided(state, commit.epoch());
     } else if (message instanceof Farewell) {
-      return MembershipWatcher.proved(state, from);
+      return MembershipWatcher.onProvedDead(state, from);
     }
     return receiveInEpoch(state, from, message);
   }
 
   private static Step receiveInEpoch(State state, NodeId from, Message message) {
     if (message instanceof Report report) {
-      return Leader.reported(state, from, report);
+      return Leader.onReport(state, from, report);
     } else if (message instanceof Move move) {
-      return SegmentHolder.asked(state, from, move);
-    } else if (message instanceof Yield order) {
-      return SegmentHolder.yielded(state, from, order);
+      return SegmentHolder.onMove(state, from, move);
+    } else if (message instanceof Yield command) {
+      return SegmentHolder.onYield(state, from, command);
     } else if (message instanceof Release release) {
-      return Leader.released(state, from, release);
+      return Leader.onRelease(state, from, release);
     } else if (message instanceof Grant grant) {
-      return SegmentHolder.granted(state, from, grant);
+      return SegmentHolder.onGrant(state, from, grant);
     } else if (message instanceof Held held) {
-      return Leader.held(state, from, held);
+      return Leader.onHeld(state, from, held);
     } else if (message instanceof Table table) {
-      return SegmentHolder.told(state, from, table);
+      return SegmentHolder.onTable(state, from, table);
     } else if (message instanceof Leaving leaving) {
-      return Leaver.announced(state, from, leaving);
+      return Leaver.onLeaving(state, from, leaving);
     } else if (message instanceof Message.Drain drain) {
-      return Drainer.announced(state, from, drain);
+      return Drainer.onDrain(state, from, drain);
     } else if (message instanceof Message.Rebalance) {
       return Drainer.settle(state, from);
     }

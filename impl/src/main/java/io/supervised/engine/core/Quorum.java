@@ -13,41 +13,41 @@ final class Quorum {
   private Quorum() {}
 
   /** Whether these voters are enough. */
-  static boolean of(State state, Ballot ballot, Set<NodeId> voters) {
+  static boolean isReached(State state, Ballot ballot, Set<NodeId> responders) {
     EpochRecord base = state.epoch();
     if (base == null) {
-      return FoundingQuorum.of(state, ballot, voters);
+      return BootstrapQuorum.isReached(state, ballot, responders);
     }
-    if (state.setup().available()) {
-      return allOthersAreSilent(state, ballot, voters);
+    if (state.config().available()) {
+      return allOthersAreSilent(state, ballot, responders);
     }
-    List<NodeId> witnesses = state.witnesses();
-    int votes = (int) witnesses.stream().filter(voters::contains).count();
-    return isMajority(votes, witnesses)
-        || isHalfAgainstTheDead(state, ballot, votes, witnesses, voters)
-        || isHalfWithTieBreaker(votes, witnesses, voters)
-        || isUnbrokenSurvivor(state, ballot, base, voters);
+    List<NodeId> voters = state.voters();
+    int votes = (int) voters.stream().filter(responders::contains).count();
+    return isMajority(votes, voters)
+        || isHalfWithOthersDead(state, ballot, votes, voters, responders)
+        || isHalfWithTieBreaker(votes, voters, responders)
+        || isUnbrokenSurvivor(state, ballot, base, responders);
   }
 
   /** Dead voters stay in the denominator. */
-  private static boolean isMajority(int votes, List<NodeId> witnesses) {
-    return 2 * votes > witnesses.size(); // against decisions of a minority
+  private static boolean isMajority(int votes, List<NodeId> voters) {
+    return 2 * votes > voters.size(); // against decisions of a minority
   }
 
   /**
    * Half of the voters suffice if all others were dead before the ballot began: every majority includes one of this half, and the
    * other half cannot have decided anything after its death. If a tie-breaker is configured, it decides instead.
    */
-  private static boolean isHalfAgainstTheDead(
-      State state, Ballot ballot, int votes, List<NodeId> witnesses, Set<NodeId> voters) {
-    return !state.setup().tieBreaker() // against decisions of both halves
-        && 2 * votes == witnesses.size()
-        && areDead(ballot, witnesses, voters); // against decisions against the silent
+  private static boolean isHalfWithOthersDead(
+      State state, Ballot ballot, int votes, List<NodeId> voters, Set<NodeId> responders) {
+    return !state.config().tieBreaker() // against decisions of both halves
+        && 2 * votes == voters.size()
+        && areDead(ballot, voters, responders); // against decisions without silent voters
   }
 
   private static boolean isHalfWithTieBreaker(
-      int votes, List<NodeId> witnesses, Set<NodeId> voters) {
-    return 2 * votes == witnesses.size() && voters.contains(NodeId.TIE_BREAKER);
+      int votes, List<NodeId> voters, Set<NodeId> responders) {
+    return 2 * votes == voters.size() && responders.contains(NodeId.TIE_BREAKER);
   }
 
   /**
@@ -55,23 +55,23 @@ final class Quorum {
    * node's ballot. A decision without this node would have had to wait for its lease to expire.
    */
   private static boolean isUnbrokenSurvivor(
-      State state, Ballot ballot, EpochRecord base, Set<NodeId> voters) {
-    return ballot.unbroken() && voters.contains(state.id()) && areDead(ballot, base.ids(), voters);
+      State state, Ballot ballot, EpochRecord base, Set<NodeId> responders) {
+    return ballot.unbroken() && responders.contains(state.id()) && areDead(ballot, base.ids(), responders);
   }
 
   private static boolean areDead(
-      Ballot ballot, Iterable<NodeId> members, Set<NodeId> exceptVoters) {
+      Ballot ballot, Iterable<NodeId> members, Set<NodeId> responders) {
     for (NodeId member : members) {
-      if (!exceptVoters.contains(member) && !ballot.deadBefore().contains(member)) {
+      if (!responders.contains(member) && !ballot.deadBefore().contains(member)) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean allOthersAreSilent(State state, Ballot ballot, Set<NodeId> voters) {
-    Set<NodeId> missing = new HashSet<>(state.witnesses());
-    missing.removeAll(voters);
+  private static boolean allOthersAreSilent(State state, Ballot ballot, Set<NodeId> responders) {
+    Set<NodeId> missing = new HashSet<>(state.voters());
+    missing.removeAll(responders);
     missing.removeIf(id -> state.peers().isDead(id) || ballot.suspects().contains(id));
     return missing.isEmpty();
   }

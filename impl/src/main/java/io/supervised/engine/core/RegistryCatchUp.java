@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Determines which members are in sync ({@code informed}), which means that they have all acknowledged data. A member is in sync
+ * Determines which members are in sync, which means that they have all acknowledged data. A member is in sync
  * once its data grid contains every live member, and one of them is in sync. It stays in sync, because a write is acknowledged
  * only when all live members have it. Founders without earlier data are in sync from the start.
  *
@@ -15,21 +15,21 @@ final class RegistryCatchUp {
 
   private RegistryCatchUp() {}
 
-  static Step gridChanged(State state, Placement placement, GridView grid) {
-    return Leader.assign(lookUp(state.with(placement).with(grid)));
+  static Step onGridChanged(State state, Placement placement, GridView grid) {
+    return Leader.assign(updateInSync(state.with(placement).with(grid)));
   }
 
   /** Marks this node as in sync if it has caught up. */
-  static State lookUp(State state) {
+  static State updateInSync(State state) {
     EpochRecord epoch = state.epoch();
     boolean now = epoch != null
-        && !state.informed()
-        && (epoch.isInformed(state.id()) || hasCaughtUp(state, epoch));
-    return now ? state.becomingInformed() : state;
+        && !state.isInSync()
+        && (epoch.isInSync(state.id()) || hasCaughtUp(state, epoch));
+    return now ? state.markInSync() : state;
   }
 
   private static boolean hasCaughtUp(State state, EpochRecord epoch) {
-    boolean somebodyKnows = false;
+    boolean anyInSync = false;
     for (NodeId id : epoch.ids()) {
       if (state.peers().isDead(id)) {
         continue;
@@ -41,25 +41,25 @@ final class RegistryCatchUp {
       if (!inGrid) {
         return false;
       }
-      somebodyKnows |= knows(state, epoch, id);
-      somebodyKnows |= holdsSegment(state, id); // against non-voters that never catch up
+      anyInSync |= isInSync(state, epoch, id);
+      anyInSync |= holdsSegment(state, id); // against non-voters that never catch up
     }
-    return somebodyKnows || areAllGone(state, epoch);
+    return anyInSync || areAllGone(state, epoch);
   }
 
   /** Only voters receive the renewals in which members report being in sync. The others infer it from the leader's table. */
   private static boolean holdsSegment(State state, NodeId member) {
-    Routes routes = state.routes();
+    SegmentRoutes routes = state.routes();
     return routes.versionIn(state.base()) > 0 && routes.holders().contains(member);
   }
 
   /** Whether no node remains that could have more data than the members. */
   private static boolean areAllGone(State state, EpochRecord epoch) {
-    Map<NodeId, Address> former = new TreeMap<>(epoch.ghosts());
+    Map<NodeId, Address> previous = new TreeMap<>(epoch.ghosts());
     epoch.members().stream()
         .filter(member -> state.peers().isDead(member.id()))
-        .forEach(member -> former.put(member.id(), member.address()));
-    return former.entrySet().stream()
+        .forEach(member -> previous.put(member.id(), member.address()));
+    return previous.entrySet().stream()
         .allMatch(node -> MembershipWatcher.isGone(state, node.getKey(), node.getValue()));
   }
 
@@ -68,26 +68,26 @@ final class RegistryCatchUp {
    * is in sync anyway. Until then the departed member waits, for a limited time.
    */
   static boolean canSpare(State state, EpochRecord epoch) {
-    boolean somebodyKnows = false;
-    boolean somebodyStays = false;
+    boolean anyInSync = false;
+    boolean anyStays = false;
     for (NodeId id : epoch.ids()) {
       if (state.peers().isDead(id)) {
         continue;
       }
       boolean stays = !state.peers().hasDeparted(id);
-      boolean knows = knows(state, epoch, id);
-      if (stays && knows) {
+      boolean inSync = isInSync(state, epoch, id);
+      if (stays && inSync) {
         return true;
       }
-      somebodyStays |= stays;
-      somebodyKnows |= knows;
+      anyStays |= stays;
+      anyInSync |= inSync;
     }
-    return !somebodyStays || !somebodyKnows;
+    return !anyStays || !anyInSync;
   }
 
   /** Whether this node knows that a member is in sync. */
-  static boolean knows(State state, EpochRecord epoch, NodeId member) {
-    return epoch.isInformed(member)
-        || (member.equals(state.id()) ? state.informed() : state.peers().isInformed(member));
+  static boolean isInSync(State state, EpochRecord epoch, NodeId member) {
+    return epoch.isInSync(member)
+        || (member.equals(state.id()) ? state.isInSync() : state.peers().isInSync(member));
   }
 }

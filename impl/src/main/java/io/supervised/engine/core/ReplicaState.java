@@ -33,12 +33,12 @@ public record ReplicaState(
 
   /** A starting node, with the last table from its journal. */
   public static ReplicaState of(ReplicaId id, InSyncTable stored) {
-    return new ReplicaState(id, stored.ballot(), NodeId.NOBODY, stored, InSyncTable.NONE, Map.of());
+    return new ReplicaState(id, stored.ballot(), NodeId.NONE, stored, InSyncTable.NONE, Map.of());
   }
 
   /** Whether the node has taken part in a round, and may therefore be listed as in sync. */
   public boolean hasPromised() {
-    return !incarnation.equals(NodeId.NOBODY);
+    return !incarnation.equals(NodeId.NONE);
   }
 
   /** Whether a read that ran entirely in this view is current, and a write that did has reached all in-sync replicas. */

@@ -7,15 +7,15 @@ import io.supervised.engine.core.Effect.DuplicateResolved;
 import io.supervised.engine.core.Effect.OpenSegment;
 import io.supervised.engine.core.Effect.RetryAfter;
 import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.Holdings.Phase;
-import io.supervised.engine.core.Holdings.Segment;
+import io.supervised.engine.core.HeldSegments.Phase;
+import io.supervised.engine.core.HeldSegments.Segment;
 import io.supervised.engine.core.Message.Grant;
 import io.supervised.engine.core.Message.Held;
 import io.supervised.engine.core.Message.Move;
 import io.supervised.engine.core.Message.Release;
 import io.supervised.engine.core.Message.Table;
 import io.supervised.engine.core.Message.Yield;
-import io.supervised.engine.core.State.Standing;
+import io.supervised.engine.core.State.MemberStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,21 +50,21 @@ final class SegmentHolder {
 
   private SegmentHolder() {}
 
-  static Step granted(State state, NodeId from, Grant grant) {
+  static Step onGrant(State state, NodeId from, Grant grant) {
     if (!follows(state, from, grant.epoch())) {
       return Step.of(state);
     }
-    Holdings holdings = state.holdings();
+    HeldSegments heldSegments = state.heldSegments();
     SortedMap<Integer, Segment> granted = new TreeMap<>();
     SortedMap<Integer, GrantId> taken = new TreeMap<>();
     SortedMap<Integer, GrantId> late = new TreeMap<>();
     for (var given : grant.segments().entrySet()) {
       int number = given.getKey();
       GrantId id = new GrantId(grant.epoch(), given.getValue());
-      Segment held = holdings.segment(number);
+      Segment held = heldSegments.segment(number);
       if (held == null
-          && id.number() > holdings.seen(number) // against late grants
-          && !holdings.leaving()) {
+          && id.number() > heldSegments.seen(number) // against late grants
+          && !heldSegments.leaving()) {
         granted.put(number, new Segment(id));
         taken.put(number, id);
       } else if (held != null && held.grant().equals(id)) {
@@ -73,128 +73,128 @@ final class SegmentHolder {
         late.put(number, id);
       }
     }
-    return reconcile(state.with(holdings.with(granted).seeing(grant.segments())), taken.keySet())
-        .then(now -> tellOfOpen(now, taken.keySet()))
-        .then(now -> tell(now, late, new Release(grant.epoch(), late)));
+    return reconcile(state.with(heldSegments.with(granted).withSeen(grant.segments())), taken.keySet())
+        .then(now -> reportOpen(now, taken.keySet()))
+        .then(now -> sendToLeader(now, late, new Release(grant.epoch(), late)));
   }
 
-  static Step asked(State state, NodeId from, Move move) {
-    return asked(state, from, move, state.holdings().leaving() || state.draining());
+  static Step onMove(State state, NodeId from, Move move) {
+    return onMove(state, from, move, state.heldSegments().leaving() || state.draining());
   }
 
   /** Handles a recall. An urgent one interrupts work if necessary. */
-  private static Step asked(State state, NodeId from, Move move, boolean urgent) {
+  private static Step onMove(State state, NodeId from, Move move, boolean urgent) {
     if (!follows(state, from, move.epoch())) {
       return Step.of(state);
     }
-    Holdings holdings = state.holdings();
-    SortedMap<Integer, Segment> going = new TreeMap<>();
+    HeldSegments heldSegments = state.heldSegments();
+    SortedMap<Integer, Segment> moving = new TreeMap<>();
     SortedMap<Integer, GrantId> notHeld = new TreeMap<>();
     SortedMap<Integer, Long> never = new TreeMap<>(); // grants to reject if they arrive late
     List<Effect> waits = new ArrayList<>();
-    for (var asked : move.segments().entrySet()) {
-      Segment segment = holdings.segment(asked.getKey());
-      if (segment != null && segment.grant().equals(asked.getValue())) {
-        if (segment.mayBeAtWork() && !urgent) {
-          waits.add(new AwaitIdle(asked.getKey(), segment.token(), move.epoch()));
+    for (var recalled : move.segments().entrySet()) {
+      Segment segment = heldSegments.segment(recalled.getKey());
+      if (segment != null && segment.grant().equals(recalled.getValue())) {
+        if (segment.isOpeningOrOpen() && !urgent) {
+          waits.add(new AwaitIdle(recalled.getKey(), segment.token(), move.epoch()));
         } else {
-          going.put(asked.getKey(), segment.toMove());
+          moving.put(recalled.getKey(), segment.toMove());
         }
       } else if (segment == null) {
-        notHeld.put(asked.getKey(), asked.getValue());
-        if (state.isIn(asked.getValue().epoch())) {
-          never.put(asked.getKey(), asked.getValue().number());
+        notHeld.put(recalled.getKey(), recalled.getValue());
+        if (state.isIn(recalled.getValue().epoch())) {
+          never.put(recalled.getKey(), recalled.getValue().number());
         }
       }
     }
-    return new Step(state.with(holdings.with(going).seeing(never)), waits)
+    return new Step(state.with(heldSegments.with(moving).withSeen(never)), waits)
         .then(now -> reconcile(now, move.segments().keySet()))
         .then(
-            now -> tell(now, notHeld, new Release(move.epoch(), notHeld))); // against lost releases
+            now -> sendToLeader(now, notHeld, new Release(move.epoch(), notHeld))); // against lost releases
   }
 
   /**
    * Moves a recalled segment that has become idle. A recall from another epoch is void, because the current leader relies on the
    * reported grants.
    */
-  static Step idle(State state, AwaitIdle order) {
-    int number = order.segment();
-    Segment segment = state.holdings().opened(number, order.token());
-    return segment != null && segment.mayBeAtWork() && state.isIn(order.epoch())
+  static Step onIdle(State state, AwaitIdle request) {
+    int number = request.segment();
+    Segment segment = state.heldSegments().opened(number, request.token());
+    return segment != null && segment.isOpeningOrOpen() && state.isIn(request.epoch())
         ? reconcile(put(state, number, segment.toMove()), Set.of(number))
         : Step.of(state);
   }
 
   /** Releases segments that another member holds under a later grant, and reports those that were open twice. */
-  static Step yielded(State state, NodeId from, Yield order) {
-    if (!follows(state, from, order.epoch())) {
+  static Step onYield(State state, NodeId from, Yield command) {
+    if (!follows(state, from, command.epoch())) {
       return Step.of(state);
     }
     SortedMap<Integer, GrantId> grants = new TreeMap<>();
-    List<Effect> news = new ArrayList<>();
-    order.segments().forEach((number, rival) -> {
+    List<Effect> effects = new ArrayList<>();
+    command.segments().forEach((number, rival) -> {
       grants.put(number, rival.yields());
-      Segment segment = state.holdings().segment(number);
+      Segment segment = state.heldSegments().segment(number);
       if (segment != null
           && segment.grant().equals(rival.yields())
           && !segment.moving()
           && segment.isInUse()) {
-        news.add(new DuplicateResolved(number, segment.token(), rival.stays().token(0)));
+        effects.add(new DuplicateResolved(number, segment.token(), rival.stays().token(0)));
       }
     });
-    return new Step(state, news)
-        .then(now -> asked(now, from, new Move(order.epoch(), grants), true));
+    return new Step(state, effects)
+        .then(now -> onMove(now, from, new Move(command.epoch(), grants), true));
   }
 
-  static Step told(State state, NodeId from, Table table) {
-    Routes told = new Routes(table.epoch(), table.version(), table.holders());
-    return follows(state, from, table.epoch()) && told.isNewerThan(state.routes())
-        ? Step.of(RegistryCatchUp.lookUp(state.with(told)))
+  static Step onTable(State state, NodeId from, Table table) {
+    SegmentRoutes published = new SegmentRoutes(table.epoch(), table.version(), table.holders());
+    return follows(state, from, table.epoch()) && published.isNewerThan(state.routes())
+        ? Step.of(RegistryCatchUp.updateInSync(state.with(published)))
         : Step.of(state);
   }
 
   /** Handles a new epoch: reconciles the segments that waited for it, and adds this node's local segment. */
-  static Step membershipAgreed(State state) {
+  static Step onEpochInstalled(State state) {
     EpochRecord epoch = state.epoch();
-    Holdings holdings = state.holdings();
+    HeldSegments heldSegments = state.heldSegments();
     Epoch since = epoch == null ? null : epoch.since(state.id());
-    if (since != null && !holdings.leaving() && holdings.segment(Holdings.LOCAL) == null) {
-      holdings = holdings.with(Holdings.LOCAL, new Segment(new GrantId(since, 0)));
+    if (since != null && !heldSegments.leaving() && heldSegments.segment(HeldSegments.LOCAL) == null) {
+      heldSegments = heldSegments.with(HeldSegments.LOCAL, new Segment(new GrantId(since, 0)));
     }
-    return reconcile(state.with(holdings));
+    return reconcile(state.with(heldSegments));
   }
 
   static Step leave(State state) {
-    return reconcile(state.with(state.holdings().onTheWayOut())).then(Leaver::tick);
+    return reconcile(state.with(state.heldSegments().asLeaving())).then(Leaver::tick);
   }
 
-  static Step opened(State state, int number, Token token) {
-    Segment segment = state.holdings().opened(number, token);
+  static Step onOpened(State state, int number, Token token) {
+    Segment segment = state.heldSegments().opened(number, token);
     if (segment == null || segment.phase() != Phase.OPENING) {
       return Step.of(state);
     }
     State open = put(state, number, segment.in(Phase.OPEN));
-    return tellOfOpen(number == Holdings.LOCAL ? open : open.serving(), Set.of(number));
+    return reportOpen(number == HeldSegments.LOCAL ? open : open.serving(), Set.of(number));
   }
 
   /** Reports to the leader those of these segments that it has granted and that are open. */
-  private static Step tellOfOpen(State state, Set<Integer> segments) {
+  private static Step reportOpen(State state, Set<Integer> segments) {
     SortedMap<Integer, GrantId> open = new TreeMap<>();
     for (int number : segments) {
-      Segment segment = state.holdings().segment(number);
+      Segment segment = state.heldSegments().segment(number);
       if (segment != null
-          && number != Holdings.LOCAL
+          && number != HeldSegments.LOCAL
           && segment.grant().epoch().equals(state.base())
           && segment.phase() == Phase.OPEN
           && !segment.moving()) {
         open.put(number, segment.grant());
       }
     }
-    return tell(state, open, new Held(state.base(), open));
+    return sendToLeader(state, open, new Held(state.base(), open));
   }
 
-  static Step closed(State state, int number, Token token, long openMillis) {
-    Segment segment = state.holdings().opened(number, token);
+  static Step onClosed(State state, int number, Token token, long openMillis) {
+    Segment segment = state.heldSegments().opened(number, token);
     if (segment == null || !segment.isInUse()) {
       return Step.of(state);
     }
@@ -208,7 +208,7 @@ final class SegmentHolder {
   }
 
   static Step retry(State state, int number, Token token) {
-    Segment segment = state.holdings().opened(number, token);
+    Segment segment = state.heldSegments().opened(number, token);
     return segment != null && segment.phase() == Phase.FAILED
         ? reconcile(put(state, number, segment.in(Phase.CLOSED)), Set.of(number))
         : Step.of(state);
@@ -220,16 +220,16 @@ final class SegmentHolder {
   }
 
   static Step reconcile(State state) {
-    return reconcile(state, state.holdings().bySegment().keySet());
+    return reconcile(state, state.heldSegments().bySegment().keySet());
   }
 
   /** Reconciles the actual phases of these segments with the desired ones. Level-triggered. */
   private static Step reconcile(State state, Collection<Integer> segments) {
     SortedMap<Integer, Segment> changed = new TreeMap<>();
-    List<Effect> orders = new ArrayList<>();
+    List<Effect> effects = new ArrayList<>();
     SortedMap<Integer, GrantId> drained = new TreeMap<>();
     for (int number : segments) {
-      Segment segment = state.holdings().segment(number);
+      Segment segment = state.heldSegments().segment(number);
       if (segment == null) {
         continue;
       }
@@ -243,25 +243,25 @@ final class SegmentHolder {
       }
       if (after.phase() != segment.phase()) {
         changed.put(number, after);
-        order(number, after, orders);
+        addEffect(number, after, effects);
       }
-      if (!kept && !after.isInUse()) { // against giving up what still runs
+      if (!kept && !after.isInUse()) { // against releasing running segments
         drained.put(number, segment.grant());
       }
     }
-    Step step = new Step(state.with(state.holdings().with(changed)), orders);
+    Step step = new Step(state.with(state.heldSegments().with(changed)), effects);
     return drained.isEmpty() ? step : step.then(now -> release(now, drained));
   }
 
   private static boolean isKept(State state, Segment segment) {
-    return !segment.moving() && !state.holdings().leaving() && state.standing() == Standing.MEMBER;
+    return !segment.moving() && !state.heldSegments().leaving() && state.status() == MemberStatus.MEMBER;
   }
 
-  private static void order(int number, Segment segment, List<Effect> orders) {
+  private static void addEffect(int number, Segment segment, List<Effect> effects) {
     if (segment.phase() == Phase.OPENING) {
-      orders.add(new OpenSegment(number, segment.token()));
+      effects.add(new OpenSegment(number, segment.token()));
     } else if (segment.phase() == Phase.CLOSING) {
-      orders.add(new CloseSegment(number, segment.token()));
+      effects.add(new CloseSegment(number, segment.token()));
     }
   }
 
@@ -276,18 +276,18 @@ final class SegmentHolder {
 
   /** Releases closed segments. */
   private static Step release(State state, SortedMap<Integer, GrantId> drained) {
-    Holdings holdings = state.holdings().without(drained.keySet());
+    HeldSegments heldSegments = state.heldSegments().without(drained.keySet());
     SortedMap<Integer, GrantId> granted = new TreeMap<>(drained);
-    granted.remove(Holdings.LOCAL);
+    granted.remove(HeldSegments.LOCAL);
     EpochRecord epoch = state.epoch();
-    State released = state.with(holdings);
-    return epoch == null || released.standing() != Standing.MEMBER
+    State released = state.with(heldSegments);
+    return epoch == null || released.status() != MemberStatus.MEMBER
         ? Step.of(released)
-        : tell(released, granted, new Release(epoch.epoch(), granted));
+        : sendToLeader(released, granted, new Release(epoch.epoch(), granted));
   }
 
   /** Sends the message to the leader, unless it concerns no segments. */
-  private static Step tell(State state, SortedMap<Integer, GrantId> about, Message message) {
+  private static Step sendToLeader(State state, SortedMap<Integer, GrantId> about, Message message) {
     EpochRecord epoch = state.epoch();
     return about.isEmpty() || epoch == null
         ? Step.of(state)
@@ -295,11 +295,11 @@ final class SegmentHolder {
   }
 
   private static boolean follows(State state, NodeId from, Epoch epoch) {
-    return state.isIn(epoch) // against orders of another epoch
+    return state.isIn(epoch) // against commands of another epoch
         && epoch.leader().equals(from);
   }
 
   private static State put(State state, int number, Segment changed) {
-    return state.with(state.holdings().with(number, changed));
+    return state.with(state.heldSegments().with(number, changed));
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
   /** The lifecycle phase of an incarnation. */
-  public enum Standing {
+  public enum MemberStatus {
     /** It looks for a cluster. */
     FRESH,
     MEMBER,
@@ -22,68 +22,68 @@ public final class State {
     GONE
   }
 
-  private Setup setup;
+  private ProtocolConfig config;
   private final Member self;
-  private final long born;
-  private Standing standing = Standing.FRESH;
+  private final long startedAt;
+  private MemberStatus status = MemberStatus.FRESH;
   private Time now;
-  private Peers peers = Peers.NONE;
+  private PeerObservations peers = PeerObservations.NONE;
   private AcceptingMembers acceptingMembers = AcceptingMembers.NONE;
   private boolean draining;
   private @Nullable EpochRecord epoch;
   private List<Member> announced = List.of();
   private ProposerState proposer = ProposerState.NONE;
-  private Witness witness;
+  private VoterState voterState;
   private Lease lease;
-  private Holdings holdings = Holdings.NONE;
+  private HeldSegments heldSegments = HeldSegments.NONE;
   private Placement placement = Placement.UNKNOWN;
   private GridView grid = GridView.NONE;
-  private boolean informed;
-  private boolean remembers;
+  private boolean inSync;
+  private boolean hasEarlierData;
   private boolean served;
   private long storedRound;
   private Assignment assignment = Assignment.NONE;
-  private Routes routes = Routes.NONE;
-  private List<NodeId> witnesses = List.of();
+  private SegmentRoutes routes = SegmentRoutes.NONE;
+  private List<NodeId> voters = List.of();
   private Claim claim = Claim.NONE;
   private NodeTableView nodeTable = NodeTableView.NONE;
   private LinkReports links = LinkReports.NONE;
   private boolean watchesLinks;
 
   /** Creates the state of a node that knows no other node yet. */
-  public State(Setup setup, Member self, Time now) {
-    this.setup = setup;
+  public State(ProtocolConfig config, Member self, Time now) {
+    this.config = config;
     this.self = self;
-    this.born = now.mono();
+    this.startedAt = now.mono();
     this.now = now;
-    this.witness = Witness.of(Epoch.NONE, born);
-    this.lease = Lease.none(false, born);
+    this.voterState = VoterState.of(Epoch.NONE, startedAt);
+    this.lease = Lease.none(false, startedAt);
   }
 
   private State(State other) {
-    setup = other.setup;
+    config = other.config;
     self = other.self;
-    born = other.born;
+    startedAt = other.startedAt;
     now = other.now;
-    standing = other.standing;
+    status = other.status;
     peers = other.peers;
     acceptingMembers = other.acceptingMembers;
     draining = other.draining;
     epoch = other.epoch;
     announced = other.announced;
     proposer = other.proposer;
-    witness = other.witness;
+    voterState = other.voterState;
     lease = other.lease;
-    holdings = other.holdings;
+    heldSegments = other.heldSegments;
     placement = other.placement;
     grid = other.grid;
-    informed = other.informed;
-    remembers = other.remembers;
+    inSync = other.inSync;
+    hasEarlierData = other.hasEarlierData;
     served = other.served;
     storedRound = other.storedRound;
     assignment = other.assignment;
     routes = other.routes;
-    witnesses = other.witnesses;
+    voters = other.voters;
     claim = other.claim;
     nodeTable = other.nodeTable;
     links = other.links;
@@ -91,12 +91,12 @@ public final class State {
   }
 
   /** The maximum number of concurrent moves, by this node's own configuration. */
-  public int mostMoves() {
-    return setup.limits().most();
+  public int maxConcurrentMoves() {
+    return config.limits().maxConcurrent();
   }
 
-  Setup setup() {
-    return setup;
+  ProtocolConfig config() {
+    return config;
   }
 
   public Member self() {
@@ -108,11 +108,11 @@ public final class State {
   }
 
   Timing timing() {
-    return setup.timing();
+    return config.timing();
   }
 
-  public Standing standing() {
-    return standing;
+  public MemberStatus status() {
+    return status;
   }
 
   Time now() {
@@ -125,10 +125,10 @@ public final class State {
   }
 
   long age() {
-    return now.mono() - born;
+    return now.mono() - startedAt;
   }
 
-  Peers peers() {
+  PeerObservations peers() {
     return peers;
   }
 
@@ -143,13 +143,13 @@ public final class State {
 
   /** Whether a member is draining. */
   public boolean isDraining(NodeId member) {
-    long earliest = mono() - timing().lease(); // against drains that nobody wants any more
+    long earliest = mono() - timing().lease(); // against stale drains
     return member.equals(id()) ? draining : acceptingMembers.isDrained(member, earliest);
   }
 
   /** Whether a member is releasing all segments in order to leave. */
   public boolean isLeaving(NodeId member) {
-    return peers.isLeaving(member) || (member.equals(id()) && holdings.leaving());
+    return peers.isLeaving(member) || (member.equals(id()) && heldSegments.leaving());
   }
 
   /** The present epoch, or null before the first. */
@@ -170,12 +170,12 @@ public final class State {
   }
 
   /** The members that grant leases and vote on the next epoch. */
-  List<NodeId> witnesses() {
-    return witnesses;
+  List<NodeId> voters() {
+    return voters;
   }
 
-  public boolean isWitness(NodeId id) {
-    return witnesses.contains(id);
+  public boolean isVoter(NodeId id) {
+    return voters.contains(id);
   }
 
   Claim claim() {
@@ -197,12 +197,12 @@ public final class State {
 
   /** Whether members can be at addresses that this node does not know. */
   boolean isElastic() {
-    return setup.hosts().hasDatabase() || HostLists.isElastic(self);
+    return config.hosts().hasDatabase() || HostListTracker.isElastic(self);
   }
 
   /** The number of the present epoch. */
   Epoch base() {
-    return witness.acceptor().base();
+    return voterState.acceptor().base();
   }
 
   /** The members, oldest first; empty before the first epoch. */
@@ -238,8 +238,8 @@ public final class State {
   }
 
   /** This node's state as a voter. */
-  Witness witness() {
-    return witness;
+  VoterState voterState() {
+    return voterState;
   }
 
   /** This node's lease. */
@@ -272,12 +272,12 @@ public final class State {
   }
 
   boolean needsNoLease() {
-    return setup.available()
+    return config.available()
         || (epoch != null
             && epoch.isOnlyMember(id())
-            && HostLists.blockBootstrap(
-                this, epoch, epoch.ids()) // against lone witnesses of many hosts
-            && !witness.hasAccepted());
+            && HostListTracker.blockBootstrap(
+                this, epoch, epoch.ids()) // against lone voters of many hosts
+            && !voterState.hasAccepted());
   }
 
   /** Whether this node has quorum, so that its view is current and its segments may be open. */
@@ -291,13 +291,13 @@ public final class State {
   }
 
   /** The segments this node holds. */
-  public Holdings holdings() {
-    return holdings;
+  public HeldSegments heldSegments() {
+    return heldSegments;
   }
 
   /** Whether this node was asked to leave and has nothing left to stop. */
   public boolean hasNothingLeftToStop() {
-    return holdings.leaving() && holdings.runNothing();
+    return heldSegments.leaving() && heldSegments.runsNothing();
   }
 
   /** The consistent hash as this node sees it. */
@@ -310,19 +310,19 @@ public final class State {
    * that no other member may hold.
    */
   public Map<Integer, NodeId> destinations() {
-    return Destinations.of(this, members()).wanted();
+    return SegmentDestinations.of(this, members()).wanted();
   }
 
   /** The same as if the member were not there. */
   public Map<Integer, NodeId> destinationsWithout(NodeId member) {
     List<Member> others =
         members().stream().filter(each -> !each.id().equals(member)).toList();
-    return Destinations.of(this, others).wanted();
+    return SegmentDestinations.of(this, others).wanted();
   }
 
   /** Whether this node was asked to drain, and holds no segment that another member may hold. */
   public boolean isDrained() {
-    return draining && Destinations.areReached(this);
+    return draining && SegmentDestinations.areReached(this);
   }
 
   /** The data grid as this node sees it. */
@@ -331,16 +331,16 @@ public final class State {
   }
 
   /** Whether this node is in sync: see {@link RegistryCatchUp}. */
-  public boolean informed() {
-    return informed;
+  public boolean isInSync() {
+    return inSync;
   }
 
   /**
    * Whether a previous incarnation of this node had acknowledged data. Its part of the data grid still holds that data, so a new
    * cluster must not start empty.
    */
-  boolean remembers() {
-    return remembers;
+  boolean hasEarlierData() {
+    return hasEarlierData;
   }
 
   /** The leader's table; unused on every other node. */
@@ -349,7 +349,7 @@ public final class State {
   }
 
   /** The holder of each segment according to the last table from the leader. */
-  public Routes routes() {
+  public SegmentRoutes routes() {
     return routes;
   }
 
@@ -364,12 +364,12 @@ public final class State {
     return copy(copy -> copy.now = time);
   }
 
-  State in(Standing next) {
-    return copy(copy -> copy.standing = next);
+  State in(MemberStatus next) {
+    return copy(copy -> copy.status = next);
   }
 
-  State with(Hosts changed) {
-    return copy(copy -> copy.setup = setup.with(changed));
+  State with(ClusterHosts changed) {
+    return copy(copy -> copy.config = config.with(changed));
   }
 
   State with(Claim changed) {
@@ -384,7 +384,7 @@ public final class State {
     return copy(copy -> copy.links = changed);
   }
 
-  State with(Peers changed) {
+  State with(PeerObservations changed) {
     return copy(copy -> copy.peers = changed);
   }
 
@@ -400,16 +400,16 @@ public final class State {
     return copy(copy -> copy.proposer = changed);
   }
 
-  State with(Witness changed) {
-    return copy(copy -> copy.witness = changed);
+  State with(VoterState changed) {
+    return copy(copy -> copy.voterState = changed);
   }
 
   State with(Lease changed) {
     return copy(copy -> copy.lease = changed);
   }
 
-  State with(Holdings changed) {
-    return copy(copy -> copy.holdings = changed);
+  State with(HeldSegments changed) {
+    return copy(copy -> copy.heldSegments = changed);
   }
 
   State with(Placement changed) {
@@ -425,34 +425,34 @@ public final class State {
     return served ? this : copy(copy -> copy.served = true);
   }
 
-  State becomingInformed() {
-    return copy(copy -> copy.informed = true);
+  State markInSync() {
+    return copy(copy -> copy.inSync = true);
   }
 
   State with(Assignment changed) {
     return copy(copy -> copy.assignment = changed);
   }
 
-  State with(Routes changed) {
+  State with(SegmentRoutes changed) {
     return copy(copy -> copy.routes = changed);
   }
 
   /** Installs a new epoch: resets the voter state and keeps the held segments. */
   State installing(EpochRecord next) {
     State copy = new State(this);
-    copy.standing = Standing.MEMBER;
+    copy.status = MemberStatus.MEMBER;
     copy.epoch = next;
-    copy.witnesses = HostLists.voters(next, setup.hosts());
+    copy.voters = HostListTracker.voters(next, config.hosts());
     copy.claim = claim.generation().equals(next.generation()) ? claim : Claim.of(next.generation());
     copy.announced = next.members();
     copy.watchesLinks = FormatLevels.of(next) >= LinkWatcher.LEVEL;
-    copy.peers = peers.enrolling(next, member -> MembershipWatcher.heardIn(this, member));
-    copy.acceptingMembers = acceptingMembers.enrolling(next, mono());
+    copy.peers = peers.inNewEpoch(next, member -> MembershipWatcher.lastSeenInNextEpoch(this, member));
+    copy.acceptingMembers = acceptingMembers.inNewEpoch(next, mono());
     copy.proposer =
-        proposer.withdrawing(proposer.quietUntil()).knowing(next.epoch().round());
-    copy.witness = Witness.of(next.epoch(), mono());
+        proposer.withdrawing(proposer.backoffUntil()).withHighestRound(next.epoch().round());
+    copy.voterState = VoterState.of(next.epoch(), mono());
     copy.lease = lease.inNewEpoch();
-    copy.holdings = holdings.inNewEpoch();
+    copy.heldSegments = heldSegments.inNewEpoch();
     copy.assignment = Assignment.NONE;
     return copy;
   }
@@ -463,26 +463,26 @@ public final class State {
    *
    * @param round the last round that this node knows
    */
-  public State remembering(long round) {
-    return remembering(round, 0);
+  public State withStoredRound(long round) {
+    return withStoredRound(round, 0);
   }
 
   /** The same, and a new cluster skips a margin of further rounds. A running cluster admits this node in any round after the stored one. */
-  public State remembering(long stored, long margin) {
+  public State withStoredRound(long stored, long margin) {
     long round = stored + margin;
     Epoch next = new Epoch(round + 1, NodeId.LOWEST);
     return copy(copy -> {
-      copy.remembers = true;
+      copy.hasEarlierData = true;
       copy.storedRound = stored;
-      copy.proposer = proposer.knowing(round);
-      copy.witness =
-          witness.promising(next, false, Set.of()); // against rounds that a disk tells of
+      copy.proposer = proposer.withHighestRound(round);
+      copy.voterState =
+          voterState.promising(next, false, Set.of()); // against reusing stored rounds
     });
   }
 
-  /** Whether only the margin of {@link #remembering}, and no vote, stands against an epoch. */
+  /** Whether only the margin of {@link #withStoredRound}, and no vote, stands against an epoch. */
   boolean isWithinMargin(Epoch next) {
-    return witness.acceptor().promised().leader().equals(NodeId.LOWEST)
+    return voterState.acceptor().promised().leader().equals(NodeId.LOWEST)
         && next.round() > storedRound;
   }
 
@@ -490,18 +490,18 @@ public final class State {
    * The state of the next incarnation. It retains the contacts, the candidates, the highest round, and whether the node has
    * acknowledged data.
    */
-  State reborn() {
-    State fresh = new State(setup, Survivors.reborn(self, served), now);
-    fresh.peers = Peers.NONE.found(peers.contacts(), peers.seekers());
-    fresh.proposer = ProposerState.NONE.knowing(proposer.highestRound());
-    fresh.holdings = holdings.leaving() ? Holdings.NONE.onTheWayOut() : Holdings.NONE;
+  State nextIncarnation() {
+    State fresh = new State(config, SurvivorQuorum.nextIncarnation(self, served), now);
+    fresh.peers = PeerObservations.NONE.withContactsAndCandidates(peers.contacts(), peers.candidates());
+    fresh.proposer = ProposerState.NONE.withHighestRound(proposer.highestRound());
+    fresh.heldSegments = heldSegments.leaving() ? HeldSegments.NONE.asLeaving() : HeldSegments.NONE;
     fresh.lease = Lease.none(lease.inForce() || lease.lost(), mono());
     fresh.placement = placement;
     fresh.grid = grid;
     fresh.links = LinkReports.NONE.inGrid(links.grid());
     fresh.announced = announced;
     fresh.draining = draining;
-    fresh.remembers = informed || remembers;
+    fresh.hasEarlierData = inSync || hasEarlierData;
     return fresh;
   }
 }

@@ -16,37 +16,37 @@ import org.jspecify.annotations.Nullable;
  */
 public record TieBreakerVote(Acceptor row, @Nullable Message answer) {
 
-  public static TieBreakerVote on(Acceptor row, Message question) {
-    if (question instanceof Prepare prepare) {
-      return prepared(about(row, prepare.base()), prepare);
-    } else if (question instanceof Accept accept) {
-      return accepted(about(row, accept.base()), accept);
+  public static TieBreakerVote on(Acceptor row, Message request) {
+    if (request instanceof Prepare prepare) {
+      return onPrepare(about(row, prepare.base()), prepare);
+    } else if (request instanceof Accept accept) {
+      return onAccept(about(row, accept.base()), accept);
     }
     return new TieBreakerVote(row, null);
   }
 
-  private static TieBreakerVote prepared(Acceptor row, Prepare asked) {
-    if (!row.base().equals(asked.base())) {
+  private static TieBreakerVote onPrepare(Acceptor row, Prepare request) {
+    if (!row.base().equals(request.base())) {
       return new TieBreakerVote(row, null);
     }
-    if (!row.admits(asked.ballot())) {
+    if (!row.admits(request.ballot())) {
       return new TieBreakerVote(row, new Reject(row.base(), row.promised()));
     }
     return new TieBreakerVote(
-        row.promising(asked.ballot()),
-        new Promise(row.base(), asked.ballot(), row.accepted(), Map.of(), 0, false));
+        row.promising(request.ballot()),
+        new Promise(row.base(), request.ballot(), row.accepted(), Map.of(), 0, false));
   }
 
-  private static TieBreakerVote accepted(Acceptor row, Accept asked) {
-    if (!row.base().equals(asked.base())) {
+  private static TieBreakerVote onAccept(Acceptor row, Accept request) {
+    if (!row.base().equals(request.base())) {
       return new TieBreakerVote(row, null);
     }
-    if (!row.admits(asked.ballot())) {
+    if (!row.admits(request.ballot())) {
       return new TieBreakerVote(row, new Reject(row.base(), row.promised()));
     }
-    Proposal proposal = new Proposal(asked.ballot(), asked.epoch());
+    Proposal proposal = new Proposal(request.ballot(), request.epoch());
     Acceptor accepting = row.accepting(proposal); // against forgotten votes
-    return new TieBreakerVote(accepting, new Accepted(row.base(), asked.ballot()));
+    return new TieBreakerVote(accepting, new Accepted(row.base(), request.ballot()));
   }
 
   /** A request with a later base proves that this base is decided. */

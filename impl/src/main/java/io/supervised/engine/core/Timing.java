@@ -32,7 +32,7 @@ public record Timing(long lease, long margin, int driftPermille) {
 
   /** The validity of a lease at a voter, measured from the grant. */
   long granted() {
-    return lease + drift(lease) + margin; // against witnesses with fast clocks
+    return lease + drift(lease) + margin; // against voters with fast clocks
   }
 
   /** Extends a duration measured on another node by the clock drift. */
@@ -80,7 +80,7 @@ public record Timing(long lease, long margin, int driftPermille) {
   }
 
   /** How long a proposal that this node has accepted may stay undecided; short, because it grants no lease meanwhile. */
-  long acceptHangs() {
+  long acceptTimeout() {
     return lease / 4;
   }
 

@@ -15,50 +15,50 @@ final class Voter {
 
   private Voter() {}
 
-  static Step prepared(State state, NodeId from, Prepare asked) {
-    Witness witness = state.witness();
-    if (state.isElastic() && asked.base().equals(Epoch.NONE) && ClusterBootstrap.isAdrift(state)) {
-      return Epochs.resign(
+  static Step onPrepare(State state, NodeId from, Prepare request) {
+    VoterState voterState = state.voterState();
+    if (state.isElastic() && request.base().equals(Epoch.NONE) && ClusterBootstrap.isAdrift(state)) {
+      return EpochInstaller.resign(
           state); // with its own list, it may be unable to see that a bootstrap has a quorum
     }
-    if (!asked.base().equals(state.base())) {
-      return elsewhere(state, from, asked.base());
+    if (!request.base().equals(state.base())) {
+      return onOtherBase(state, from, request.base());
     }
-    if (!witness.acceptor().admits(asked.ballot())) {
+    if (!voterState.acceptor().admits(request.ballot())) {
       return reject(state, from);
     }
     boolean another = !from.equals(state.id());
-    Witness promising = witness.promising(asked.ballot(), another, asked.suspects());
-    State promised = giveWay(state, asked.ballot(), another).with(promising);
+    VoterState promising = voterState.promising(request.ballot(), another, request.suspects());
+    State promised = yieldTo(state, request.ballot(), another).with(promising);
     return Step.of(
         promised,
         new Send(
             from,
             promising.promise(
-                asked.suspects(),
+                request.suspects(),
                 state.timing(),
                 state.mono(),
                 state.age(),
-                state.epoch() == null ? state.remembers() : state.informed())));
+                state.epoch() == null ? state.hasEarlierData() : state.isInSync())));
   }
 
-  static Step accepted(State state, NodeId from, Accept asked) {
-    if (!asked.base().equals(state.base())) {
-      return elsewhere(state, from, asked.base());
+  static Step onAccept(State state, NodeId from, Accept request) {
+    if (!request.base().equals(state.base())) {
+      return onOtherBase(state, from, request.base());
     }
-    if (!state.witness().acceptor().admits(asked.ballot())) {
+    if (!state.voterState().acceptor().admits(request.ballot())) {
       return reject(state, from);
     }
     boolean another = !from.equals(state.id());
-    Proposal proposal = new Proposal(asked.ballot(), asked.epoch());
-    State accepting = giveWay(state, asked.ballot(), another)
-        .with(state.witness().accepting(proposal, another, state.mono()));
+    Proposal proposal = new Proposal(request.ballot(), request.epoch());
+    State accepting = yieldTo(state, request.ballot(), another)
+        .with(state.voterState().accepting(proposal, another, state.mono()));
     return LeaseKeeper.boundBy(state, accepting)
-        .then(now -> Step.of(now, new Send(from, new Accepted(asked.base(), asked.ballot()))));
+        .then(now -> Step.of(now, new Send(from, new Accepted(request.base(), request.ballot()))));
   }
 
   /** Sends this epoch to a proposer in an earlier one. A proposer in a later epoch will send that epoch to this node. */
-  private static Step elsewhere(State state, NodeId from, Epoch base) {
+  private static Step onOtherBase(State state, NodeId from, Epoch base) {
     EpochRecord epoch = state.epoch();
     return epoch != null && epoch.epoch().isAfter(base)
         ? Step.of(state, new Send(from, new Commit(epoch)))
@@ -68,12 +68,12 @@ final class Voter {
   private static Step reject(State state, NodeId from) {
     return Step.of(
         state,
-        new Send(from, new Reject(state.base(), state.witness().acceptor().promised())));
+        new Send(from, new Reject(state.base(), state.voterState().acceptor().promised())));
   }
 
   /** Abandons this node's ballot in favour of a higher one of another node, and gives that one time to finish. */
-  private static State giveWay(State state, Epoch ballot, boolean another) {
-    ProposerState proposer = state.proposer().knowing(ballot.round());
+  private static State yieldTo(State state, Epoch ballot, boolean another) {
+    ProposerState proposer = state.proposer().withHighestRound(ballot.round());
     return state.with(
         another ? proposer.withdrawing(state.mono() + state.timing().stagger()) : proposer);
   }

@@ -19,9 +19,9 @@ public final class WriteRule {
    * sync.
    */
   public static boolean mayWrite(State state, int segment) {
-    return state.holdings().segment(segment) != null
+    return state.heldSegments().segment(segment) != null
         && state.isLeasedFor(0) // against writes without a lease
-        && state.informed();
+        && state.isInSync();
   }
 
   /**
@@ -35,9 +35,9 @@ public final class WriteRule {
 
   /** Whether a {@link ReplicaRound} in this view includes every node that may know the current table, or may acknowledge a write. */
   public static boolean mayRecordReplicas(State state, GridView view) {
-    return state.standing() == State.Standing.MEMBER
+    return state.status() == State.MemberStatus.MEMBER
         && state.isLeasedFor(0)
-        && state.informed()
+        && state.isInSync()
         && hasReachedAll(state, view, view);
   }
 

@@ -2,7 +2,7 @@
  * The protocol as a pure function, {@code state + input → new state + effects}. It alone decides which node holds which segment.
  *
  * <p>Begin with {@link io.supervised.engine.core.Protocol}, which describes the roles and dispatches each input. Then follow one
- * of the two diagrams: the lifecycle of a segment in {@code SegmentHolder}, or that of an epoch in {@code Epochs}.
+ * of the two diagrams: the lifecycle of a segment in {@code SegmentHolder}, or that of an epoch in {@code EpochInstaller}.
  * {@link io.supervised.engine.core.Message} defines the messages between nodes, and {@link io.supervised.engine.core.State} the
  * state of a node.
  *

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record ArgumentValues(Codec codec) {
 
   private static final String ARGUMENT = "argument";
-  private static final int LONGEST_TEXT = 200;
+  private static final int MAX_TEXT_LENGTH = 200;
 
   /** Deserializes the stored values into new copies. */
   @Nullable
@@ -81,9 +81,9 @@ record ArgumentValues(Codec codec) {
     } catch (RuntimeException | LinkageError | StackOverflowError unreadable) {
       return summary(stored) + " that cannot be read on this node";
     }
-    return all.length() <= LONGEST_TEXT
+    return all.length() <= MAX_TEXT_LENGTH
         ? all
-        : all.substring(0, LONGEST_TEXT) + "… (" + summary(stored) + ")";
+        : all.substring(0, MAX_TEXT_LENGTH) + "… (" + summary(stored) + ")";
   }
 
   private static String summary(byte[] stored) {

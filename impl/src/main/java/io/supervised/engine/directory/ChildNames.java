@@ -1,7 +1,7 @@
 package io.supervised.engine.directory;
 
 import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.DeclaredChild;
@@ -25,7 +25,7 @@ public record ChildNames(
     List<SupervisedBean> beans, ToIntFunction<String> hash, PlacedNames placed) {
 
   private static final char AT = '@';
-  private static final int LONGEST_NAME = 500;
+  private static final int MAX_NAME_LENGTH = 500;
 
   /**
    * Validates a child name that a caller has supplied.
@@ -33,16 +33,16 @@ public record ChildNames(
    * @throws IllegalArgumentException if no child can have it
    */
   static String checkedName(@Nullable String name) {
-    if (name == null || name.isEmpty() || name.length() > LONGEST_NAME || !isText(name)) {
-      throw EngineLog.LOG.noName(name, LONGEST_NAME);
+    if (name == null || name.isEmpty() || name.length() > MAX_NAME_LENGTH || !hasValidCharacters(name)) {
+      throw EngineLog.LOG.invalidName(name, MAX_NAME_LENGTH);
     }
     return name;
   }
 
   /** Every call checks its name, so this uses no stream. */
-  private static boolean isText(String name) {
+  private static boolean hasValidCharacters(String name) {
     for (int at = 0; at < name.length(); at = name.offsetByCodePoints(at, 1)) {
-      if (isNoText(name.codePointAt(at))) {
+      if (isInvalidCharacter(name.codePointAt(at))) {
         return false;
       }
     }
@@ -50,7 +50,7 @@ public record ChildNames(
   }
 
   /** An unpaired surrogate would turn into another character when it is sent to another node. */
-  private static boolean isNoText(int character) {
+  private static boolean isInvalidCharacter(int character) {
     return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE;
   }
 
@@ -72,9 +72,9 @@ public record ChildNames(
   }
 
   /** The children of {@link #declaredOn} that any node may run, which excludes per-node children. */
-  public static List<DeclaredChild> forAll(Map<Integer, List<DeclaredChild>> declared) {
+  public static List<DeclaredChild> withoutPerNodeChildren(Map<Integer, List<DeclaredChild>> declared) {
     return declared.entrySet().stream()
-        .filter(segment -> segment.getKey() != Holdings.LOCAL)
+        .filter(segment -> segment.getKey() != HeldSegments.LOCAL)
         .flatMap(segment -> segment.getValue().stream())
         .toList();
   }
@@ -93,7 +93,7 @@ public record ChildNames(
   }
 
   private static List<DeclaredChild> declared(SupervisedBean bean, String node) {
-    StoredSpec spec = Specifications.declared(bean);
+    StoredSpec spec = ChildSpecConverter.declared(bean);
     if (bean.everyNode()) {
       return List.of(new DeclaredChild(bean.name() + AT + node, spec, 0));
     }
@@ -105,9 +105,9 @@ public record ChildNames(
     return numbered;
   }
 
-  /** The segment of a name unless it was placed elsewhere; {@link Holdings#LOCAL} for a per-node child. */
+  /** The segment of a name unless it was placed elsewhere; {@link HeldSegments#LOCAL} for a per-node child. */
   public int homeOf(String child) {
-    return nodeIn(child) == null ? hash.applyAsInt(child) : Holdings.LOCAL;
+    return nodeIn(child) == null ? hash.applyAsInt(child) : HeldSegments.LOCAL;
   }
 
   /** The segment of a child, as far as is known on this node. */
@@ -122,10 +122,10 @@ public record ChildNames(
   @Nullable
   public String nodeIn(String child) {
     int at = child.lastIndexOf(AT);
-    return at >= 0 && hasOneOnEveryNode(child.substring(0, at)) ? child.substring(at + 1) : null;
+    return at >= 0 && isPerNodeBean(child.substring(0, at)) ? child.substring(at + 1) : null;
   }
 
-  private boolean hasOneOnEveryNode(String name) {
+  private boolean isPerNodeBean(String name) {
     for (SupervisedBean bean : beans) {
       if (bean.everyNode() && bean.name().equals(name)) {
         return true;

@@ -8,7 +8,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Responsibility;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.group.ChildGroup;
@@ -40,10 +40,10 @@ public final class Directory {
   private final ChildNames names;
   private final ChildHost host;
   private final ChildRegistry registry;
-  private final Specifications specifications;
+  private final ChildSpecConverter specifications;
   private final ChildGroups groups;
   private final int segments;
-  private final Pages pages;
+  private final ChildPager pages;
 
   public Directory(
       Supplier<State> state,
@@ -51,7 +51,7 @@ public final class Directory {
       int segments,
       ChildHost host,
       ChildRegistry registry,
-      Specifications specifications,
+      ChildSpecConverter specifications,
       ChildGroups groups) {
     this.state = state;
     this.names = names;
@@ -60,7 +60,7 @@ public final class Directory {
     this.specifications = specifications;
     this.groups = groups;
     this.segments = segments;
-    this.pages = new Pages(segments, segment -> registry.list(segment, false).decoded());
+    this.pages = new ChildPager(segments, segment -> registry.list(segment, false).decoded());
   }
 
   public List<ClusterNode> nodes() {
@@ -77,7 +77,7 @@ public final class Directory {
 
   private Optional<ClusterNode> nodeFor(String name, int segment) {
     State now = state.get();
-    return segment == Holdings.LOCAL
+    return segment == HeldSegments.LOCAL
         ? Optional.ofNullable(names.nodeIn(name)).flatMap(now::memberNamed).map(Member::asNode)
         : now.routes().holder(segment).flatMap(now::member).map(Member::asNode);
   }
@@ -85,11 +85,11 @@ public final class Directory {
   /** The segment of a child, even if this node has not encountered it yet. */
   public int segmentOf(String name) {
     int home = names.homeOf(name);
-    if (home == Holdings.LOCAL) {
+    if (home == HeldSegments.LOCAL) {
       return home;
     }
-    OptionalInt told = registry.segmentOf(name);
-    return told.isPresent() ? told.getAsInt() : names.placed().segmentOf(name).orElse(home);
+    OptionalInt registered = registry.segmentOf(name);
+    return registered.isPresent() ? registered.getAsInt() : names.placed().segmentOf(name).orElse(home);
   }
 
   /**
@@ -102,7 +102,7 @@ public final class Directory {
     }
     return groups.of(child).map(ChildGroup::children).orElse(List.of(child)).stream()
         .filter(this::isGivenUp)
-        .sorted(Comparator.comparing(this::isReason))
+        .sorted(Comparator.comparing(this::isCauseOfGiveUp))
         .toList();
   }
 
@@ -110,15 +110,15 @@ public final class Directory {
     return registry.of(child).filter(ChildEntry::isGivenUp).isPresent();
   }
 
-  private boolean isReason(String child) {
+  private boolean isCauseOfGiveUp(String child) {
     return registry
         .of(child)
-        .filter(entry -> !entry.history().standing().givenUpWithGroup())
+        .filter(entry -> !entry.history().groupStatus().givenUpWithGroup())
         .isPresent();
   }
 
   /** Whether the segment of a name is settled: it was started before, or a bean declares it. */
-  public boolean hasPlace(String name) {
+  public boolean isPlaced(String name) {
     return names.declares(name) || registry.entry(name).isPresent();
   }
 
@@ -130,7 +130,7 @@ public final class Directory {
   /** The children that are constrained to run near the given one. */
   public List<String> near(String child) {
     int segment = segmentOf(child);
-    return segment == Holdings.LOCAL
+    return segment == HeldSegments.LOCAL
         ? List.of()
         : registry.in(segment % segments).entrySet().stream()
             .filter(each -> isNear(each.getValue(), child))
@@ -180,7 +180,7 @@ public final class Directory {
   }
 
   public Optional<ChildInfo> find(String name) {
-    return registry.of(name).flatMap(entry -> told(name, entry, segmentOf(name)));
+    return registry.of(name).flatMap(entry -> describe(name, entry, segmentOf(name)));
   }
 
   /** The specification of a child: the stored one, or the one that its bean declares. */
@@ -205,26 +205,26 @@ public final class Directory {
   }
 
   /** The name of the child whose instance the object is. */
-  public Optional<String> holding(Object instance) {
-    return host.holding(instance).map(child -> child.plan().name());
+  public Optional<String> nameOfInstance(Object instance) {
+    return host.findByInstance(instance).map(child -> child.plan().name());
   }
 
   public List<ChildInfo> children() {
     List<ChildInfo> children = new ArrayList<>();
-    registry.forEachResident((key, entry) -> told(key, entry).ifPresent(children::add));
+    registry.forEachResident((key, entry) -> describe(key, entry).ifPresent(children::add));
     children.sort(Comparator.comparing(ChildInfo::name));
     return Collections.unmodifiableList(children);
   }
 
   /** One page of the children that match the filter. */
   public ChildPage children(@Nullable String from, int limit, Predicate<ChildInfo> wanted) {
-    return pages.read(from, limit, (key, entry) -> told(key, entry).filter(wanted), ChildPage::new);
+    return pages.read(from, limit, (key, entry) -> describe(key, entry).filter(wanted), ChildPage::new);
   }
 
   public long countChildren(Predicate<ChildInfo> wanted) {
     AtomicLong count = new AtomicLong();
     registry.forEachResident((key, entry) ->
-        told(key, entry).filter(wanted).ifPresent(there -> count.incrementAndGet()));
+        describe(key, entry).filter(wanted).ifPresent(there -> count.incrementAndGet()));
     return count.get();
   }
 
@@ -233,24 +233,24 @@ public final class Directory {
     return registry
         .of(name)
         .filter(
-            entry -> entry.isPassivated() || told(name, entry, segmentOf(name)).isPresent())
+            entry -> entry.isPassivated() || describe(name, entry, segmentOf(name)).isPresent())
         .isPresent();
   }
 
   public PassivatedChildren passivated() {
-    return new PassivatedChildren(registry, new Pages(segments, registry::in));
+    return new PassivatedChildren(registry, new ChildPager(segments, registry::in));
   }
 
   public Set<String> localChildren() {
     return host.names();
   }
 
-  private Optional<ChildInfo> told(String key, ChildEntry entry) {
+  private Optional<ChildInfo> describe(String key, ChildEntry entry) {
     String name = RegistryKey.name(key);
     if (entry.desired() instanceof DesiredState.Moved && hasArrived(name)) {
       return Optional.empty(); // the target segment lists it
     }
-    return told(name, entry, RegistryKey.segment(key).orElseGet(() -> names.homeOf(name)));
+    return describe(name, entry, RegistryKey.segment(key).orElseGet(() -> names.homeOf(name)));
   }
 
   private boolean hasArrived(String name) {
@@ -264,27 +264,27 @@ public final class Directory {
    * The specification is decoded on demand: a listing must not fail because of one argument, or spend time on all of
    * them.
    */
-  private Optional<ChildInfo> told(String name, ChildEntry entry, int segment) {
+  private Optional<ChildInfo> describe(String name, ChildEntry entry, int segment) {
     return entry
         .child()
-        .filter(child -> !isDeclaredByNobody(entry, child))
-        .flatMap(child -> asItIs(child, entry.isOfItsNode() ? Holdings.LOCAL : segment))
-        .map(this::withItsBean)
+        .filter(child -> !isDeclaredByNoMember(entry, child))
+        .flatMap(child -> withCurrentState(child, entry.isPerNode() ? HeldSegments.LOCAL : segment))
+        .map(this::withBeanAvailability)
         .map(child -> child.startedFrom(
             () -> specOf(entry).flatMap(spec -> specifications.specification(name, spec))));
   }
 
   /** A declared child exists only while a member has its bean. */
-  private boolean isDeclaredByNobody(ChildEntry entry, ChildInfo child) {
-    return entry.desired().life().equals(DesiredState.NO_OPERATION) && nobodyHas(child.bean());
+  private boolean isDeclaredByNoMember(ChildEntry entry, ChildInfo child) {
+    return entry.desired().startId().equals(DesiredState.NO_OPERATION) && noMemberHas(child.bean());
   }
 
-  private boolean nobodyHas(String bean) {
+  private boolean noMemberHas(String bean) {
     return state.get().members().stream().allMatch(member -> BeanLabels.lacks(member, bean));
   }
 
-  private ChildInfo withItsBean(ChildInfo child) {
-    return nobodyHas(child.bean())
+  private ChildInfo withBeanAvailability(ChildInfo child) {
+    return noMemberHas(child.bean())
         ? child
             .in(ChildState.MOVING)
             .because("it waits for a node with its bean '" + child.bean() + "'")
@@ -295,15 +295,15 @@ public final class Directory {
    * Updates a child's report: its node may have died, or lost the child's segment, since it was written. A per-node
    * child disappears with its node.
    */
-  private Optional<ChildInfo> asItIs(ChildInfo told, int segment) {
-    Optional<ClusterNode> node = segment == Holdings.LOCAL
-        ? state.get().memberNamed(told.node().name()).map(Member::asNode)
-        : nodeFor(told.name(), segment);
-    if (node.isEmpty() && segment == Holdings.LOCAL) {
+  private Optional<ChildInfo> withCurrentState(ChildInfo report, int segment) {
+    Optional<ClusterNode> node = segment == HeldSegments.LOCAL
+        ? state.get().memberNamed(report.node().name()).map(Member::asNode)
+        : nodeFor(report.name(), segment);
+    if (node.isEmpty() && segment == HeldSegments.LOCAL) {
       return Optional.empty();
     }
-    boolean still =
-        node.filter(told.node()::equals).isPresent() || told.state() == ChildState.GIVEN_UP;
-    return Optional.of(still ? told : told.in(ChildState.MOVING));
+    boolean current =
+        node.filter(report.node()::equals).isPresent() || report.state() == ChildState.GIVEN_UP;
+    return Optional.of(current ? report : report.in(ChildState.MOVING));
   }
 }

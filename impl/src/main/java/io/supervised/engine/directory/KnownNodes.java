@@ -16,14 +16,14 @@ import java.util.Set;
 public final class KnownNodes {
 
   /** So that nodes that never come back don't fill the heap. */
-  private static final int MOST = 1_000;
+  private static final int MAX_NAMES = 1_000;
 
   private final Set<String> seen = new LinkedHashSet<>();
   private final Set<String> awaited = new LinkedHashSet<>();
-  private final Map<NodeId, String> lives = new LinkedHashMap<>();
+  private final Map<NodeId, String> incarnations = new LinkedHashMap<>();
   private List<Member> members = List.of();
 
-  public synchronized void see(State state) {
+  public synchronized void update(State state) {
     if (members == state.members()) {
       return;
     }
@@ -32,16 +32,16 @@ public final class KnownNodes {
       awaited.remove(member.name());
       seen.remove(member.name());
       add(seen, member.name());
-      if (lives.size() == MOST) {
-        lives.remove(lives.keySet().iterator().next());
+      if (incarnations.size() == MAX_NAMES) {
+        incarnations.remove(incarnations.keySet().iterator().next());
       }
-      lives.put(member.id(), member.name());
+      incarnations.put(member.id(), member.name());
     }
   }
 
   /** The name of a node's incarnation in messages. */
   public synchronized String nameOf(NodeId node) {
-    return lives.getOrDefault(node, node.toString());
+    return incarnations.getOrDefault(node, node.toString());
   }
 
   synchronized boolean hasSeen(String node) {
@@ -54,7 +54,7 @@ public final class KnownNodes {
   }
 
   private static boolean add(Set<String> names, String name) {
-    if (names.size() == MOST) {
+    if (names.size() == MAX_NAMES) {
       names.remove(names.iterator().next());
     }
     return names.add(name);

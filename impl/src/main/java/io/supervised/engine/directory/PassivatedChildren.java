@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Answers questions about passivated children from the registry. Thread-safe. */
 public final class PassivatedChildren {
   private final ChildRegistry registry;
-  private final Pages pages;
+  private final ChildPager pages;
 
-  PassivatedChildren(ChildRegistry registry, Pages pages) {
+  PassivatedChildren(ChildRegistry registry, ChildPager pages) {
     this.registry = registry;
     this.pages = pages;
   }

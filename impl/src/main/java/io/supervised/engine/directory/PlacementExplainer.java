@@ -5,7 +5,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Constraint;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.Explanation;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
@@ -33,7 +33,7 @@ public record PlacementExplainer(
     Optional<ChildInfo> child = directory.find(name);
     Optional<ClusterNode> holder = directory.nodeFor(name);
     int segment = directory.segmentOf(name);
-    if (segment == Holdings.LOCAL) {
+    if (segment == HeldSegments.LOCAL) {
       String node = String.valueOf(names.nodeIn(name));
       List<ClusterNode> candidates = holder.map(List::of).orElse(List.of());
       String why = "it is the everyNode child of node '" + node + "'"
@@ -42,8 +42,8 @@ public record PlacementExplainer(
     }
     Optional<String> stored = directory.specOf(name).map(StoredSpec::constraint);
     Optional<Constraint> constraint = stored.flatMap(ConstraintText::read);
-    Optional<Constraint> ruling = stored.flatMap(ConstraintText::ruling);
-    List<ClusterNode> candidates = candidates(now, segment, ruling);
+    Optional<Constraint> effective = stored.flatMap(ConstraintText::effective);
+    List<ClusterNode> candidates = candidates(now, segment, effective);
     return new Explanation(
         name,
         segment,
@@ -51,32 +51,32 @@ public record PlacementExplainer(
         candidates,
         history.of(segment),
         child,
-        why(now, segment, holder.orElse(null), candidates, constraint, ruling)
-            + whatItWaitsFor(now, holder, candidates, child)
+        why(now, segment, holder.orElse(null), candidates, constraint, effective)
+            + moveCondition(now, holder, candidates, child)
             + (directory.passivated().contains(name)
                 ? "; the child is passivated until its next call"
                 : ""));
   }
 
   /** A move for rebalancing interrupts no work, and some beans disable it. */
-  private String whatItWaitsFor(
+  private String moveCondition(
       State now,
       Optional<ClusterNode> holder,
       List<ClusterNode> candidates,
       Optional<ChildInfo> child) {
-    boolean isToMove = !candidates.isEmpty() && !candidates.get(0).equals(holder.orElse(null));
-    boolean forBalance = now.members().stream()
+    boolean movePending = !candidates.isEmpty() && !candidates.get(0).equals(holder.orElse(null));
+    boolean forRebalancing = now.members().stream()
         .filter(member -> holder.equals(Optional.of(member.asNode())))
         .anyMatch(member -> !now.isDraining(member.id()) && !now.isLeaving(member.id()));
-    if (!isToMove || !forBalance) {
+    if (!movePending || !forRebalancing) {
       return "";
     }
-    return child.filter(this::staysForGood).isPresent()
+    return child.filter(this::disablesRebalancing).isPresent()
         ? ", but its bean disables rebalancing"
         : ", as soon as its segment is idle";
   }
 
-  private boolean staysForGood(ChildInfo child) {
+  private boolean disablesRebalancing(ChildInfo child) {
     return names.beans().stream()
         .filter(bean -> bean.name().equals(child.bean()))
         .anyMatch(bean -> !bean.policy().rebalance().allowed());
@@ -87,7 +87,7 @@ public record PlacementExplainer(
     NodeId preferred = now.destinations().get(segment);
     List<ClusterNode> candidates = new ArrayList<>();
     for (Member member : now.members()) {
-      if (!options.isEligible(member) || !suits(constraint, member)) {
+      if (!options.isEligible(member) || !satisfies(constraint, member)) {
         continue;
       }
       if (member.id().equals(preferred)) {
@@ -99,7 +99,7 @@ public record PlacementExplainer(
     return candidates;
   }
 
-  private static boolean suits(Optional<Constraint> constraint, Member member) {
+  private static boolean satisfies(Optional<Constraint> constraint, Member member) {
     return constraint
         .map(where -> PlacementGroups.suits(where, member.name(), member.labels()))
         .orElse(true);
@@ -111,12 +111,12 @@ public record PlacementExplainer(
       @Nullable ClusterNode holder,
       List<ClusterNode> candidates,
       Optional<Constraint> constraint,
-      Optional<Constraint> ruling) {
+      Optional<Constraint> effective) {
     StringBuilder why = new StringBuilder("the name belongs to segment ").append(segment);
     constraint.ifPresent(
         where -> why.append(", because it is constrained to run ").append(BeanLabels.text(where)));
-    ruling
-        .filter(where -> !constraint.equals(ruling))
+    effective
+        .filter(where -> !constraint.equals(effective))
         .ifPresent(
             where -> why.append(", which is constrained to run ").append(BeanLabels.text(where)));
     if (holder == null) {
@@ -125,7 +125,7 @@ public record PlacementExplainer(
       why.append("; node '").append(holder.name()).append("' owns the segment");
     }
     if (candidates.isEmpty()) {
-      why.append(", and no member may run it").append(missing(now, ruling));
+      why.append(", and no member may run it").append(missing(now, effective));
     } else if (candidates.get(0).equals(holder)) {
       why.append(", which matches the placement");
     } else {
@@ -139,8 +139,8 @@ public record PlacementExplainer(
     return why.toString();
   }
 
-  private static String missing(State now, Optional<Constraint> ruling) {
-    return ruling
+  private static String missing(State now, Optional<Constraint> effective) {
+    return effective
         .filter(where ->
             where instanceof OnlyOn only && now.memberNamed(only.node()).isEmpty())
         .map(

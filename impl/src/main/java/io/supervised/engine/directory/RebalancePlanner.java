@@ -3,7 +3,7 @@ package io.supervised.engine.directory;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.PlannedMove;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
@@ -22,23 +22,23 @@ import java.util.stream.Collectors;
  * Lists the moves that are in progress or held back by a limit: the difference between where children are and where
  * they should be.
  *
- * @param staying the names of beans whose children are not moved for rebalancing
+ * @param pinnedBeans the names of beans whose children are not moved for rebalancing
  */
-public record RebalancePlanner(Supplier<State> state, Directory directory, Set<String> staying) {
+public record RebalancePlanner(Supplier<State> state, Directory directory, Set<String> pinnedBeans) {
 
   /** The planned moves, sorted by the full names of the children. */
   public List<PlannedMove> plan() {
     List<ChildInfo> children = directory.children();
-    Set<Integer> kept = children.stream()
-        .filter(child -> staying.contains(child.bean()) && child.state() != ChildState.GIVEN_UP)
+    Set<Integer> pinnedSegments = children.stream()
+        .filter(child -> pinnedBeans.contains(child.bean()) && child.state() != ChildState.GIVEN_UP)
         .map(child -> directory.segmentOf(child.name()))
         .collect(Collectors.toSet());
-    Plan plan = new Plan(state.get(), directory, kept);
+    Plan plan = new Plan(state.get(), directory, pinnedSegments);
     return children.stream().flatMap(child -> plan.move(child).stream()).toList();
   }
 
   /** Whether each segment is at its destination, so that a newly started child will not move soon. */
-  public boolean isAtRest() {
+  public boolean isBalanced() {
     State now = state.get();
     return now.destinations().entrySet().stream()
         .allMatch(
@@ -50,20 +50,20 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
 
     private final State now;
     private final Directory directory;
-    private final Set<Integer> kept;
+    private final Set<Integer> pinnedSegments;
     private final Map<Integer, NodeId> wanted;
-    private final Map<NodeId, Map<Integer, NodeId>> withouts = new HashMap<>();
+    private final Map<NodeId, Map<Integer, NodeId>> destinationsWithoutNode = new HashMap<>();
 
-    Plan(State now, Directory directory, Set<Integer> kept) {
+    Plan(State now, Directory directory, Set<Integer> pinnedSegments) {
       this.now = now;
       this.directory = directory;
-      this.kept = kept;
+      this.pinnedSegments = pinnedSegments;
       this.wanted = now.destinations();
     }
 
     Optional<PlannedMove> move(ChildInfo child) {
       int segment = directory.segmentOf(child.name());
-      if (segment == Holdings.LOCAL) {
+      if (segment == HeldSegments.LOCAL) {
         return Optional.empty();
       }
       Member from = now.routes().holder(segment).flatMap(now::member).orElse(null);
@@ -75,7 +75,7 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
     }
 
     private boolean stays(int segment, Member holder) {
-      return kept.contains(segment) && !now.isDraining(holder.id()) && !now.isLeaving(holder.id());
+      return pinnedSegments.contains(segment) && !now.isDraining(holder.id()) && !now.isLeaving(holder.id());
     }
 
     private String reason(ChildInfo child, int segment, Member from, Member to) {
@@ -87,7 +87,7 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
       return directory
           .specOf(child.name())
           .map(StoredSpec::constraint)
-          .flatMap(ConstraintText::ruling)
+          .flatMap(ConstraintText::effective)
           .map(where -> "it is constrained to run " + BeanLabels.text(where))
           .orElseGet(() -> isShare(segment, from, to)
               ? "node '" + to.name() + "' has joined and receives its share"
@@ -96,7 +96,7 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
 
     /** Whether the segment would stay if its destination node were not a member. */
     private boolean isShare(int segment, Member from, Member to) {
-      Map<Integer, NodeId> without = withouts.computeIfAbsent(to.id(), now::destinationsWithout);
+      Map<Integer, NodeId> without = destinationsWithoutNode.computeIfAbsent(to.id(), now::destinationsWithout);
       return from.id().equals(without.get(segment));
     }
   }

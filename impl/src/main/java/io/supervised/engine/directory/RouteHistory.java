@@ -3,7 +3,7 @@ package io.supervised.engine.directory;
 import io.supervised.ClusterNode;
 import io.supervised.Explanation.Move;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.core.Routes;
+import io.supervised.engine.core.SegmentRoutes;
 import io.supervised.engine.core.State;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -18,20 +18,20 @@ import java.util.function.Supplier;
 /** The most recent changes of each segment's holder, as this node has observed them. Thread-safe. */
 public final class RouteHistory {
 
-  private static final int REMEMBERED = 8;
+  private static final int MAX_MOVES = 8;
 
   private final int segments;
   private final Supplier<Instant> clock;
   private final Map<Integer, Deque<Move>> moves = new HashMap<>();
-  private Routes last = Routes.NONE;
+  private SegmentRoutes last = SegmentRoutes.NONE;
 
   public RouteHistory(int segments, Supplier<Instant> clock) {
     this.segments = segments;
     this.clock = clock;
   }
 
-  public synchronized void see(State state) {
-    Routes routes = state.routes();
+  public synchronized void update(State state) {
+    SegmentRoutes routes = state.routes();
     if (routes.equals(last)) {
       return;
     }
@@ -60,7 +60,7 @@ public final class RouteHistory {
 
   private void remember(int segment, Move move) {
     Deque<Move> known = moves.computeIfAbsent(segment, none -> new ArrayDeque<>());
-    if (known.size() == REMEMBERED) {
+    if (known.size() == MAX_MOVES) {
       known.removeFirst();
     }
     known.addLast(move);

@@ -57,7 +57,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
   public String full(@Nullable String name) {
     String full = prefix + ChildNames.checkedName(name);
     if (!has(full)) {
-      throw EngineLog.LOG.nameOfAnother(full, String.valueOf(owner(full)));
+      throw EngineLog.LOG.reservedName(full, String.valueOf(owner(full)));
     }
     return full;
   }
@@ -80,7 +80,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
     spec.shutdownTimeout().ifPresent(all::shutdownTimeout);
     spec.constraint()
         .map(where -> where instanceof NearTo near ? new NearTo(name.apply(near.child())) : where)
-        .ifPresent(where -> Specifications.constrain(all, where));
+        .ifPresent(where -> ChildSpecConverter.constrain(all, where));
     return all.build();
   }
 

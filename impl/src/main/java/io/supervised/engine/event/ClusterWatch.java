@@ -24,7 +24,7 @@ public final class ClusterWatch {
 
   private final EventDispatcher events;
   private final ChildWatch watch = new ChildWatch(); // confined to the listener's thread
-  private volatile boolean wanted;
+  private volatile boolean enabled;
 
   public ClusterWatch(EventDispatcher events) {
     this.events = events;
@@ -35,19 +35,19 @@ public final class ClusterWatch {
     if (!listener.watchesCluster()) {
       return;
     }
-    wanted = true;
+    enabled = true;
     registry.watch(
         any -> true,
-        (name, now) -> events.ofChild(told -> tell(told, watch.changed(name, now.child()))));
+        (name, now) -> events.postChildEvent(target -> dispatch(target, watch.changed(name, now.child()))));
     List<ChildInfo> running = new ArrayList<>();
     registry.forEachResident(
         (key, entry) -> entry.child().filter(ClusterWatch::runs).ifPresent(running::add));
-    events.ofNode(told -> running.forEach(child -> find(child, told, self)));
+    events.postNodeEvent(target -> running.forEach(child -> addRunning(child, target, self)));
   }
 
-  private void find(ChildInfo child, SupervisorListener listener, ClusterNode self) {
+  private void addRunning(ChildInfo child, SupervisorListener listener, ClusterNode self) {
     if (child.node().equals(self)) {
-      tell(listener, watch.changed(child.name(), Optional.of(child)));
+      dispatch(listener, watch.changed(child.name(), Optional.of(child)));
     } else {
       watch.begin(child);
     }
@@ -58,16 +58,16 @@ public final class ClusterWatch {
   }
 
   public void gone(ClusterNode node) {
-    if (wanted) {
-      events.ofNode(told -> tell(told, watch.gone(node)));
+    if (enabled) {
+      events.postNodeEvent(target -> dispatch(target, watch.onNodeDown(node)));
     }
   }
 
-  private static void tell(SupervisorListener listener, List<Change> changes) {
-    changes.forEach(change -> tell(listener, change));
+  private static void dispatch(SupervisorListener listener, List<Change> changes) {
+    changes.forEach(change -> dispatch(listener, change));
   }
 
-  private static void tell(SupervisorListener listener, Change change) {
+  private static void dispatch(SupervisorListener listener, Change change) {
     if (change instanceof Started started) {
       listener.childStartedAnywhere(event(started.child()), started.child().since());
     } else if (change instanceof Stopped stopped) {

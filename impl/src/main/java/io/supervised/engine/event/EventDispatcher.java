@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventDispatcher implements AutoCloseable {
 
-  static final int MOST_WAITING = 100_000;
-  static final int MOST_WAITING_WITH_NODES = 110_000;
-  static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final Duration PATIENCE_AT_CLOSE = Duration.ofSeconds(2);
+  static final int MAX_QUEUED = 100_000;
+  static final int MAX_QUEUED_WITH_NODE_EVENTS = 110_000;
+  static final Duration BLOCKED_THRESHOLD = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final SupervisorListener listener;
   private final ThreadPoolExecutor thread;
   private final LongSupplier clock;
-  private final AtomicBoolean overflown = new AtomicBoolean();
-  private final AtomicBoolean overflownWithNodes = new AtomicBoolean();
+  private final AtomicBoolean droppingChildEvents = new AtomicBoolean();
+  private final AtomicBoolean droppingNodeEvents = new AtomicBoolean();
   private volatile @Nullable Delivery current;
   private @Nullable List<Consumer<SupervisorListener>> held;
 
   /** The event that the listener is processing. */
-  private record Delivery(Thread on, long since, AtomicBoolean reported) {}
+  private record Delivery(Thread thread, long since, AtomicBoolean reported) {}
 
   /**
    * Creates a dispatcher.
@@ -71,23 +71,23 @@ public final class EventDispatcher implements AutoCloseable {
     }
   }
 
-  public synchronized void ofNode(Consumer<SupervisorListener> event) {
+  public synchronized void postNodeEvent(Consumer<SupervisorListener> event) {
     if (held != null) {
       held.add(event);
-    } else if (thread.getQueue().size() < MOST_WAITING_WITH_NODES) {
-      overflownWithNodes.set(false);
+    } else if (thread.getQueue().size() < MAX_QUEUED_WITH_NODE_EVENTS) {
+      droppingNodeEvents.set(false);
       enqueue(event);
-    } else if (overflownWithNodes.compareAndSet(false, true)) {
-      OperationLog.LOG.nodeEventsDropped(MOST_WAITING_WITH_NODES);
+    } else if (droppingNodeEvents.compareAndSet(false, true)) {
+      OperationLog.LOG.nodeEventsDropped(MAX_QUEUED_WITH_NODE_EVENTS);
     }
   }
 
-  public void ofChild(Consumer<SupervisorListener> event) {
-    if (thread.getQueue().size() < MOST_WAITING) {
-      overflown.set(false);
+  public void postChildEvent(Consumer<SupervisorListener> event) {
+    if (thread.getQueue().size() < MAX_QUEUED) {
+      droppingChildEvents.set(false);
       enqueue(event);
-    } else if (overflown.compareAndSet(false, true)) {
-      EngineLog.LOG.eventsDropped(MOST_WAITING);
+    } else if (droppingChildEvents.compareAndSet(false, true)) {
+      EngineLog.LOG.eventsDropped(MAX_QUEUED);
     }
   }
 
@@ -100,15 +100,15 @@ public final class EventDispatcher implements AutoCloseable {
   }
 
   /** Logs an observer that does not return, once for each event. To be called periodically. */
-  public void look() {
+  public void checkBlocked() {
     Delivery now = current;
     if (now == null) {
       return;
     }
     Duration time = Duration.ofNanos(clock.getAsLong() - now.since());
-    if (time.compareTo(PATIENCE) >= 0 && now.reported().compareAndSet(false, true)) {
+    if (time.compareTo(BLOCKED_THRESHOLD) >= 0 && now.reported().compareAndSet(false, true)) {
       OperationLog.LOG.observerBlocked(
-          time.truncatedTo(ChronoUnit.SECONDS), thread.getQueue().size(), stack(now.on()));
+          time.truncatedTo(ChronoUnit.SECONDS), thread.getQueue().size(), stack(now.thread()));
     }
   }
 
@@ -134,9 +134,9 @@ public final class EventDispatcher implements AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      if (!thread.awaitTermination(PATIENCE_AT_CLOSE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         int dropped = thread.shutdownNow().size();
-        EngineLog.LOG.listenerStuck(PATIENCE_AT_CLOSE, dropped);
+        EngineLog.LOG.listenerStuck(CLOSE_TIMEOUT, dropped);
       }
     } catch (InterruptedException stop) {
       thread.shutdownNow();

@@ -27,13 +27,13 @@ public interface ForwardingListener extends SupervisorListener {
   }
 
   @Override
-  default void nodeLeaves(ClusterNode node) {
-    next().nodeLeaves(node);
+  default void nodeLeaving(ClusterNode node) {
+    next().nodeLeaving(node);
   }
 
   @Override
-  default void stoodStill(ClusterNode self, Duration time) {
-    next().stoodStill(self, time);
+  default void resumedAfterPause(ClusterNode self, Duration time) {
+    next().resumedAfterPause(self, time);
   }
 
   @Override
@@ -52,8 +52,8 @@ public interface ForwardingListener extends SupervisorListener {
   }
 
   @Override
-  default void leads() {
-    next().leads();
+  default void becameLeader() {
+    next().becameLeader();
   }
 
   @Override
@@ -92,13 +92,13 @@ public interface ForwardingListener extends SupervisorListener {
   }
 
   @Override
-  default void childMoved(Arrival arrival) {
+  default void childMoved(ChildArrival arrival) {
     next().childMoved(arrival);
   }
 
   @Override
-  default EventMemory memory() {
-    return next().memory();
+  default EventHistory history() {
+    return next().history();
   }
 
   @Override

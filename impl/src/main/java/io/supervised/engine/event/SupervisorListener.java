@@ -27,15 +27,15 @@ public interface SupervisorListener {
   default void nodeDown(ClusterNode node) {}
 
   /** A node has ceased to be a member. Called instead of the simpler overload, for listeners that need the kind of departure. */
-  default void nodeDown(ClusterNode node, Departure how) {
+  default void nodeDown(ClusterNode node, DepartureKind departure) {
     nodeDown(node);
   }
 
   /** A member starts to hand off all its children, because it is leaving or being drained. */
-  default void nodeLeaves(ClusterNode node) {}
+  default void nodeLeaving(ClusterNode node) {}
 
   /** The process of this node has resumed after a pause of the given length. */
-  default void stoodStill(ClusterNode self, Duration time) {}
+  default void resumedAfterPause(ClusterNode self, Duration time) {}
 
   /** A scheduled run of a local child has thrown. Only a node with an admin endpoint reports this. */
   default void runFailed(ClusterNode self, String child, String method, String cause) {}
@@ -47,7 +47,7 @@ public interface SupervisorListener {
   default void quorumRegained(QuorumEvent event) {}
 
   /** This node has become the leader, which assigns the children to the members. */
-  default void leads() {}
+  default void becameLeader() {}
 
   /**
    * This node may run children until {@code end}, unless a later event extends the lease.
@@ -76,11 +76,11 @@ public interface SupervisorListener {
   default void childGivenUp(GivenUpEvent event) {}
 
   /** A child that ran on another node before has become active on this one. */
-  default void childMoved(Arrival arrival) {}
+  default void childMoved(ChildArrival arrival) {}
 
   /** The event history that this listener keeps. */
-  default EventMemory memory() {
-    return EventMemory.NONE;
+  default EventHistory history() {
+    return EventHistory.NONE;
   }
 
   /** Whether the listener also wants events of children on other nodes; called once, when the node has joined. */

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class BoundedExecutor implements Executor, AutoCloseable {
 
   private final ServerThreads threads;
-  private final Executor own;
+  private final Executor fallback;
   private final ClassLoader loader;
-  private final int most;
+  private final int maxConcurrent;
   private final Queue<Runnable> waiting;
   private final Set<InterruptibleTask> interruptibles = ConcurrentHashMap.newKeySet();
   private int running;
@@ -26,59 +26,59 @@ final class BoundedExecutor implements Executor, AutoCloseable {
   /**
    * Creates an idle executor.
    *
-   * @param own runs the tasks that the managed threads do not, and throws if it cannot
+   * @param fallback runs the tasks that the managed threads do not, and throws if it cannot
    * @param waiting queues or rejects the tasks beyond the limit; guarded by this executor
    */
   BoundedExecutor(
-      ServerThreads threads, Executor own, ClassLoader loader, int most, Queue<Runnable> waiting) {
+      ServerThreads threads, Executor fallback, ClassLoader loader, int maxConcurrent, Queue<Runnable> waiting) {
     this.threads = threads;
-    this.own = own;
+    this.fallback = fallback;
     this.loader = loader;
-    this.most = most;
+    this.maxConcurrent = maxConcurrent;
     this.waiting = waiting;
   }
 
   /** Throws a {@link RejectedExecutionException} if the limit is reached and the queue rejects the task. */
   @Override
   public void execute(Runnable task) {
-    if (enters(task)) {
+    if (acquireOrQueue(task)) {
       begin(task);
     }
   }
 
   /** Returns false if the task was queued. */
-  private synchronized boolean enters(Runnable task) {
-    if (running < most) {
+  private synchronized boolean acquireOrQueue(Runnable task) {
+    if (running < maxConcurrent) {
       running++;
       return true;
     }
     if (!waiting.offer(task)) {
-      throw new RejectedExecutionException(most + " tasks are already running");
+      throw new RejectedExecutionException(maxConcurrent + " tasks are already running");
     }
     return false;
   }
 
   private void begin(Runnable task) {
     try {
-      handOver(task);
+      submit(task);
     } catch (RuntimeException | Error noThread) {
-      leave();
+      releaseSlot();
       throw noThread;
     }
   }
 
-  private void handOver(Runnable task) {
+  private void submit(Runnable task) {
     InterruptibleTask interruptible = new InterruptibleTask(task, loader, this::ended);
     interruptibles.add(interruptible);
     try {
-      threads.run(interruptible, own);
+      threads.run(interruptible, fallback);
     } catch (RuntimeException | Error noThread) {
       interruptibles.remove(interruptible);
       throw noThread;
     }
   }
 
-  private synchronized void leave() {
+  private synchronized void releaseSlot() {
     running--;
     notifyAll();
   }
@@ -86,7 +86,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
   private void ended(InterruptibleTask interruptible) {
     interruptibles.remove(interruptible);
     for (Runnable next = next(); next != null; next = next()) {
-      if (isHandedOn(next)) {
+      if (trySubmit(next)) {
         return;
       }
       runHere(next);
@@ -97,14 +97,14 @@ final class BoundedExecutor implements Executor, AutoCloseable {
   private synchronized @Nullable Runnable next() {
     Runnable next = waiting.poll();
     if (next == null) {
-      leave();
+      releaseSlot();
     }
     return next;
   }
 
-  private boolean isHandedOn(Runnable task) {
+  private boolean trySubmit(Runnable task) {
     try {
-      handOver(task);
+      submit(task);
       return true;
     } catch (RuntimeException | Error noThread) {
       ChildLog.LOG.trace("no new thread is available, the task reuses the current one", noThread);
@@ -114,7 +114,7 @@ final class BoundedExecutor implements Executor, AutoCloseable {
 
   private void runHere(Runnable task) {
     try {
-      new InterruptibleTask(task, loader, over -> {}).run();
+      new InterruptibleTask(task, loader, finished -> {}).run();
     } catch (RuntimeException | Error failed) {
       ChildLog.LOG.debug("a task failed, queued tasks continue", failed);
     }

@@ -12,7 +12,7 @@ final class ChildExecutors implements AutoCloseable {
   private final BoundedExecutor starts;
   private final BoundedExecutor calls;
   private final BoundedExecutor callbacks;
-  private final Executor ownCallbacks;
+  private final Executor fallbackCallbacks;
 
   /** Creates idle executors; the given ones run their tasks as a fallback. */
   ChildExecutors(
@@ -20,15 +20,15 @@ final class ChildExecutors implements AutoCloseable {
       ClassLoader loader,
       Executor starts,
       Executor calls,
-      Executor ownCallbacks) {
+      Executor fallbackCallbacks) {
     this.threads = threads;
-    this.ownCallbacks = ownCallbacks;
+    this.fallbackCallbacks = fallbackCallbacks;
     this.starts = new BoundedExecutor(
         threads, starts, loader, ChildThreads.POOL_SIZE, new LinkedBlockingQueue<>());
     this.calls = new BoundedExecutor(
-        threads, calls, loader, ChildThreads.MOST_CALLS, new SynchronousQueue<>());
+        threads, calls, loader, ChildThreads.MAX_CALLS, new SynchronousQueue<>());
     this.callbacks = new BoundedExecutor(
-        threads, ownCallbacks, loader, ChildThreads.POOL_SIZE, new SynchronousQueue<>());
+        threads, fallbackCallbacks, loader, ChildThreads.POOL_SIZE, new SynchronousQueue<>());
   }
 
   Executor starts() {
@@ -44,13 +44,13 @@ final class ChildExecutors implements AutoCloseable {
       try {
         callbacks.execute(task);
       } catch (RejectedExecutionException full) {
-        ownCallbacks.execute(task);
+        fallbackCallbacks.execute(task);
       }
     };
   }
 
-  void executeLoop(InterruptibleTask loop, Executor own) {
-    threads.runLoop(loop, own);
+  void executeLoop(InterruptibleTask loop, Executor fallback) {
+    threads.runLoop(loop, fallback);
   }
 
   /** Interrupts the running tasks, callbacks only after a grace period. No further task starts on a managed thread. */

@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ChildThreads implements AutoCloseable {
 
   static final int POOL_SIZE = 64;
-  static final int MOST_CALLS = 1_000;
+  static final int MAX_CALLS = 1_000;
   static final long CALLBACKS_MILLIS = 1_000;
-  private static final int ENDING_THREADS = 8;
+  private static final int INTERNAL_CALLBACK_THREADS = 8;
   private static final long IDLE_SECONDS = 10;
 
   private final String prefix;
@@ -32,13 +32,13 @@ public final class ChildThreads implements AutoCloseable {
   private final ThreadPoolExecutor pool;
   private final ThreadPoolExecutor forCalls;
   private final ThreadPoolExecutor forCallbacks;
-  private final ThreadPoolExecutor endings;
-  private final ThreadPoolExecutor waiting;
-  private final ThreadPoolExecutor handing;
+  private final ThreadPoolExecutor internalCallbacks;
+  private final ThreadPoolExecutor senders;
+  private final ThreadPoolExecutor submitter;
   private final ElasticPool calls;
   private final ElasticPool callbacks;
   private final ClassLoader loader;
-  private final Optional<ChildExecutors> lanes;
+  private final Optional<ChildExecutors> managedExecutors;
   private final AtomicLong numbers = new AtomicLong();
 
   /**
@@ -77,23 +77,23 @@ public final class ChildThreads implements AutoCloseable {
     this.loader = loader;
     this.timer = timer;
     this.pool = pool(POOL_SIZE, "worker-", starting);
-    this.endings = pool(ENDING_THREADS, "ending-", maker);
-    this.forCalls = threadForEach(MOST_CALLS, "call-");
-    this.forCallbacks = threadForEach(MOST_CALLS, "callback-");
-    this.waiting = threadForEach(Integer.MAX_VALUE, "sender-");
-    this.handing = pool(1, "handing-", maker);
-    this.lanes = serverExecutor.map(each -> new ChildExecutors(
-        new ServerThreads(each, loader, handing, timer), loader, pool, forCalls, forCallbacks));
+    this.internalCallbacks = pool(INTERNAL_CALLBACK_THREADS, "ending-", maker);
+    this.forCalls = threadPerTaskPool(MAX_CALLS, "call-");
+    this.forCallbacks = threadPerTaskPool(MAX_CALLS, "callback-");
+    this.senders = threadPerTaskPool(Integer.MAX_VALUE, "sender-");
+    this.submitter = pool(1, "handing-", maker);
+    this.managedExecutors = serverExecutor.map(each -> new ChildExecutors(
+        new ServerThreads(each, loader, submitter, timer), loader, pool, forCalls, forCallbacks));
     int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    this.calls = new ElasticPool(spares, lanes.map(ChildExecutors::calls).orElse(forCalls), timer);
+    this.calls = new ElasticPool(spares, managedExecutors.map(ChildExecutors::calls).orElse(forCalls), timer);
     this.callbacks =
-        new ElasticPool(spares, lanes.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
+        new ElasticPool(spares, managedExecutors.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
   }
 
-  private ThreadPoolExecutor threadForEach(int most, String name) {
+  private ThreadPoolExecutor threadPerTaskPool(int maxThreads, String name) {
     return new ThreadPoolExecutor(
         0,
-        most,
+        maxThreads,
         IDLE_SECONDS,
         TimeUnit.SECONDS,
         new SynchronousQueue<>(),
@@ -102,19 +102,19 @@ public final class ChildThreads implements AutoCloseable {
 
   /** A pool with a queue, in which a task that follows another one at once need not wake a thread. */
   private ThreadPoolExecutor pool(int size, String name, ThreadMaker threads) {
-    ThreadPoolExecutor made = new ThreadPoolExecutor(
+    ThreadPoolExecutor created = new ThreadPoolExecutor(
         size,
         size,
         IDLE_SECONDS,
         TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(),
         task -> threads.make(prefix + name + numbers.incrementAndGet(), task));
-    made.allowCoreThreadTimeOut(true);
-    return made;
+    created.allowCoreThreadTimeOut(true);
+    return created;
   }
 
   public void execute(Runnable task) {
-    lanes.map(ChildExecutors::starts).orElse(pool).execute(task);
+    managedExecutors.map(ChildExecutors::starts).orElse(pool).execute(task);
   }
 
   /** Runs calls, and rejects them once all threads have been blocked for two seconds. */
@@ -132,15 +132,15 @@ public final class ChildThreads implements AutoCloseable {
       callbacks.executeLater(task);
     } catch (RejectedExecutionException ended) {
       // the waiting caller must be notified, and this thread may be one that must not block
-      runLast(task);
+      runAfterShutdown(task);
     }
   }
 
   /** Runs the node's internal callbacks on the completion of calls, which never wait for other calls. Never rejects or blocks. */
-  public Executor endings() {
+  public Executor internalCallbacks() {
     return task -> {
       try {
-        endings.execute(task);
+        internalCallbacks.execute(task);
       } catch (RejectedExecutionException ended) {
         task.run();
       }
@@ -148,29 +148,29 @@ public final class ChildThreads implements AutoCloseable {
   }
 
   /** Runs tasks that block on other processes, each on its own thread. There is one such task for each process. */
-  public Executor waiting() {
+  public Executor senders() {
     return task -> {
       try {
-        waiting.execute(task);
+        senders.execute(task);
       } catch (RejectedExecutionException ended) {
         ChildLog.LOG.trace("nothing is sent after the end of the node", ended);
       }
     };
   }
 
-  public ScheduledFuture<?> later(Runnable task, long millis) {
+  public ScheduledFuture<?> schedule(Runnable task, long millis) {
     return timer.schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
   /** A task for {@link #executeLoop}. */
   public InterruptibleTask interruptible(Runnable task) {
-    return new InterruptibleTask(task, loader, over -> {});
+    return new InterruptibleTask(task, loader, finished -> {});
   }
 
   /** Runs a work loop on a thread that it keeps until it ends. */
   public void executeLoop(String name, InterruptibleTask loop) {
     Executor own = task -> thread(name, task).start();
-    lanes.ifPresentOrElse(lent -> lent.executeLoop(loop, own), () -> own.execute(loop));
+    managedExecutors.ifPresentOrElse(managed -> managed.executeLoop(loop, own), () -> own.execute(loop));
   }
 
   /** A thread that is not started yet, with the application's class loader. */
@@ -181,29 +181,29 @@ public final class ChildThreads implements AutoCloseable {
   /** Shuts down the pools and interrupts the running tasks, callbacks only after a grace period to receive the outcome of their calls. */
   @Override
   public void close() {
-    lanes.ifPresent(ChildExecutors::close);
-    handing.shutdownNow();
+    managedExecutors.ifPresent(ChildExecutors::close);
+    submitter.shutdownNow();
     pool.shutdownNow();
     forCalls.shutdownNow();
-    waiting.shutdownNow();
-    endings.shutdown();
+    senders.shutdownNow();
+    internalCallbacks.shutdown();
     try {
       pool.awaitTermination(1, TimeUnit.SECONDS);
       forCalls.awaitTermination(1, TimeUnit.SECONDS);
-      waiting.awaitTermination(1, TimeUnit.SECONDS);
-      endings.awaitTermination(1, TimeUnit.SECONDS);
+      senders.awaitTermination(1, TimeUnit.SECONDS);
+      internalCallbacks.awaitTermination(1, TimeUnit.SECONDS);
       forCallbacks.shutdown();
       forCallbacks.awaitTermination(CALLBACKS_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
-    endings.shutdownNow();
+    internalCallbacks.shutdownNow();
     forCallbacks.shutdownNow();
-    calls.close(this::runLast);
-    callbacks.close(this::runLast);
+    calls.close(this::runAfterShutdown);
+    callbacks.close(this::runAfterShutdown);
   }
 
-  private void runLast(Runnable task) {
+  private void runAfterShutdown(Runnable task) {
     thread("callback-" + numbers.incrementAndGet(), task).start();
   }
 }

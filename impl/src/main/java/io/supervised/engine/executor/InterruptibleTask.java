@@ -16,7 +16,7 @@ public final class InterruptibleTask implements Runnable {
   private @Nullable Thread thread; // while it runs
   private boolean interrupted;
   private boolean begun;
-  private boolean over;
+  private boolean done;
 
   /**
    * Creates a task that has not started.
@@ -32,36 +32,36 @@ public final class InterruptibleTask implements Runnable {
 
   @Override
   public void run() {
-    Thread here = Thread.currentThread();
-    if (!begins(here)) {
+    Thread current = Thread.currentThread();
+    if (!tryBegin(current)) {
       return;
     }
-    ClassLoader before = here.getContextClassLoader();
-    here.setContextClassLoader(loader);
+    ClassLoader before = current.getContextClassLoader();
+    current.setContextClassLoader(loader);
     try {
       task.run();
     } finally {
-      here.setContextClassLoader(before);
+      current.setContextClassLoader(before);
       end();
       atEnd.accept(this);
     }
   }
 
-  private synchronized boolean begins(Thread here) {
+  private synchronized boolean tryBegin(Thread current) {
     if (begun) {
       return false;
     }
     begun = true;
-    thread = here;
+    thread = current;
     if (interrupted) {
-      here.interrupt();
+      current.interrupt();
     }
     return true;
   }
 
   private synchronized void end() {
     thread = null;
-    over = true;
+    done = true;
     if (Thread.interrupted()) {
       ChildLog.LOG.trace("a task ended while it was being interrupted");
     }
@@ -80,12 +80,12 @@ public final class InterruptibleTask implements Runnable {
     return begun;
   }
 
-  public synchronized boolean isOver() {
-    return over;
+  public synchronized boolean isDone() {
+    return done;
   }
 
   public synchronized void awaitEnd() throws InterruptedException {
-    while (!over) {
+    while (!done) {
       wait();
     }
   }

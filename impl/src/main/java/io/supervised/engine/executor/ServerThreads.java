@@ -18,143 +18,143 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>They are used only while they are known to work: from the time a probe has run on one of them until a task is rejected or has waited
  * too long. The waiting tasks and all later ones then run on the node's own threads, until another probe has run. A task is therefore never
- * lost, and a task that waits for another never waits for the server. Only the {@code handing} thread ever runs code of the server.
+ * lost, and a task that waits for another never waits for the server. Only the {@code submitter} thread ever runs code of the server.
  * Thread-safe.
  */
 final class ServerThreads implements AutoCloseable {
 
-  private static final long PATIENCE_MILLIS = 500;
-  private static final long LOOK_MILLIS = 50;
+  private static final long START_TIMEOUT_MILLIS = 500;
+  private static final long CHECK_MILLIS = 50;
   private static final long PROBE_MILLIS = 1_000;
-  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ServerExecutor serverExecutor;
   private final ClassLoader loader;
-  private final Executor handing;
+  private final Executor submitter;
   private final ScheduledExecutorService timer;
-  private final Queue<TaskHandOff> offers = new ConcurrentLinkedQueue<>();
+  private final Queue<SubmittedTask> submissions = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean usable = new AtomicBoolean();
-  private final AtomicBoolean watched = new AtomicBoolean();
+  private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private volatile boolean closed;
-  private long quietUntil = System.nanoTime();
+  private long nextLogNanos = System.nanoTime();
 
   /**
    * Starts probing the managed executor.
    *
-   * @param handing a thread of the node that submits tasks to the server, which may block it indefinitely
+   * @param submitter a thread of the node that submits tasks to the server, which may block it indefinitely
    */
   ServerThreads(
       ServerExecutor serverExecutor,
       ClassLoader loader,
-      Executor handing,
+      Executor submitter,
       ScheduledExecutorService timer) {
     this.serverExecutor = serverExecutor;
     this.loader = loader;
-    this.handing = handing;
+    this.submitter = submitter;
     this.timer = timer;
     probe();
   }
 
   private void probe() {
-    InterruptibleTask probe = new InterruptibleTask(() -> usable.set(!closed), loader, over -> {});
-    TaskHandOff offer = new TaskHandOff(probe, task -> {});
+    InterruptibleTask probe = new InterruptibleTask(() -> usable.set(!closed), loader, finished -> {});
+    SubmittedTask submission = new SubmittedTask(probe, task -> {});
     try {
-      handing.execute(() -> {
-        if (!isGiven(offer, serverExecutor.tasks())) {
-          later(this::probe, PROBE_MILLIS);
+      submitter.execute(() -> {
+        if (!trySubmit(submission, serverExecutor.tasks())) {
+          schedule(this::probe, PROBE_MILLIS);
         }
       });
     } catch (RuntimeException | Error noThread) {
       ChildLog.LOG.trace("cannot probe the managed executor", noThread);
-      later(this::probe, PROBE_MILLIS);
+      schedule(this::probe, PROBE_MILLIS);
     }
   }
 
-  /** Runs a finite task. If {@code own} is needed immediately and has no thread, its exception propagates. */
-  void run(InterruptibleTask interruptible, Executor own) {
-    run(interruptible, serverExecutor.tasks(), own);
+  /** Runs a finite task. If {@code fallback} is needed immediately and has no thread, its exception propagates. */
+  void run(InterruptibleTask interruptible, Executor fallback) {
+    run(interruptible, serverExecutor.tasks(), fallback);
   }
 
   /** Runs a task that may last as long as its child. */
-  void runLoop(InterruptibleTask interruptible, Executor own) {
-    run(interruptible, serverExecutor.loops(), own);
+  void runLoop(InterruptibleTask interruptible, Executor fallback) {
+    run(interruptible, serverExecutor.loops(), fallback);
   }
 
-  private void run(InterruptibleTask interruptible, Executor lent, Executor own) {
-    TaskHandOff offer = new TaskHandOff(interruptible, own);
+  private void run(InterruptibleTask interruptible, Executor managed, Executor fallback) {
+    SubmittedTask submission = new SubmittedTask(interruptible, fallback);
     if (!usable.get()) {
-      offer.takeBack();
+      submission.reclaim();
       return;
     }
-    offers.add(offer);
-    watch();
+    submissions.add(submission);
+    scheduleCheck();
     try {
-      handing.execute(() -> give(offer, lent));
+      submitter.execute(() -> submit(submission, managed));
     } catch (RuntimeException | Error noThread) {
       ChildLog.LOG.trace(
           "cannot submit a task to the managed executor, the node will run it", noThread);
     }
     if (closed) {
-      takeBack();
+      reclaimAll();
     }
   }
 
-  private void give(TaskHandOff offer, Executor lent) {
-    if (!offer.isTaken() && !isGiven(offer, lent)) {
-      takeBack();
+  private void submit(SubmittedTask submission, Executor managed) {
+    if (!submission.hasStarted() && !trySubmit(submission, managed)) {
+      reclaimAll();
     }
   }
 
-  private boolean isGiven(TaskHandOff offer, Executor lent) {
+  private boolean trySubmit(SubmittedTask submission, Executor managed) {
     try {
-      offer.to(lent);
+      submission.submitTo(managed);
       return true;
     } catch (RuntimeException | Error refused) {
       ChildLog.LOG.tracef(refused, "the executor '%s' rejected a task", serverExecutor.name());
-      leaveAlone(refused);
+      markUnusable(refused);
       return false;
     }
   }
 
-  private void leaveAlone(Throwable reason) {
+  private void markUnusable(Throwable reason) {
     if (usable.compareAndSet(true, false) && !closed) {
       report(reason);
-      later(this::probe, PROBE_MILLIS);
+      schedule(this::probe, PROBE_MILLIS);
     }
   }
 
   private synchronized void report(Throwable reason) {
     long now = System.nanoTime();
-    if (now - quietUntil >= 0) {
-      quietUntil = now + QUIET_NANOS;
+    if (now - nextLogNanos >= 0) {
+      nextLogNanos = now + LOG_INTERVAL_NANOS;
       ChildLog.LOG.executorNotUsed(serverExecutor.name(), reason);
     }
   }
 
-  private void watch() {
-    if (watched.compareAndSet(false, true)) {
-      later(this::look, LOOK_MILLIS);
+  private void scheduleCheck() {
+    if (checkScheduled.compareAndSet(false, true)) {
+      schedule(this::checkTimeouts, CHECK_MILLIS);
     }
   }
 
-  private void look() {
-    watched.set(false);
-    TaskHandOff oldest = oldest();
-    if (oldest != null && oldest.nanos() > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
-      leaveAlone(new RejectedExecutionException(
-          "a task has waited for " + PATIENCE_MILLIS + " ms and has not started"));
-      takeBack();
+  private void checkTimeouts() {
+    checkScheduled.set(false);
+    SubmittedTask oldest = oldest();
+    if (oldest != null && oldest.waitingNanos() > TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MILLIS)) {
+      markUnusable(new RejectedExecutionException(
+          "a task has waited for " + START_TIMEOUT_MILLIS + " ms and has not started"));
+      reclaimAll();
     }
-    if (!offers.isEmpty()) {
-      watch();
+    if (!submissions.isEmpty()) {
+      scheduleCheck();
     }
   }
 
-  private @Nullable TaskHandOff oldest() {
-    TaskHandOff oldest = offers.peek();
-    while (oldest != null && oldest.isTaken()) {
-      offers.poll();
-      oldest = offers.peek();
+  private @Nullable SubmittedTask oldest() {
+    SubmittedTask oldest = submissions.peek();
+    while (oldest != null && oldest.hasStarted()) {
+      submissions.poll();
+      oldest = submissions.peek();
     }
     return oldest;
   }
@@ -162,22 +162,22 @@ final class ServerThreads implements AutoCloseable {
   /**
    * Moves the waiting tasks to the node's own threads. A task that gets none stays queued, and runs on whichever thread is available first.
    */
-  private void takeBack() {
-    List<TaskHandOff> kept = new ArrayList<>();
-    for (TaskHandOff offer = offers.poll(); offer != null; offer = offers.poll()) {
+  private void reclaimAll() {
+    List<SubmittedTask> kept = new ArrayList<>();
+    for (SubmittedTask submission = submissions.poll(); submission != null; submission = submissions.poll()) {
       try {
-        offer.takeBack();
+        submission.reclaim();
       } catch (RuntimeException | Error noThread) {
         ChildLog.LOG.trace("a task has no thread yet", noThread);
-        kept.add(offer);
+        kept.add(submission);
       }
     }
     if (!closed) {
-      offers.addAll(kept);
+      submissions.addAll(kept);
     }
   }
 
-  private void later(Runnable task, long millis) {
+  private void schedule(Runnable task, long millis) {
     try {
       var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException ended) {
@@ -190,6 +190,6 @@ final class ServerThreads implements AutoCloseable {
   public void close() {
     closed = true;
     usable.set(false);
-    takeBack();
+    reclaimAll();
   }
 }

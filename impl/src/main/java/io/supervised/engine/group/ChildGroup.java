@@ -27,7 +27,7 @@ public record ChildGroup(String name, Strategy strategy, List<String> children) 
   }
 
   /** The children whose end also ends the given one. */
-  List<String> concerning(String child) {
+  List<String> dependenciesOf(String child) {
     return switch (strategy) {
       case ONE_FOR_ONE -> List.of();
       case ONE_FOR_ALL -> others(child);

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.supervised.engine.bean.GroupPlace;
+import io.supervised.engine.bean.GroupPosition;
 import io.supervised.engine.bean.SupervisedBean;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ public final class ChildGroups {
   /** The beans of each group, in order. */
   static Map<String, List<SupervisedBean>> byGroup(List<SupervisedBean> beans) {
     return beans.stream()
-        .filter(bean -> bean.policy().place().isPresent())
+        .filter(bean -> bean.policy().groupPosition().isPresent())
         .collect(groupingBy(
             bean -> place(bean).group(),
             TreeMap::new,
@@ -44,8 +44,8 @@ public final class ChildGroups {
                 toList(), members -> members.stream().sorted(ORDER).toList())));
   }
 
-  static GroupPlace place(SupervisedBean bean) {
-    return bean.policy().place().orElseThrow();
+  static GroupPosition place(SupervisedBean bean) {
+    return bean.policy().groupPosition().orElseThrow();
   }
 
   /** The group that a child belongs to. */

@@ -25,10 +25,10 @@ public final class GroupRoster {
   /** Records an entry; false if it is not newer, or its child belongs to no group. */
   public boolean learn(String child, ChildEntry entry) {
     ChildEntry before = newest.get(child);
-    if (!groups.has(child) || !entry.isOfChild() || (before != null && !isNewer(entry, before))) {
+    if (!groups.has(child) || !entry.describesChild() || (before != null && !isNewer(entry, before))) {
       return false;
     }
-    newest.merge(child, entry, (known, heard) -> isNewer(heard, known) ? heard : known);
+    newest.merge(child, entry, (known, received) -> isNewer(received, known) ? received : known);
     return true;
   }
 
@@ -43,12 +43,12 @@ public final class GroupRoster {
     return Optional.ofNullable(newest.get(child));
   }
 
-  GroupStatus standing(String child) {
-    return of(child).map(entry -> entry.history().standing()).orElse(GroupStatus.NONE);
+  GroupStatus status(String child) {
+    return of(child).map(entry -> entry.history().groupStatus()).orElse(GroupStatus.NONE);
   }
 
   /** A child's ties to the rest of its group, if it belongs to one. */
-  public Optional<GroupTies> ties(String child, Predicate<ClusterNode> isMember) {
-    return groups.of(child).map(group -> new GroupTies(group, child, this, isMember));
+  public Optional<GroupDependencies> dependenciesOf(String child, Predicate<ClusterNode> isMember) {
+    return groups.of(child).map(group -> new GroupDependencies(group, child, this, isMember));
   }
 }

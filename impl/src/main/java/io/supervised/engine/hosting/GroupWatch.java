@@ -4,7 +4,7 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.group.ChildGroup;
 import io.supervised.engine.group.ChildGroups;
 import io.supervised.engine.group.GroupRoster;
-import io.supervised.engine.group.GroupTies;
+import io.supervised.engine.group.GroupDependencies;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import java.util.Optional;
@@ -17,29 +17,29 @@ final class GroupWatch {
   private final GroupRoster roster;
   private final ChildRegistry registry;
   private final SegmentThreads threads;
-  private final Consumer<String> look;
+  private final Consumer<String> reconcile;
 
   /**
    * Watches the children of groups.
    *
-   * @param look reconciles a child that runs here or should; called on the thread of the segments
+   * @param reconcile reconciles a child that runs here or should; called on the thread of the segments
    */
   GroupWatch(
-      ChildGroups groups, ChildRegistry registry, SegmentThreads threads, Consumer<String> look) {
+      ChildGroups groups, ChildRegistry registry, SegmentThreads threads, Consumer<String> reconcile) {
     this.roster = new GroupRoster(groups);
     this.registry = registry;
     this.threads = threads;
-    this.look = look;
+    this.reconcile = reconcile;
   }
 
-  private boolean isIdle() {
+  private boolean hasNoGroups() {
     return roster.groups().children().isEmpty();
   }
 
   /** Subscribes to all subsequent writes; the registry must be open. */
   void begin() {
-    if (!isIdle()) {
-      registry.watch(roster.groups()::has, this::heard);
+    if (!hasNoGroups()) {
+      registry.watch(roster.groups()::has, this::onEntry);
     }
   }
 
@@ -47,8 +47,8 @@ final class GroupWatch {
    * Reads and reconciles all grouped children, because a merge of data grid partitions does not report every change. To
    * be called periodically.
    */
-  void lookAtAll() {
-    if (!isIdle()) {
+  void reconcileAll() {
+    if (!hasNoGroups()) {
       threads.poll(this, () -> {
         read();
         membersChanged();
@@ -59,25 +59,25 @@ final class GroupWatch {
   /** Reads the entries of all grouped children, which may block. */
   void read() {
     for (String child : roster.groups().children()) {
-      registry.of(child).ifPresent(known -> heard(child, known));
+      registry.of(child).ifPresent(known -> onEntry(child, known));
     }
   }
 
-  void heard(String child, ChildEntry entry) {
+  void onEntry(String child, ChildEntry entry) {
     if (roster.learn(child, entry)) {
       threads.execute(() ->
-          roster.groups().of(child).map(ChildGroup::children).orElseThrow().forEach(look));
+          roster.groups().of(child).map(ChildGroup::children).orElseThrow().forEach(reconcile));
     }
   }
 
   /** Reconciles all grouped children, because the membership determines which of them count as running. */
   void membersChanged() {
-    if (!isIdle()) {
-      threads.execute(() -> roster.groups().children().forEach(look));
+    if (!hasNoGroups()) {
+      threads.execute(() -> roster.groups().children().forEach(reconcile));
     }
   }
 
-  Optional<GroupTies> ties(String child, Predicate<ClusterNode> isMember) {
-    return roster.ties(child, isMember);
+  Optional<GroupDependencies> dependenciesOf(String child, Predicate<ClusterNode> isMember) {
+    return roster.dependenciesOf(child, isMember);
   }
 }

@@ -122,12 +122,12 @@ public final class HeldChild {
   }
 
   /** The operation that started the child, to which its state belongs; empty if a legacy passivation has lost its state. */
-  public Optional<UUID> life(ChildEntry entry) {
+  public Optional<UUID> startId(ChildEntry entry) {
     return entry.desired() instanceof DesiredState.Ended legacy
         ? readState(entry)
-            .map(state -> state.desired().life())
-            .filter(life -> DesiredState.Passivated.marker(life).equals(legacy.operation()))
-        : Optional.of(entry.desired().life());
+            .map(state -> state.desired().startId())
+            .filter(startId -> DesiredState.Passivated.marker(startId).equals(legacy.operation()))
+        : Optional.of(entry.desired().startId());
   }
 
   /** Asks on the segment thread; empty if the segment is no longer held under the same grant. */

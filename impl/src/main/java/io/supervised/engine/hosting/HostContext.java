@@ -9,7 +9,7 @@ import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.WriteRule;
-import io.supervised.engine.group.GroupTies;
+import io.supervised.engine.group.GroupDependencies;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
@@ -61,7 +61,7 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public double chance() {
+  public double random() {
     return ThreadLocalRandom.current().nextDouble();
   }
 
@@ -71,13 +71,13 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public Duration remembersEnded() {
-    return host.plan().rememberEnded();
+  public Duration tombstoneRetention() {
+    return host.plan().tombstoneRetention();
   }
 
   @Override
-  public void forget(List<String> children, TombstoneHorizon horizon) {
-    host.reader().forget(number, children, horizon);
+  public void purge(List<String> children, TombstoneHorizon horizon) {
+    host.reader().purge(number, children, horizon);
   }
 
   @Override
@@ -102,12 +102,12 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public boolean suits(StoredSpec spec) {
-    return host.plan().beans().containsKey(spec.bean()) && host.plan().suits().test(spec);
+  public boolean canRunHere(StoredSpec spec) {
+    return host.plan().beans().containsKey(spec.bean()) && host.plan().canRunHere().test(spec);
   }
 
   @Override
-  public StoredSpec shared(StoredSpec spec) {
+  public StoredSpec intern(StoredSpec spec) {
     if (last == null || !last.equals(spec)) {
       last = spec;
     }
@@ -115,8 +115,8 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public Optional<GroupTies> ties(String child) {
-    return host.groups().ties(child, this::isMember);
+  public Optional<GroupDependencies> groupDependencies(String child) {
+    return host.groups().dependenciesOf(child, this::isMember);
   }
 
   private boolean isMember(ClusterNode node) {
@@ -124,13 +124,13 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<String>> difference(StoredSpec there, StoredSpec wanted) {
-    return host.threads().offload(() -> host.plan().difference().apply(there, wanted));
+  public CompletionStage<Optional<String>> difference(StoredSpec existing, StoredSpec wanted) {
+    return host.threads().offload(() -> host.plan().difference().apply(existing, wanted));
   }
 
   @Override
-  public CompletionStage<Optional<DesiredState.Kept>> stateIn(int segment, String child) {
-    CompletableFuture<Optional<DesiredState.Kept>> state = new CompletableFuture<>();
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int segment, String child) {
+    CompletableFuture<Optional<DesiredState.SavedState>> state = new CompletableFuture<>();
     host.threads()
         .read(
             () -> host.registry()
@@ -163,8 +163,8 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public boolean isEnding() {
-    return host.state().holdings().leaving() || ProcessEnd.hasBegun();
+  public boolean isShuttingDown() {
+    return host.state().heldSegments().leaving() || JvmShutdown.hasBegun();
   }
 
   @Override

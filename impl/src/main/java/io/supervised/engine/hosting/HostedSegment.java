@@ -4,7 +4,7 @@ import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.child.ChildPlan;
-import io.supervised.engine.child.Ending;
+import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.GridView;
@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostedSegment extends HostContext {
 
-  private static final long WRITE_AGAIN_MILLIS = 20;
+  private static final long WRITE_RETRY_MILLIS = 20;
   private static final long ROW_RETRY_MILLIS = 500;
-  private static final long LOAD_AGAIN_MILLIS = 10;
+  private static final long LOAD_RETRY_MILLIS = 10;
   private static final long AWAIT_REPLICA_MILLIS = 200;
 
   private final SegmentSupervisor supervisor;
@@ -48,7 +48,7 @@ final class HostedSegment extends HostContext {
   private final SegmentStates states;
   private final SegmentClosing closing;
   private final IdleSegmentWaiter idle;
-  private @Nullable Token order;
+  private @Nullable Token openToken;
   private boolean again;
 
   HostedSegment(int number, Token grant, SegmentHost host) {
@@ -57,14 +57,14 @@ final class HostedSegment extends HostContext {
     this.supervisor = new SegmentSupervisor(host.plan().declaredIn(number), grant, this);
     this.closing = new SegmentClosing(
         host.threads(),
-        host.plan().patienceWithStates(),
+        host.plan().stateWriteTimeout(),
         writes,
-        states.kept(),
-        this::isToStay,
-        () -> host.events().closed(number, ordered()));
+        states.pendingWrites(),
+        this::staysHere,
+        () -> host.events().closed(number, requireOpenToken()));
     this.idle = new IdleSegmentWaiter(
         this::running,
-        this::keptAhead,
+        this::preReplicate,
         new PreReplication(host.threads()::execute, host.threads()::after),
         host.threads()::after,
         System::nanoTime);
@@ -88,30 +88,30 @@ final class HostedSegment extends HostContext {
     return host.memoryShortage();
   }
 
-  void open(Token which) {
+  void open(Token token) {
     closing.reopen();
-    again = order != null;
-    order = which;
+    again = openToken != null;
+    openToken = token;
     supervisor.open();
   }
 
   /** Whether this node still holds the segment, even if it currently runs nothing. */
   boolean isHeld() {
-    return host.state().holdings().grant(number).filter(supervisor::isUnder).isPresent();
+    return host.state().heldSegments().grant(number).filter(supervisor::isUnderGrant).isPresent();
   }
 
-  private boolean isToStay() {
+  private boolean staysHere() {
     State now = host.state();
-    return now.hasQuorum() && now.holdings().isToStay(number);
+    return now.hasQuorum() && now.heldSegments().isToStay(number);
   }
 
   @Override
   public void load() {
     if (!host.registry().isOpen()) {
-      host.threads().after(LOAD_AGAIN_MILLIS, this::load); // the node is about to join
+      host.threads().after(LOAD_RETRY_MILLIS, this::load); // the node is about to join
       return;
     }
-    Token opening = ordered();
+    Token opening = requireOpenToken();
     loader.readResident(supervisor::loaded, failed -> {
       if (failed instanceof StateUnavailableException) { // the problem list reports it
         host.threads().after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
@@ -123,52 +123,52 @@ final class HostedSegment extends HostContext {
   }
 
   private void loadAgain(Token opening) {
-    if (opening.equals(order) && !supervisor.isClosed()) {
+    if (opening.equals(openToken) && !supervisor.isClosed()) {
       load();
     }
   }
 
   @Override
   public void opened() {
-    host.events().opened(number, ordered());
-    host.events().come(number, count(), again);
+    host.events().opened(number, requireOpenToken());
+    host.events().childrenStarting(number, count(), again);
   }
 
   private int count() {
     int[] children = {0};
-    supervisor.running((child, token) -> children[0]++);
+    supervisor.forEachRunning((child, token) -> children[0]++);
     return children[0];
   }
 
   /** Reports when the segment can move without interrupting work, if that happens soon. */
   void awaitIdle(AwaitIdle asked) {
-    idle.seek(host::hasRoomForMove, () -> host.events().idle(asked));
+    idle.tryIdle(host::isBelowMoveLimit, () -> host.events().idle(asked));
   }
 
   /** Whether the segment is about to move for rebalancing. */
-  boolean isOnTheMove() {
-    return idle.isSought();
+  boolean isAboutToMove() {
+    return idle.isAttempting();
   }
 
   private List<LiveChild> running() {
     List<LiveChild> running = new ArrayList<>();
-    supervisor.running(
+    supervisor.forEachRunning(
         (child, token) -> host.children().find(child, token).ifPresent(running::add));
     return running;
   }
 
   /** Stops all children. Their states are replicated beforehand, if there is time. */
   void close() {
-    host.events().go(number, count());
-    closing.begin(idle.closing() ? List::of : this::keptAhead, supervisor::close);
+    host.events().childrenStopping(number, count());
+    closing.begin(idle.closing() ? List::of : this::preReplicate, supervisor::close);
   }
 
-  private List<CompletableFuture<Void>> keptAhead() {
-    List<CompletableFuture<Void>> kept = new ArrayList<>();
+  private List<CompletableFuture<Void>> preReplicate() {
+    List<CompletableFuture<Void>> saves = new ArrayList<>();
     if (mayWrite() && host.state().mayRunFor(PreReplication.LIMIT_MILLIS)) {
-      supervisor.active(child -> kept.add(host.ahead().keep(child)));
+      supervisor.forEachActive(child -> saves.add(host.preReplicationLimit().replicate(child)));
     }
-    return kept;
+    return saves;
   }
 
   /** Called when children of the segment also run on another node, so that closing it must not wait. */
@@ -177,13 +177,13 @@ final class HostedSegment extends HostContext {
   }
 
   /** Called when the lease is about to expire: no call may delay its child by waiting for replication. */
-  void lapsed() {
-    closing.lapsed();
+  void onLeaseExpiring() {
+    closing.onLeaseExpiring();
   }
 
   /** Called when the node has quorum again: a segment that closed with the last lease can be reopened. */
-  void regained() {
-    closing.letGoIfWritten();
+  void onQuorumRegained() {
+    closing.releaseIfWritten();
   }
 
   @Override
@@ -195,28 +195,28 @@ final class HostedSegment extends HostContext {
   void written(String child, Version version, GridView before, GridView after) {
     supervisor.written(child, version, before, after);
     writes.done(child, version);
-    closing.letGoIfWritten();
+    closing.releaseIfWritten();
   }
 
   void superseded(String child, ChildEntry by) {
     supervisor.superseded(child, by);
     writes.done(child, by.written());
-    closing.letGoIfWritten();
+    closing.releaseIfWritten();
   }
 
-  private Token ordered() {
-    if (order == null) {
+  private Token requireOpenToken() {
+    if (openToken == null) {
       throw new IllegalStateException("segment " + number + " was never opened");
     }
-    return order;
+    return openToken;
   }
 
   @Override
-  public void start(StartRequest beginning) {
-    String child = beginning.child();
-    Token token = beginning.token();
+  public void start(StartRequest request) {
+    String child = request.child();
+    Token token = request.token();
     try {
-      host.children().start(plan(beginning), token, self());
+      host.children().start(plan(request), token, self());
     } catch (RuntimeException | Error failed) {
       // out of threads: one child must not block the others
       SegmentLog.LOG.notStarted(child, failed);
@@ -224,12 +224,12 @@ final class HostedSegment extends HostContext {
     }
   }
 
-  private ChildPlan plan(StartRequest beginning) {
-    return host.plan().childPlan(beginning, number, states.writerFor(beginning));
+  private ChildPlan plan(StartRequest request) {
+    return host.plan().childPlan(request, number, states.writerFor(request));
   }
 
   private void notTried(String child, Token token) {
-    host.threads().execute(() -> supervisor.ended(child, token, Ending.notTried()));
+    host.threads().execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
   }
 
   @Override
@@ -238,15 +238,15 @@ final class HostedSegment extends HostContext {
   }
 
   @Override
-  public void rests(String child) {
-    states.rests(child);
-    host.children().rests(child);
+  public void onChildStopped(String child) {
+    states.onChildStopped(child);
+    host.children().refuseWaitingCalls(child);
   }
 
   @Override
-  public void restartAfter(String child, Token token, Duration pause) {
-    states.rests(child);
-    host.threads().after(pause.toMillis(), () -> supervisor.restartDue(child, token));
+  public void restartAfter(String child, Token token, Duration delay) {
+    states.onChildStopped(child);
+    host.threads().after(delay.toMillis(), () -> supervisor.restartDue(child, token));
   }
 
   @Override
@@ -255,8 +255,8 @@ final class HostedSegment extends HostContext {
         .storedSpec()
         .flatMap(this::bean)
         .flatMap(bean -> bean.policy().onDemand())
-        .filter(demand -> !demand.sleeps())
-        .flatMap(OnDemand::unused)
+        .filter(demand -> !demand.passivates())
+        .flatMap(OnDemand::idleTimeout)
         .ifPresent(delay -> host.threads()
             .after(
                 delay.toMillis(),
@@ -265,33 +265,33 @@ final class HostedSegment extends HostContext {
 
   @Override
   public void put(String child, ChildEntry entry) {
-    writes.begun(child, entry);
+    writes.add(child, entry);
     loader.index().countParked(child, entry);
-    host.groups().heard(child, entry);
+    host.groups().onEntry(child, entry);
     host.reader().learn(number, child, entry);
     host.registry().put(host.reader().key(number, child), entry);
   }
 
   @Override
   public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
-    return states.kept().write(child, state);
+    return states.pendingWrites().write(child, state);
   }
 
   @Override
-  public void forgetState(String child, StoredSpec spec, Version version) {
+  public void deleteState(String child, StoredSpec spec, Version version) {
     ChildEntry entry = supervisor.known(child);
     if (entry != null && entry.desired() instanceof DesiredState.Ended) {
-      states.forgetTerminated(child, spec, version);
+      states.deleteTerminated(child, spec, version);
     } else {
-      states.forgetMoved(child, spec, version);
+      states.deleteMoved(child, spec, version);
     }
   }
 
   @Override
-  public void handOver(String child, ChildEntry next, SegmentHint to) {
-    if (states.kept().inFlight(child).isPresent()) {
+  public void handOff(String child, ChildEntry next, SegmentHint to) {
+    if (states.pendingWrites().inFlight(child).isPresent()) {
       host.threads()
-          .execute(() -> supervisor.handedOver(child, to.moves(), false)); // not replicated yet
+          .execute(() -> supervisor.onHandoffResult(child, to.moves(), false)); // not replicated yet
       return;
     }
     var unused = next.storedSpec()
@@ -299,9 +299,9 @@ final class HostedSegment extends HostContext {
         .map(row -> states.replicate(row, supervisor.nextVersion(), () -> isMoving(child, to)))
         .orElse(CompletableFuture.completedStage(true))
         .thenAccept(replicated -> {
-          Consumer<Boolean> arrived = done -> supervisor.handedOver(child, to.moves(), done);
+          Consumer<Boolean> arrived = done -> supervisor.onHandoffResult(child, to.moves(), done);
           if (replicated) {
-            host.handovers().send(Handover.of(child, number, next), to, arrived);
+            host.handoffs().send(Handover.of(child, number, next), to, arrived);
           } else {
             host.threads().after(ROW_RETRY_MILLIS, () -> arrived.accept(false));
           }
@@ -316,13 +316,13 @@ final class HostedSegment extends HostContext {
   }
 
   void stateWritten(String child, Version version, GridView before, GridView after) {
-    states.kept().written(child, version, before, after);
-    closing.letGoIfWritten();
+    states.pendingWrites().written(child, version, before, after);
+    closing.releaseIfWritten();
   }
 
   void stateNotStored(String child, Version version, GridView before, GridView after) {
-    states.kept().notStored(child, version, before, after);
-    closing.letGoIfWritten();
+    states.pendingWrites().notStored(child, version, before, after);
+    closing.releaseIfWritten();
   }
 
   SegmentStates states() {
@@ -335,11 +335,11 @@ final class HostedSegment extends HostContext {
 
   void stateSuperseded(String child, Version version, ChildEntry by) {
     states.superseded(child, version, by);
-    closing.letGoIfWritten();
+    closing.releaseIfWritten();
   }
 
   @Override
-  public void again(String child) {
-    host.threads().after(WRITE_AGAIN_MILLIS, () -> supervisor.unsettled(child));
+  public void retryLater(String child) {
+    host.threads().after(WRITE_RETRY_MILLIS, () -> supervisor.retryWrite(child));
   }
 }

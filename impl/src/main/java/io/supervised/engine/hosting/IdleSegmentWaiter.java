@@ -21,96 +21,96 @@ final class IdleSegmentWaiter {
   /** The time for which children accept no work after idleness was reported, unless the segment closes earlier. */
   static final long HOLD_MILLIS = 1_000;
 
-  private static final long LOOK_AGAIN_MILLIS = 5;
-  private static final Duration LOOK_AT_WORK_AGAIN = Duration.ofSeconds(1);
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final long POLL_MILLIS = 5;
+  private static final Duration LONG_WORK_RECHECK = Duration.ofSeconds(1);
+  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
   /** The request is repeated within this time for as long as the move is wanted. */
-  private static final Duration FORGOTTEN = Duration.ofSeconds(30);
+  private static final Duration REQUEST_EXPIRY = Duration.ofSeconds(30);
 
   private final Supplier<List<? extends Movable>> children;
-  private final Supplier<List<CompletableFuture<Void>>> keptAhead;
+  private final Supplier<List<CompletableFuture<Void>>> preReplicate;
   private final BiConsumer<Long, Runnable> timer;
   private final LongSupplier clock;
-  private final PreReplication ahead;
+  private final PreReplication preReplication;
   private List<? extends Movable> held = List.of();
-  private boolean sought;
+  private boolean attempting;
   private long attempts;
   private long firstAsked;
   private long lastAsked;
   private long notBefore;
-  private Duration pause = FIRST_PAUSE;
+  private Duration backoff = INITIAL_BACKOFF;
 
   /**
    * Creates a waiter without a pending request.
    *
    * @param children supplies the running children
-   * @param keptAhead makes them replicate their states while they continue to run
+   * @param preReplicate makes them replicate their states while they continue to run
    * @param timer runs a task after a number of milliseconds
    * @param clock in nanoseconds
    */
   IdleSegmentWaiter(
       Supplier<List<? extends Movable>> children,
-      Supplier<List<CompletableFuture<Void>>> keptAhead,
-      PreReplication ahead,
+      Supplier<List<CompletableFuture<Void>>> preReplicate,
+      PreReplication preReplication,
       BiConsumer<Long, Runnable> timer,
       LongSupplier clock) {
     this.children = children;
-    this.keptAhead = keptAhead;
-    this.ahead = ahead;
+    this.preReplicate = preReplicate;
+    this.preReplication = preReplication;
     this.timer = timer;
     this.clock = clock;
-    this.lastAsked = clock.getAsLong() - FORGOTTEN.toNanos();
+    this.lastAsked = clock.getAsLong() - REQUEST_EXPIRY.toNanos();
     this.notBefore = clock.getAsLong();
   }
 
   /**
    * Tries to make the segment idle; to be called repeatedly for as long as it is to move.
    *
-   * @param mayGo whether the limit on concurrent moves allows this one
-   * @param found notified when the segment is idle, if that happens soon
+   * @param mayMove whether the limit on concurrent moves allows this one
+   * @param onIdle notified when the segment is idle, if that happens soon
    */
-  void seek(Supplier<Boolean> mayGo, Runnable found) {
+  void tryIdle(Supplier<Boolean> mayMove, Runnable onIdle) {
     long now = clock.getAsLong();
-    if (now - lastAsked >= FORGOTTEN.toNanos()) {
+    if (now - lastAsked >= REQUEST_EXPIRY.toNanos()) {
       firstAsked = now;
-      pause = FIRST_PAUSE;
+      backoff = INITIAL_BACKOFF;
     }
     lastAsked = now;
-    if (sought || now - notBefore < 0) {
+    if (attempting || now - notBefore < 0) {
       return;
-    } else if (doesOneStay(SHORT_WORK)) {
-      notBefore = now + LOOK_AT_WORK_AGAIN.toNanos();
+    } else if (isAnyChildBusy(SHORT_WORK)) {
+      notBefore = now + LONG_WORK_RECHECK.toNanos();
       return;
-    } else if (!mayGo.get()) {
+    } else if (!mayMove.get()) {
       return;
     }
-    sought = true;
+    attempting = true;
     attempts++;
     long attempt = attempts;
-    ahead.begin(keptAhead, () -> inAttempt(attempt, () -> hold(attempt, clock.getAsLong(), found)));
+    preReplication.begin(preReplicate, () -> inAttempt(attempt, () -> hold(attempt, clock.getAsLong(), onIdle)));
   }
 
-  private boolean doesOneStay(Duration atWork) {
+  private boolean isAnyChildBusy(Duration busyFor) {
     Duration asked = Duration.ofNanos(clock.getAsLong() - firstAsked);
-    return children.get().stream().anyMatch(child -> child.stays(atWork, asked));
+    return children.get().stream().anyMatch(child -> child.mustStay(busyFor, asked));
   }
 
-  private void hold(long attempt, long since, Runnable found) {
+  private void hold(long attempt, long since, Runnable onIdle) {
     held = children.get(); // again each time: some may have started meanwhile
     held.forEach(Movable::hold);
-    if (!doesOneStay(Duration.ZERO)) {
-      after(HOLD_MILLIS, attempt, this::goOn);
-      found.run();
+    if (!isAnyChildBusy(Duration.ZERO)) {
+      after(HOLD_MILLIS, attempt, this::resumeChildren);
+      onIdle.run();
     } else if (clock.getAsLong() - since < SHORT_WORK.toNanos()) {
-      after(LOOK_AGAIN_MILLIS, attempt, () -> hold(attempt, since, found));
+      after(POLL_MILLIS, attempt, () -> hold(attempt, since, onIdle));
     } else {
-      notBefore = clock.getAsLong() + pause.toNanos(); // against calls that wait for each other
-      pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0
-          ? pause.multipliedBy(2)
-          : LONGEST_PAUSE;
-      goOn();
+      notBefore = clock.getAsLong() + backoff.toNanos(); // against calls that wait for each other
+      backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0
+          ? backoff.multipliedBy(2)
+          : MAX_BACKOFF;
+      resumeChildren();
     }
   }
 
@@ -119,33 +119,33 @@ final class IdleSegmentWaiter {
   }
 
   private void inAttempt(long attempt, Runnable task) {
-    if (sought && attempt == attempts) {
+    if (attempting && attempt == attempts) {
       task.run();
     }
   }
 
-  private void goOn() {
+  private void resumeChildren() {
     List<? extends Movable> waiting = held;
     held = List.of();
-    sought = false;
-    waiting.forEach(Movable::goOn);
+    attempting = false;
+    waiting.forEach(Movable::resume);
   }
 
   /** Whether an attempt is in progress, or has succeeded and the segment is about to move. */
-  boolean isSought() {
-    return sought;
+  boolean isAttempting() {
+    return attempting;
   }
 
   /** Called when the segment is to be closed, for any reason; returns whether its children are already on hold. */
   boolean closing() {
     attempts++; // no child resumes
-    ahead.cutShort();
+    preReplication.closeNow();
     return !held.isEmpty();
   }
 
   /** Called when nothing runs in the segment any more. */
   void closed() {
     held = List.of();
-    sought = false;
+    attempting = false;
   }
 }

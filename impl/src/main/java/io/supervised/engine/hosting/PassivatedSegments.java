@@ -47,7 +47,7 @@ public final class PassivatedSegments {
   }
 
   /** Must be called before a segment opens. */
-  public void follow(Schedule times) {
+  public void setSchedule(Schedule times) {
     schedule = Optional.of(times);
   }
 

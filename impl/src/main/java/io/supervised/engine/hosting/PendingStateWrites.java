@@ -21,13 +21,13 @@ import java.util.concurrent.CompletionStage;
 public final class PendingStateWrites {
 
   /** The services needed from the rest of the node. No method blocks. */
-  public interface Desk {
+  public interface WriteContext {
 
     /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
     void put(String child, ChildEntry state);
 
-    /** Answered by {@link PendingStateWrites#writeAgain}, after a short delay. */
-    void again(String child);
+    /** Answered by {@link PendingStateWrites#retryWrite}, after a short delay. */
+    void retryLater(String child);
 
     boolean mayWrite();
 
@@ -37,14 +37,14 @@ public final class PendingStateWrites {
     boolean mayAcknowledge(GridView before, GridView after);
   }
 
-  private final Desk around;
+  private final WriteContext context;
   private final InFlightWrites writes = new InFlightWrites();
-  private final Map<String, List<Waiting>> waiting = new HashMap<>();
+  private final Map<String, List<Waiter>> waiting = new HashMap<>();
 
-  private record Waiting(Version version, CompletableFuture<WriteOutcome> outcome) {}
+  private record Waiter(Version version, CompletableFuture<WriteOutcome> outcome) {}
 
-  public PendingStateWrites(Desk around) {
-    this.around = around;
+  public PendingStateWrites(WriteContext context) {
+    this.context = context;
   }
 
   /** The child's most recently written state, if it may not be in the data grid yet. For any thread. */
@@ -53,7 +53,7 @@ public final class PendingStateWrites {
   }
 
   public boolean areDone() {
-    return writes.areDone();
+    return writes.isEmpty();
   }
 
   /**
@@ -61,44 +61,44 @@ public final class PendingStateWrites {
    * immediately if there is no time to wait for them.
    */
   public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
-    writes.begun(child, state);
-    if (!around.mayWait()) {
-      around.put(child, state);
+    writes.add(child, state);
+    if (!context.mayWait()) {
+      context.put(child, state);
       return WriteOutcome.LEASE_LOST.completed();
     }
     CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
     waiting
         .computeIfAbsent(child, none -> new ArrayList<>())
-        .add(new Waiting(state.written(), outcome));
-    around.put(child, state);
+        .add(new Waiter(state.written(), outcome));
+    context.put(child, state);
     return outcome;
   }
 
   /** Called when a write has reached the members of the data grid. */
   public void written(String child, Version version, GridView before, GridView after) {
-    replicated(child, version, around.mayAcknowledge(before, after), WriteOutcome.REPLICATED);
+    replicated(child, version, context.mayAcknowledge(before, after), WriteOutcome.REPLICATED);
   }
 
   /** The same, but the store lacks it. The store catches up by itself, so a handoff need not wait. */
   void notStored(String child, Version version, GridView before, GridView after) {
-    replicated(child, version, around.mayAcknowledge(before, after), WriteOutcome.NOT_STORED);
+    replicated(child, version, context.mayAcknowledge(before, after), WriteOutcome.NOT_STORED);
   }
 
   private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
     if (toAll) {
       answer(child, version, outcome);
       writes.done(child, version);
-    } else if (!around.mayWrite()) {
+    } else if (!context.mayWrite()) {
       answer(child, version, WriteOutcome.LEASE_LOST); // callers must not wait for a lease
       writes.done(child, version);
     } else if (writes.isSettledBy(child, version)) {
-      around.again(child);
+      context.retryLater(child);
     }
   }
 
   /** Retries an unacknowledged write after a delay. */
-  public void writeAgain(String child) {
-    writes.of(child).ifPresent(last -> around.put(child, last));
+  public void retryWrite(String child) {
+    writes.of(child).ifPresent(last -> context.put(child, last));
   }
 
   /** The data grid has a newer entry. The write is refused, unless that entry is this holder's and a later write in flight will answer. */
@@ -115,26 +115,26 @@ public final class PendingStateWrites {
   }
 
   /** Fails all waiting callers because the lease has expired; writes in flight still continue. */
-  public void lapsed() {
-    List<List<Waiting>> all = List.copyOf(waiting.values());
+  public void failWaiters() {
+    List<List<Waiter>> all = List.copyOf(waiting.values());
     waiting.clear();
     all.forEach(PendingStateWrites::refuse);
   }
 
-  private static void refuse(List<Waiting> those) {
-    those.forEach(each -> each.outcome().complete(WriteOutcome.LEASE_LOST));
+  private static void refuse(List<Waiter> waiters) {
+    waiters.forEach(each -> each.outcome().complete(WriteOutcome.LEASE_LOST));
   }
 
   private void answer(String child, Version version, WriteOutcome outcome) {
-    List<Waiting> those = waiting.getOrDefault(child, new ArrayList<>());
-    for (Iterator<Waiting> each = those.iterator(); each.hasNext(); ) {
-      Waiting next = each.next();
+    List<Waiter> waiters = waiting.getOrDefault(child, new ArrayList<>());
+    for (Iterator<Waiter> each = waiters.iterator(); each.hasNext(); ) {
+      Waiter next = each.next();
       if (next.version().compareTo(version) <= 0) {
         each.remove();
         next.outcome().complete(outcome);
       }
     }
-    if (those.isEmpty()) {
+    if (waiters.isEmpty()) {
       waiting.remove(child);
     }
   }

@@ -41,7 +41,7 @@ final class PreReplication {
   /** Makes a pending or later close take effect immediately. */
   void hurry() {
     hurried = true;
-    cutShort();
+    closeNow();
   }
 
   /**
@@ -55,23 +55,23 @@ final class PreReplication {
       return; // a close is already pending
     }
     close = then;
-    List<CompletableFuture<Void>> kept = hurried ? List.of() : asked(children);
-    if (kept.stream().allMatch(CompletableFuture::isDone)) {
-      cutShort();
+    List<CompletableFuture<Void>> saves = hurried ? List.of() : startSaves(children);
+    if (saves.stream().allMatch(CompletableFuture::isDone)) {
+      closeNow();
       return;
     }
     Runnable end = () -> {
       if (close == then) {
-        cutShort();
+        closeNow();
       }
     };
-    var unused = CompletableFuture.allOf(kept.toArray(CompletableFuture[]::new))
+    var unused = CompletableFuture.allOf(saves.toArray(CompletableFuture[]::new))
         .whenComplete((all, failure) -> executor.execute(end));
     timer.accept(LIMIT_MILLIS, end);
   }
 
   /** The close command arrives only once, so it must not be lost because a child cannot be asked. */
-  private static List<CompletableFuture<Void>> asked(
+  private static List<CompletableFuture<Void>> startSaves(
       Supplier<List<CompletableFuture<Void>>> children) {
     try {
       return children.get();
@@ -82,7 +82,7 @@ final class PreReplication {
   }
 
   /** Closes the segment immediately, if a close is pending. */
-  void cutShort() {
+  void closeNow() {
     Runnable due = close;
     close = null;
     if (due != null) {

@@ -11,22 +11,22 @@ import java.util.concurrent.Semaphore;
 final class PreReplicationLimit {
 
   /** Each save takes a thread that calls may need; further children replicate only when they stop. */
-  private static final int MOST = 200;
+  private static final int MAX_CONCURRENT = 200;
 
   private final ChildHost children;
-  private final Semaphore room = new Semaphore(MOST);
+  private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
   PreReplicationLimit(ChildHost children) {
     this.children = children;
   }
 
   /** Completes when the save ends, with any outcome, or immediately at the limit. */
-  CompletableFuture<Void> keep(ChildEvent child) {
-    if (!room.tryAcquire()) {
+  CompletableFuture<Void> replicate(ChildEvent child) {
+    if (!permits.tryAcquire()) {
       return CompletableFuture.completedFuture(null);
     }
     return children
-        .keepAhead(child.name(), child.token())
-        .whenComplete((over, failure) -> room.release());
+        .preReplicate(child.name(), child.token())
+        .whenComplete((done, failure) -> permits.release());
   }
 }

@@ -64,27 +64,27 @@ final class RegistrarEndpoint implements Callee {
   }
 
   @Override
-  public void take(Delivery order) {
+  public void enqueue(Delivery command) {
     if (!limit.enter()) {
-      order.refuse(Refusal.OVERLOADED);
-    } else if (!threads.execute(() -> hand(order))) {
+      command.refuse(Refusal.OVERLOADED);
+    } else if (!threads.execute(() -> dispatch(command))) {
       limit.leave();
-      order.refuse(Refusal.NOT_HERE);
+      command.refuse(Refusal.NOT_HERE);
     }
   }
 
-  private void hand(Delivery order) {
+  private void dispatch(Delivery command) {
     limit.leave();
     Registrar present = registrar.get();
     if (present == null) {
-      order.refuse(Refusal.NOT_HERE);
+      command.refuse(Refusal.NOT_HERE);
     } else if (!permission.getAsBoolean()) {
-      order.refuse(Refusal.NO_LEASE);
+      command.refuse(Refusal.NO_LEASE);
     } else if (storeRefusing.getAsBoolean()
-        && order.method().map(Method::getName).filter(NEED_STORE::contains).isPresent()) {
-      order.refuse(Refusal.NO_STORE);
+        && command.method().map(Method::getName).filter(NEED_STORE::contains).isPresent()) {
+      command.refuse(Refusal.NO_STORE);
     } else {
-      order.perform(new Present(present, pending, this::afterThis));
+      command.perform(new RegistrarInstance(present, pending, this::replyAfterDispatch));
     }
   }
 
@@ -92,7 +92,7 @@ final class RegistrarEndpoint implements Callee {
    * Replies only after the current command has been dispatched, so that its sender has registered the handling of the
    * reply.
    */
-  private void afterThis(Runnable reply) {
+  private void replyAfterDispatch(Runnable reply) {
     Executor replying = threads.replying();
     if (!threads.execute(() -> replying.execute(reply))) {
       replying.execute(reply);
@@ -100,11 +100,11 @@ final class RegistrarEndpoint implements Callee {
   }
 
   @Override
-  public boolean performNow(Delivery order) {
+  public boolean performNow(Delivery command) {
     return false; // commands never run on the caller's thread
   }
 
-  private record Present(Registrar registrar, PendingOperations pending, Executor replying)
+  private record RegistrarInstance(Registrar registrar, PendingOperations pending, Executor replying)
       implements Instance {
 
     @Override

@@ -41,7 +41,7 @@ final class ReplicatingStateWriter implements StateWriter {
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
     restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
     Snapshot record =
-        saved.map(entry -> states.recordFor(activation.life(), entry)).orElse(Snapshot.NONE);
+        saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
     states.seen(activation.child(), record);
     return record;
   }
@@ -110,8 +110,8 @@ final class ReplicatingStateWriter implements StateWriter {
         WriteOutcome.LEASE_LOST,
         holder -> holder
             .reserveState(
-                activation.child(), activation.token(), new Snapshot(0, content).begunLongAgo())
-            .map(entry -> states.kept().write(name, entry))
+                activation.child(), activation.token(), new Snapshot(0, content).withOldestLineage())
+            .map(entry -> states.pendingWrites().write(name, entry))
             .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed));
   }
 
@@ -120,9 +120,9 @@ final class ReplicatingStateWriter implements StateWriter {
     return host.ask(segment, false, holder -> {
       ChildEntry entry = holder.known(activation.child());
       return CompletableFuture.completedStage(entry != null
-          && entry.isOfChild()
+          && entry.describesChild()
           && !entry.isPassivated()
-          && !(entry.runs() && entry.desired().life().equals(activation.life())));
+          && !(entry.shouldRun() && entry.desired().startId().equals(activation.startId())));
     });
   }
 }

@@ -10,12 +10,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /** Writes the states of one activation to their {@link StateRow} in transactions, and to the data grid after them. Thread-safe. */
-record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates states, UUID life)
+record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates states, UUID startId)
     implements TransactionalWriter {
   @Override
   public Snapshot open() {
     Version version = reserve(Snapshot.NONE).written();
-    Snapshot record = states.recordFor(life, row.claim(version, states.read(row.child())));
+    Snapshot record = states.recordFor(startId, row.claim(version, states.read(row.child())));
     states.seen(row.child(), record);
     return record;
   }

@@ -13,15 +13,15 @@ import java.util.function.Supplier;
  */
 final class SegmentClosing {
 
-  private static final long PATIENCE_WITH_WRITES_MILLIS = 200;
+  private static final long ENTRY_WRITE_TIMEOUT_MILLIS = 200;
 
   private final SegmentThreads threads;
-  private final Duration patienceWithStates;
+  private final Duration stateWriteTimeout;
   private final InFlightWrites writes;
   private final PendingStateWrites states;
   private final BooleanSupplier staysHere;
-  private final Runnable letGo;
-  private final PreReplication ahead;
+  private final Runnable release;
+  private final PreReplication preReplication;
   private long closings;
   private boolean leaving; // all children have stopped; waiting for the last writes
 
@@ -29,45 +29,45 @@ final class SegmentClosing {
    * Creates an instance without a pending close.
    *
    * @param staysHere whether this node opens the segment next, and may do so already
-   * @param letGo reports that another node may take the segment
+   * @param release reports that another node may take the segment
    */
   SegmentClosing(
       SegmentThreads threads,
-      Duration patienceWithStates,
+      Duration stateWriteTimeout,
       InFlightWrites writes,
       PendingStateWrites states,
       BooleanSupplier staysHere,
-      Runnable letGo) {
+      Runnable release) {
     this.threads = threads;
-    this.patienceWithStates = patienceWithStates;
+    this.stateWriteTimeout = stateWriteTimeout;
     this.writes = writes;
     this.states = states;
     this.staysHere = staysHere;
-    this.letGo = letGo;
-    this.ahead = new PreReplication(threads::execute, threads::after);
+    this.release = release;
+    this.preReplication = new PreReplication(threads::execute, threads::after);
   }
 
   /** Finishes the previous close, because the segment is about to reopen. */
   void reopen() {
-    letGo();
-    ahead.opened();
+    release();
+    preReplication.opened();
     closings++; // cancels the timers of the previous close
   }
 
   /** Makes the children replicate their states, if there is time, and then stops them. */
-  void begin(Supplier<List<CompletableFuture<Void>>> keptAhead, Runnable stop) {
-    ahead.begin(keptAhead, stop);
+  void begin(Supplier<List<CompletableFuture<Void>>> preReplicate, Runnable stop) {
+    preReplication.begin(preReplicate, stop);
   }
 
   /** Called when children of the segment also run on another node, so that closing it must not wait. */
   void hurry() {
-    ahead.hurry();
+    preReplication.hurry();
   }
 
   /** Called when the lease is about to expire: no call may delay its child by waiting for replication. */
-  void lapsed() {
-    ahead.cutShort();
-    states.lapsed();
+  void onLeaseExpiring() {
+    preReplication.closeNow();
+    states.failWaiters();
   }
 
   /**
@@ -76,18 +76,18 @@ final class SegmentClosing {
   void stopped(boolean mayWrite) {
     leaving = true;
     if (!mayWrite) {
-      states.lapsed();
+      states.failWaiters();
     }
-    letGoIfWritten();
+    releaseIfWritten();
     if (leaving) {
       closings++;
-      inThisClosing(PATIENCE_WITH_WRITES_MILLIS, this::letGoOfReports);
-      inThisClosing(patienceWithStates.toMillis(), this::letGo);
+      scheduleUnlessReopened(ENTRY_WRITE_TIMEOUT_MILLIS, this::stopWaitingForReports);
+      scheduleUnlessReopened(stateWriteTimeout.toMillis(), this::release);
     }
   }
 
   /** Runs a task after a delay, unless the segment has been reopened meanwhile. */
-  private void inThisClosing(long millis, Runnable task) {
+  private void scheduleUnlessReopened(long millis, Runnable task) {
     long present = closings;
     threads.after(millis, () -> {
       if (present == closings) {
@@ -100,28 +100,28 @@ final class SegmentClosing {
    * To be called after each write, and when the node regains quorum. A segment that stays here is released at once,
    * because this node knows its own writes in flight.
    */
-  void letGoIfWritten() {
-    if (staysHere.getAsBoolean() || (writes.areDone() && states.areDone())) {
-      letGo();
+  void releaseIfWritten() {
+    if (staysHere.getAsBoolean() || (writes.isEmpty() && states.areDone())) {
+      release();
     }
   }
 
   /**
    * Stops waiting for reports. A late report costs less than a child that runs nowhere, but a late state costs more.
    */
-  private void letGoOfReports() {
+  private void stopWaitingForReports() {
     if (states.areDone()) {
-      letGo();
+      release();
     } else {
       writes.clear();
     }
   }
 
-  private void letGo() {
+  private void release() {
     if (leaving) {
       leaving = false;
-      states.lapsed();
-      letGo.run();
+      states.failWaiters();
+      release.run();
     }
   }
 }

@@ -3,7 +3,7 @@ package io.supervised.engine.hosting;
 import io.supervised.Token;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.ChildReports;
+import io.supervised.engine.child.ActivationListener;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
@@ -50,11 +50,11 @@ public final class SegmentHost implements AutoCloseable {
   private final ChildRegistry registry;
   private final SegmentEvents events;
   private final SegmentThreads threads;
-  private final HandoverSender handovers;
+  private final HandoffSender handoffs;
   private final CommandLimit limit;
   private final GroupWatch groups;
   private final SegmentReader reader;
-  private final PreReplicationLimit ahead;
+  private final PreReplicationLimit preReplicationLimit;
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final RestoredStates restored;
   private final PassivatedSegments passivated = new PassivatedSegments(this);
@@ -70,23 +70,23 @@ public final class SegmentHost implements AutoCloseable {
       SegmentEvents events,
       SegmentThreads threads,
       PlacedNames names,
-      SegmentOrders orders) {
+      SegmentCommandSender commands) {
     this.plan = plan;
     this.state = state;
     this.children = children;
     this.registry = registry;
     this.events = events;
     this.threads = threads;
-    this.limit = new CommandLimit(plan.mostOrders());
-    this.groups = new GroupWatch(plan.groups(), registry, threads, this::look);
+    this.limit = new CommandLimit(plan.maxQueuedCommands());
+    this.groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
-    this.handovers = new HandoverSender(orders, reader, threads);
-    this.ahead = new PreReplicationLimit(children);
+    this.handoffs = new HandoffSender(commands, reader, threads);
+    this.preReplicationLimit = new PreReplicationLimit(children);
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
   }
 
-  private void look(String child) {
-    on(reader.segmentOf(child), segment -> segment.look(child));
+  private void reconcile(String child) {
+    on(reader.segmentOf(child), segment -> segment.reconcile(child));
   }
 
   SegmentPlan plan() {
@@ -114,7 +114,7 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** Sets the source of the problems that registrars report to other nodes. */
-  public void answerProblemsWith(Supplier<List<Problem>> source) {
+  public void setProblemSource(Supplier<List<Problem>> source) {
     nodeProblems = source;
   }
 
@@ -130,16 +130,16 @@ public final class SegmentHost implements AutoCloseable {
     return reader;
   }
 
-  HandoverSender handovers() {
-    return handovers;
+  HandoffSender handoffs() {
+    return handoffs;
   }
 
   RestoredStates restored() {
     return restored;
   }
 
-  PreReplicationLimit ahead() {
-    return ahead;
+  PreReplicationLimit preReplicationLimit() {
+    return preReplicationLimit;
   }
 
   public PassivatedSegments passivated() {
@@ -154,7 +154,7 @@ public final class SegmentHost implements AutoCloseable {
     return segments.values();
   }
 
-  public void guardWith(MemoryGuard guard) {
+  public void setMemoryGuard(MemoryGuard guard) {
     memory = Optional.of(guard);
   }
 
@@ -169,7 +169,7 @@ public final class SegmentHost implements AutoCloseable {
     restored.granted(token);
     threads.execute(() -> {
       HostedSegment present = segments.get(number);
-      if (present == null || !present.supervisor().isUnder(token)) {
+      if (present == null || !present.supervisor().isUnderGrant(token)) {
         present = new HostedSegment(number, token, this);
         segments.put(number, present);
       }
@@ -178,16 +178,16 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** Reports when a segment can move for rebalancing, if that happens soon. */
-  public void awaitIdle(AwaitIdle order) {
-    onHosted(order.segment(), segment -> segment.awaitIdle(order));
+  public void awaitIdle(AwaitIdle request) {
+    onHosted(request.segment(), segment -> segment.awaitIdle(request));
   }
 
   /**
    * Busy segments may all become idle at once, so the usual limit on concurrent moves also bounds how many are paused.
    */
-  boolean hasRoomForMove() {
-    return segments.values().stream().filter(HostedSegment::isOnTheMove).count()
-        < state().mostMoves();
+  boolean isBelowMoveLimit() {
+    return segments.values().stream().filter(HostedSegment::isAboutToMove).count()
+        < state().maxConcurrentMoves();
   }
 
   /** Stops all children of a segment. */
@@ -201,29 +201,29 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** Called when the lease is about to expire, before the children are stopped. */
-  public void lapsed() {
-    threads.execute(() -> segments.values().forEach(HostedSegment::lapsed));
+  public void onLeaseExpiring() {
+    threads.execute(() -> segments.values().forEach(HostedSegment::onLeaseExpiring));
   }
 
   /** Called when the node has quorum again. */
-  public void regained() {
-    threads.execute(() -> segments.values().forEach(HostedSegment::regained));
+  public void onQuorumRegained() {
+    threads.execute(() -> segments.values().forEach(HostedSegment::onQuorumRegained));
   }
 
   /** Visits the active children of a segment. */
-  public void active(int number, Consumer<ChildEvent> consumer) {
-    on(number, segment -> segment.active(consumer));
+  public void forEachActive(int number, Consumer<ChildEvent> consumer) {
+    on(number, segment -> segment.forEachActive(consumer));
   }
 
   /**
    * Visits, on the thread of the segments, the children that should run here but cannot, because this node lacks their
    * bean.
    */
-  public void withoutBean(Consumer<WantedChild> consumer) {
+  public void forEachWithoutBean(Consumer<WantedChild> consumer) {
     threads.execute(() -> segments
         .values()
         .forEach(segment ->
-            segment.supervisor().wanted(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
+            segment.supervisor().forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
   }
 
   /** Visits the children that should run, whether or not they can, on the thread of the segments. */
@@ -252,7 +252,7 @@ public final class SegmentHost implements AutoCloseable {
   /** Never waits for the network, so a name whose replicas are elsewhere counts as that of an evicted child. */
   private boolean exists(String child) {
     return entry(child)
-        .map(known -> known.runs() || known.isPassivated())
+        .map(known -> known.shouldRun() || known.isPassivated())
         .orElseGet(() -> passivated.mayActivate(child)
             && registry.mayContain(reader.key(reader.segmentOf(child), child)));
   }
@@ -264,7 +264,7 @@ public final class SegmentHost implements AutoCloseable {
     ReplicaGuard guard = registry.guard();
     if (guard.lost().isEmpty()) {
       return false;
-    } else if (RegistrarNames.isOne(called)) {
+    } else if (RegistrarNames.isRegistrar(called)) {
       return RegistrarNames.node(called) == null
           && guard.lost().contains(RegistrarNames.segment(called) % plan.hashed());
     }
@@ -278,9 +278,9 @@ public final class SegmentHost implements AutoCloseable {
   }
 
   /** The reason why a child of this node's segments was given up; empty if it is not known to be. */
-  public Optional<String> givenUp(String child) {
+  public Optional<String> givenUpReason(String child) {
     SegmentSupervisor present = find(reader.segmentOf(child));
-    return present == null ? Optional.empty() : present.givenUp(child);
+    return present == null ? Optional.empty() : present.givenUpReason(child);
   }
 
   /** The registrar of a segment, or null while the segment is not open here. */
@@ -309,13 +309,13 @@ public final class SegmentHost implements AutoCloseable {
   // ---- events of children, writes and the data grid
 
   /** The listener for the lifecycle of these segments' children. */
-  public ChildReports reports() {
-    return new SegmentReports(this);
+  public ActivationListener reports() {
+    return new ChildReportForwarder(this);
   }
 
   /** The listener for the outcomes of these segments' writes. */
   public WriteListener writes() {
-    return new SegmentWrites(this);
+    return new SegmentWriteListener(this);
   }
 
   /** As {@link SegmentMaintenance#recovered}. */
@@ -396,7 +396,7 @@ public final class SegmentHost implements AutoCloseable {
   /** Fails the callers that wait for replication, and accepts no further tasks. */
   @Override
   public void close() {
-    threads.execute(() -> segments.values().forEach(HostedSegment::lapsed));
+    threads.execute(() -> segments.values().forEach(HostedSegment::onLeaseExpiring));
     threads.close();
   }
 }

@@ -1,7 +1,7 @@
 package io.supervised.engine.hosting;
 
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.InFlightWrites;
@@ -150,7 +150,7 @@ final class SegmentLoader implements NameSource {
 
   @Override
   public boolean evicts() {
-    return segment.number != Holdings.LOCAL && host.registry().evicts();
+    return segment.number != HeldSegments.LOCAL && host.registry().evicts();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.supervised.engine.hosting;
 
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.segment.EvictedNames;
 import io.supervised.engine.segment.SegmentLog;
 import java.util.Set;
@@ -15,7 +15,7 @@ public final class SegmentMaintenance {
   private static final int MAX_LOADED = 10_000;
 
   private final SegmentHost host;
-  private Set<UUID> met = Set.of();
+  private Set<UUID> gridMembers = Set.of();
 
   SegmentMaintenance(SegmentHost host) {
     this.host = host;
@@ -27,18 +27,18 @@ public final class SegmentMaintenance {
   }
 
   /** To be called periodically. */
-  public void lookAtGroups() {
-    host.groups().lookAtAll();
+  public void reconcileGroups() {
+    host.groups().reconcileAll();
   }
 
   /**
    * Called when nodes have joined or left.
    *
-   * @param brought whether a node may have brought entries that only its disk had
+   * @param mayHaveNewEntries whether a node may have brought entries that only its disk had
    */
-  public void membersChanged(boolean brought) {
+  public void membersChanged(boolean mayHaveNewEntries) {
     host.groups().membersChanged();
-    if (brought) {
+    if (mayHaveNewEntries) {
       host.threads().execute(this::readAgain);
     }
   }
@@ -47,8 +47,8 @@ public final class SegmentMaintenance {
   public void gridChanged(GridView grid) {
     host.threads().execute(() -> {
       host.held().removeIf(each -> each.supervisor().isClosed() && !each.isHeld());
-      boolean grown = !met.containsAll(grid.members());
-      met = grid.members();
+      boolean grown = !gridMembers.containsAll(grid.members());
+      gridMembers = grid.members();
       if (grown) {
         readAgain();
       }
@@ -59,7 +59,7 @@ public final class SegmentMaintenance {
   public void recovered(Set<Integer> hashed) {
     host.threads()
         .execute(() -> host.held().forEach(each -> {
-          if (each.number == Holdings.LOCAL
+          if (each.number == HeldSegments.LOCAL
               || hashed.contains(each.number % host.plan().hashed())) {
             each.supervisor().rewriteEntries();
           }

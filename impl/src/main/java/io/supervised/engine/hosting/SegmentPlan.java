@@ -29,17 +29,17 @@ import java.util.function.UnaryOperator;
  * @param declared the children that start automatically, by segment
  * @param hashed the number of segments in the registry
  * @param homeOf the segment that a name belongs to unless it was placed elsewhere,
- *     {@link io.supervised.engine.core.Holdings#LOCAL} for a per-node child
+ *     {@link io.supervised.engine.core.HeldSegments#LOCAL} for a per-node child
  * @param groups the groups of children
  * @param supervisorOf the name of the supervisor in a child's name; empty if there is none
- * @param suits whether a child may run on this node at all
+ * @param canRunHere whether a child may run on this node at all
  * @param arguments decodes the start arguments of a child
  * @param difference compares two specifications by value, and returns the existing one as text if they differ; never
  *     throws, and may run application code
  * @param backoff the backoff for restarts
- * @param rememberEnded the minimum time for which a tombstone is retained
+ * @param tombstoneRetention the minimum time for which a tombstone is retained
  * @param stopTimeout how long a child may take to stop, unless its specification overrides it
- * @param mostOrders the maximum number of queued user operations
+ * @param maxQueuedCommands the maximum number of queued user operations
  * @param hasLocalStore whether each node stores entries in a directory of its own
  * @param rows those of a database store
  * @param identify as {@link io.supervised.engine.segment.SegmentContext#identify}; may block
@@ -51,48 +51,48 @@ public record SegmentPlan(
     ToIntFunction<String> homeOf,
     ChildGroups groups,
     UnaryOperator<String> supervisorOf,
-    Predicate<StoredSpec> suits,
+    Predicate<StoredSpec> canRunHere,
     Function<byte[], List<Object>> arguments,
     BiFunction<StoredSpec, StoredSpec, Optional<String>> difference,
     Backoff backoff,
-    Duration rememberEnded,
+    Duration tombstoneRetention,
     Duration stopTimeout,
-    int mostOrders,
+    int maxQueuedCommands,
     boolean hasLocalStore,
     Optional<TransactionalRows> rows,
     BiFunction<String, Optional<StoredSpec>, Optional<DesiredState.Passivated>> identify) {
 
-  private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration MIN_STATE_WRITE_TIMEOUT = Duration.ofSeconds(2);
 
   /** The time for which a stopped segment is retained while its children's last states are replicated. */
-  Duration patienceWithStates() {
-    return patienceWithStates(stopTimeout);
+  Duration stateWriteTimeout() {
+    return stateWriteTimeout(stopTimeout);
   }
 
   /**
    * The same for a given stop timeout, with a lower bound: a timeout that suits the children may be too short for the
    * data grid.
    */
-  public static Duration patienceWithStates(Duration stopTimeout) {
-    return stopTimeout.compareTo(LEAST_PATIENCE) < 0 ? LEAST_PATIENCE : stopTimeout;
+  public static Duration stateWriteTimeout(Duration stopTimeout) {
+    return stopTimeout.compareTo(MIN_STATE_WRITE_TIMEOUT) < 0 ? MIN_STATE_WRITE_TIMEOUT : stopTimeout;
   }
 
   /** The plan for a child that is to start in a segment; this node must have its bean. */
-  ChildPlan childPlan(StartRequest beginning, int segment, StateWriter state) {
-    StoredSpec spec = beginning.spec();
+  ChildPlan childPlan(StartRequest request, int segment, StateWriter state) {
+    StoredSpec spec = request.spec();
     Duration limit = spec.stopMillis() == StoredSpec.DEFAULT_STOP
         ? stopTimeout
         : Duration.ofMillis(spec.stopMillis());
     return new ChildPlan(
-        beginning.child(),
-        supervisorOf.apply(beginning.child()),
+        request.child(),
+        supervisorOf.apply(request.child()),
         segment,
         requireNonNull(beans.get(spec.bean())),
-        beginning.index(),
+        request.index(),
         () -> arguments.apply(spec.arguments()),
         limit,
         state,
-        beginning.ticks());
+        request.ticks());
   }
 
   List<DeclaredChild> declaredIn(int segment) {

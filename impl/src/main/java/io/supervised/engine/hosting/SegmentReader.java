@@ -1,6 +1,6 @@
 package io.supervised.engine.hosting;
 
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
@@ -105,7 +105,7 @@ final class SegmentReader {
   Optional<ChildEntry> entry(int segment, String child) {
     // the horizon first: live entries are rewritten before it advances
     TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
-    return registry.entryOrUnread(key(segment, child)).filter(entry -> !horizon.hides(entry));
+    return registry.entryOrUnreadable(key(segment, child)).filter(entry -> !horizon.hides(entry));
   }
 
   private Names entries(int segment, boolean withEvicted) {
@@ -113,14 +113,14 @@ final class SegmentReader {
       groups.read(); // what a grouped child may do depends on the others
     }
     Map<String, ChildEntry> known = new LinkedHashMap<>();
-    if (segment == Holdings.LOCAL) {
+    if (segment == HeldSegments.LOCAL) {
       for (DeclaredChild child : plan.declaredIn(segment)) {
-        registry.entryOrUnread(child.name()).ifPresent(entry -> known.put(child.name(), entry));
+        registry.entryOrUnreadable(child.name()).ifPresent(entry -> known.put(child.name(), entry));
       }
       return new Names(known, 0);
     }
     TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
-    List<String> forgotten = new ArrayList<>();
+    List<String> purged = new ArrayList<>();
     int hashed = segment % plan.hashed();
     SegmentListing listing = registry
         .guard()
@@ -130,24 +130,24 @@ final class SegmentReader {
       if (segmentOfKey(key) != segment) {
         return;
       } else if (horizon.hides(entry)) {
-        forgotten.add(child);
+        purged.add(child);
       } else {
         learn(segment, child, entry);
         known.put(child, entry);
       }
     });
-    forget(segment, forgotten, horizon);
+    purge(segment, purged, horizon);
     return new Names(
         known, segment == hashed ? listing.omitted() : 0); // placed children are always listed
   }
 
   /** Removes the entries of purged names of a segment. */
-  void forget(int segment, List<String> children, TombstoneHorizon horizon) {
+  void purge(int segment, List<String> children, TombstoneHorizon horizon) {
     List<String> keys = children.stream().map(child -> key(segment, child)).toList();
     if (!keys.isEmpty()) {
       threads.read(
           () -> {
-            registry.forget(keys, horizon);
+            registry.purge(keys, horizon);
             return keys;
           },
           done -> SegmentLog.LOG.debugf("segment %d has forgotten %d names", segment, done.size()),

@@ -26,16 +26,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Reads and writes the states of one segment's children. For the thread of the segments, except for reads. */
-final class SegmentStates implements PendingStateWrites.Desk {
+final class SegmentStates implements PendingStateWrites.WriteContext {
 
-  private static final long WRITE_AGAIN_MILLIS = 20;
+  private static final long WRITE_RETRY_MILLIS = 20;
 
   /** Owns what remains of a terminated child, so that no child takes it for its state. */
-  private static final UUID NO_LIFE = new UUID(0, 1);
+  private static final UUID NO_START_ID = new UUID(0, 1);
 
   private final int segment;
   private final SegmentHost host;
-  private final PendingStateWrites kept = new PendingStateWrites(this);
+  private final PendingStateWrites pendingWrites = new PendingStateWrites(this);
 
   /** The last record that each running activation has read or written. */
   private final Map<String, Snapshot> running = new ConcurrentHashMap<>();
@@ -45,13 +45,13 @@ final class SegmentStates implements PendingStateWrites.Desk {
     this.host = host;
   }
 
-  PendingStateWrites kept() {
-    return kept;
+  PendingStateWrites pendingWrites() {
+    return pendingWrites;
   }
 
   /** The newest state of a child, including writes in flight; for any thread that may block. */
   Optional<ChildEntry> read(String child) {
-    return kept.inFlight(child).or(() -> readReplicated(child));
+    return pendingWrites.inFlight(child).or(() -> readReplicated(child));
   }
 
   Optional<ChildEntry> readReplicated(String child) {
@@ -61,7 +61,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
   StateWriter writerFor(StartRequest activation) {
     ReplicatingStateWriter grid = new ReplicatingStateWriter(host, segment, this, activation);
     return row(activation.child(), activation.spec())
-        .<StateWriter>map(row -> new RowStateWriter(row, grid, this, activation.life()))
+        .<StateWriter>map(row -> new RowStateWriter(row, grid, this, activation.startId()))
         .orElse(grid);
   }
 
@@ -87,7 +87,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
           }
         })
         .thenCompose(claimed -> claimed.isPresent() && stillNeeded.getAsBoolean()
-            ? kept.write(row.child(), claimed.get()).thenApply(WriteOutcome::isSafe)
+            ? pendingWrites.write(row.child(), claimed.get()).thenApply(WriteOutcome::isSafe)
             : CompletableFuture.completedStage(false));
   }
 
@@ -97,7 +97,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
   }
 
   /** Records that the child currently has no activation here. */
-  void rests(String child) {
+  void onChildStopped(String child) {
     running.remove(child);
   }
 
@@ -107,7 +107,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
   }
 
   /** Deletes the record of a child that has arrived in another segment. */
-  void forgetMoved(String child, StoredSpec spec, Version version) {
+  void deleteMoved(String child, StoredSpec spec, Version version) {
     if (isStateless(spec)) {
       withRecordBefore(
           version, child, record -> delete(child, spec, version, record, Ledger.EMPTY));
@@ -117,7 +117,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
   }
 
   /** Deletes the record of a terminated child, and reports its outbox unless a running activation drains that. */
-  void forgetTerminated(String child, StoredSpec spec, Version version) {
+  void deleteTerminated(String child, StoredSpec spec, Version version) {
     Snapshot known = running.get(child);
     if (known != null) {
       delete(child, spec, version, known, remainderOf(known));
@@ -144,7 +144,7 @@ final class SegmentStates implements PendingStateWrites.Desk {
         .read(
             () -> read(child)
                 .filter(entry -> entry.written().compareTo(version) < 0)
-                .map(entry -> entry.stateOf(entry.desired().life()))
+                .map(entry -> entry.stateOf(entry.desired().startId()))
                 .orElse(Snapshot.NONE),
             record -> host.threads().execute(() -> action.accept(record)),
             failed -> {
@@ -155,16 +155,16 @@ final class SegmentStates implements PendingStateWrites.Desk {
 
   private void delete(
       String child, StoredSpec spec, Version version, Snapshot record, Ledger remainder) {
-    boolean startedAgain = kept.inFlight(child)
+    boolean startedAgain = pendingWrites.inFlight(child)
         .filter(entry -> entry.written().compareTo(version) > 0)
         .isPresent();
     if (startedAgain || (record.isNone() && isStateless(spec))) {
       return;
     }
     DesiredState left = remainder.isEmpty()
-        ? new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED)
-        : new DesiredState.Kept(NO_LIFE, remainder.replaceIn(Snapshot.DROPPED));
-    var unused = kept.write(child, new ChildEntry(left, version, version, null))
+        ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
+        : new DesiredState.SavedState(NO_START_ID, remainder.replaceIn(Snapshot.DROPPED));
+    var unused = pendingWrites.write(child, new ChildEntry(left, version, version, null))
         .thenAccept(outcome -> {
           if (outcome.isSafe()) {
             new StoredPages(host, segment, child).removeBefore(version);
@@ -173,14 +173,14 @@ final class SegmentStates implements PendingStateWrites.Desk {
   }
 
   /** The record that an activation starts with. A new child inherits the receipts that its predecessor has left. */
-  Snapshot recordFor(UUID life, ChildEntry stored) {
-    Snapshot own = stored.stateOf(life);
-    UUID writer = stored.desired().life();
-    return writer.equals(life) ? own : remainderOf(stored.stateOf(writer)).replaceIn(own);
+  Snapshot recordFor(UUID startId, ChildEntry stored) {
+    Snapshot own = stored.stateOf(startId);
+    UUID writer = stored.desired().startId();
+    return writer.equals(startId) ? own : remainderOf(stored.stateOf(writer)).replaceIn(own);
   }
 
   void superseded(String child, Version version, ChildEntry by) {
-    kept.superseded(child, version, by.written());
+    pendingWrites.superseded(child, version, by.written());
   }
 
   @Override
@@ -189,8 +189,8 @@ final class SegmentStates implements PendingStateWrites.Desk {
   }
 
   @Override
-  public void again(String child) {
-    host.threads().after(WRITE_AGAIN_MILLIS, () -> kept.writeAgain(child));
+  public void retryLater(String child) {
+    host.threads().after(WRITE_RETRY_MILLIS, () -> pendingWrites.retryWrite(child));
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The database row of a state that is written in the application's transactions. Its version fences former writers. All methods block. */
+/** The database row of a state that is written in the application's transactions. Its version fences previous writers. All methods block. */
 record StateRow(TransactionalRows rows, String key, String child) {
   /**
    * Gives the row a new version, so that no transaction with an older one can commit. Waits for one that has already written the row.
@@ -28,7 +28,7 @@ record StateRow(TransactionalRows rows, String key, String child) {
         Optional<ChildEntry> newest = newer(row, replicated);
         DesiredState state = newest
             .map(ChildEntry::desired)
-            .orElse(new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.NONE));
+            .orElse(new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE));
         ChildEntry claimed = new ChildEntry(state, version, version, null);
         if (newest.filter(entry -> entry.isNewerThan(claimed)).isPresent()) {
           throw SegmentLog.LOG.fenced(child);

@@ -23,8 +23,8 @@ record StoredPages(SegmentHost host, int segment, String child) {
   }
 
   /** The state with all its receipts, for another segment. */
-  DesiredState.Kept inline(DesiredState.Kept kept) {
-    return new DesiredState.Kept(kept.life(), ReceiptPage.inline(kept.state(), this::read));
+  DesiredState.SavedState inline(DesiredState.SavedState kept) {
+    return new DesiredState.SavedState(kept.startId(), ReceiptPage.inline(kept.state(), this::read));
   }
 
   /** Removes the pages that were written before a version, in the background. One that remains is never used again. */
@@ -38,7 +38,7 @@ record StoredPages(SegmentHost host, int segment, String child) {
                               kind -> keys(Stream.iterate(0, slot -> slot + 1).map(kind::page))),
                       keys(BacklogPage.SLOTS.stream()))
                   .toList();
-              host.registry().forget(keys, new TombstoneHorizon(version));
+              host.registry().purge(keys, new TombstoneHorizon(version));
               return keys;
             },
             removed -> {},

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class BoundedTransactions implements AutoCloseable {
 
   private final Connection connection;
-  private int formerIsolation = Connection.TRANSACTION_READ_COMMITTED;
-  private long formerTimeout = -1;
+  private int previousIsolation = Connection.TRANSACTION_READ_COMMITTED;
+  private long previousTimeout = -1;
 
   BoundedTransactions(Connection connection) {
     this.connection = connection;
@@ -33,12 +33,12 @@ final class BoundedTransactions implements AutoCloseable {
           + " SET LOCAL idle_in_transaction_session_timeout = "
           + Math.min(Integer.MAX_VALUE, maxIdle.toMillis()));
     }
-    formerIsolation = connection.getTransactionIsolation();
+    previousIsolation = connection.getTransactionIsolation();
     connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     if (product == Dialect.MARIADB) {
       try (Statement query = connection.createStatement();
           ResultSet row = query.executeQuery("SELECT @@idle_transaction_timeout")) {
-        formerTimeout = row.next() ? row.getLong(1) : 0;
+        previousTimeout = row.next() ? row.getLong(1) : 0;
       }
       execute("SET idle_transaction_timeout = " + Math.max(1, maxIdle.toSeconds()));
     }
@@ -74,11 +74,11 @@ final class BoundedTransactions implements AutoCloseable {
   public void close() {
     try {
       connection.rollback();
-      if (formerTimeout >= 0) {
-        execute("SET idle_transaction_timeout = " + formerTimeout);
+      if (previousTimeout >= 0) {
+        execute("SET idle_transaction_timeout = " + previousTimeout);
       }
-      if (formerIsolation != Connection.TRANSACTION_READ_COMMITTED) {
-        connection.setTransactionIsolation(formerIsolation);
+      if (previousIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+        connection.setTransactionIsolation(previousIsolation);
       }
     } catch (SQLException broken) {
       // the pool discards a broken connection

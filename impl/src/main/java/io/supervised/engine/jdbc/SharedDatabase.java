@@ -17,12 +17,12 @@ public final class SharedDatabase {
       "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:|duckdb:)");
 
   private final DatabaseRole role;
-  private final Transactions transactions;
+  private final TransactionRunner transactions;
 
   /** The supplier is asked for each connection. */
   public SharedDatabase(DatabaseRole role, Supplier<DataSource> dataSource) {
     this.role = role;
-    this.transactions = new Transactions(dataSource, role.markTable());
+    this.transactions = new TransactionRunner(dataSource, role.markTable());
   }
 
   public DatabaseRole role() {
@@ -38,7 +38,7 @@ public final class SharedDatabase {
       List<UnusableTableException> unusable = new ArrayList<>();
       for (TableDefinition table : role.tables()) {
         try {
-          table.makeIfMissing(connection);
+          table.createIfMissing(connection);
         } catch (UnusableTableException failed) {
           unusable.add(failed);
         }

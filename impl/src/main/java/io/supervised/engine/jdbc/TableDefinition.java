@@ -29,27 +29,27 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
   }
 
   /** Whether a row was rejected because its key already exists. */
-  public static boolean isTaken(SQLException failed) {
+  public static boolean isDuplicateKey(SQLException failed) {
     String state = failed.getSQLState();
     return state != null && state.startsWith(CONSTRAINT);
   }
 
   /** Creates the table if it is missing, which rolls the transaction back; returns whether it was missing. */
-  public boolean makeIfMissing(Connection connection) throws SQLException {
+  public boolean createIfMissing(Connection connection) throws SQLException {
     try {
-      look(connection);
+      runProbe(connection);
       return false;
     } catch (SQLException missing) {
       if (SqlErrors.isLostStatement(missing)) {
         throw missing;
       }
       connection.rollback();
-      make(connection, missing);
+      createTable(connection, missing);
       return true;
     }
   }
 
-  private void look(Connection connection) throws SQLException {
+  private void runProbe(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet none = statement.executeQuery(probe)) {
       none.next();
@@ -57,7 +57,7 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
   }
 
   /** Creates the table. Tolerates another node creating it concurrently. */
-  private void make(Connection connection, SQLException missing) throws SQLException {
+  private void createTable(Connection connection, SQLException missing) throws SQLException {
     Dialect dialect = Dialect.of(connection);
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate(create(dialect));
@@ -65,7 +65,7 @@ public record TableDefinition(String name, String probe, Function<Dialect, List<
     } catch (SQLException refused) {
       connection.rollback();
       try {
-        look(connection);
+        runProbe(connection);
       } catch (SQLException stillMissing) {
         connection.rollback();
         refused.addSuppressed(missing);

@@ -18,24 +18,24 @@ import java.util.concurrent.TimeoutException;
  */
 final class TimeLimit {
 
-  private static final int MOST_LATE = 3;
+  private static final int MAX_LATE_THREADS = 3;
 
   /** Late work may hang for ever, so further attempts are only delayed: by this much for each late thread. */
   private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Set<Thread> late = ConcurrentHashMap.newKeySet();
-  private volatile long lastGivenUp;
+  private volatile long lastAbortNanos;
 
   /**
    * Runs the work within a time limit.
    *
-   * @param giveUp aborts the work if possible
+   * @param abort aborts the work if possible
    * @throws SQLTimeoutException if the work exceeds the limit, or too many earlier attempts are still running
    * @throws Exception if the work throws it
    */
-  <V> V within(Duration limit, Callable<V> work, Runnable giveUp) throws Exception {
+  <V> V within(Duration limit, Callable<V> work, Runnable abort) throws Exception {
     late.removeIf(thread -> !thread.isAlive());
-    if (late.size() >= MOST_LATE && System.nanoTime() - lastGivenUp < late.size() * DELAY_NANOS) {
+    if (late.size() >= MAX_LATE_THREADS && System.nanoTime() - lastAbortNanos < late.size() * DELAY_NANOS) {
       throw new SQLTimeoutException(
           "the database has not answered " + late.size() + " earlier requests yet");
     }
@@ -53,9 +53,9 @@ final class TimeLimit {
           "the database has not answered within " + Durations.format(limit));
     } finally {
       if (!task.isDone()) {
-        lastGivenUp = System.nanoTime();
+        lastAbortNanos = System.nanoTime();
         late.add(thread);
-        start(giveUp); // some drivers open a connection for that, which may hang too
+        start(abort); // some drivers open a connection for that, which may hang too
         task.cancel(true);
       }
     }

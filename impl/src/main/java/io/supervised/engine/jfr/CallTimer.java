@@ -38,7 +38,7 @@ public final class CallTimer {
    */
   public void record(String child, Method method, String host, @Nullable Throwable failure) {
     if (event != null) {
-      event.was(child, method, host, failure);
+      event.describe(child, method, host, failure);
       event.commit();
     }
   }

@@ -1,7 +1,7 @@
 package io.supervised.engine.jfr;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.Arrival;
+import io.supervised.engine.event.ChildArrival;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
@@ -22,19 +22,19 @@ final class FlightEvents {
 
   @Category("Supervised")
   @StackTrace(false)
-  abstract static class OfNode extends Event {
+  abstract static class NodeFlightEvent extends Event {
 
     @Label("Node")
     final String node;
 
-    OfNode(ClusterNode node) {
+    NodeFlightEvent(ClusterNode node) {
       this.node = node.name();
     }
   }
 
   @Name("supervised.NodeUp")
   @Label("Node Up")
-  static final class NodeUp extends OfNode {
+  static final class NodeUp extends NodeFlightEvent {
 
     NodeUp(ClusterNode node) {
       super(node);
@@ -43,7 +43,7 @@ final class FlightEvents {
 
   @Name("supervised.NodeDown")
   @Label("Node Down")
-  static final class NodeDown extends OfNode {
+  static final class NodeDown extends NodeFlightEvent {
 
     NodeDown(ClusterNode node) {
       super(node);
@@ -52,7 +52,7 @@ final class FlightEvents {
 
   @Name("supervised.QuorumLost")
   @Label("Quorum Lost")
-  static final class QuorumLost extends OfNode {
+  static final class QuorumLost extends NodeFlightEvent {
 
     QuorumLost(ClusterNode node) {
       super(node);
@@ -61,7 +61,7 @@ final class FlightEvents {
 
   @Name("supervised.QuorumRegained")
   @Label("Quorum Regained")
-  static final class QuorumRegained extends OfNode {
+  static final class QuorumRegained extends NodeFlightEvent {
 
     QuorumRegained(ClusterNode node) {
       super(node);
@@ -69,7 +69,7 @@ final class FlightEvents {
   }
 
   /** An event of a child on this node. */
-  abstract static class OfChild extends OfNode {
+  abstract static class ChildFlightEvent extends NodeFlightEvent {
 
     @Label("Child")
     final String child;
@@ -77,7 +77,7 @@ final class FlightEvents {
     @Label("Bean")
     final String bean;
 
-    OfChild(ChildEvent event) {
+    ChildFlightEvent(ChildEvent event) {
       super(event.node());
       child = event.name();
       bean = event.bean();
@@ -86,7 +86,7 @@ final class FlightEvents {
 
   @Name("supervised.ChildStarted")
   @Label("Child Started")
-  static final class ChildStarted extends OfChild {
+  static final class ChildStarted extends ChildFlightEvent {
 
     ChildStarted(ChildEvent event) {
       super(event);
@@ -95,7 +95,7 @@ final class FlightEvents {
 
   @Name("supervised.ChildStopped")
   @Label("Child Stopped")
-  static final class ChildStopped extends OfChild {
+  static final class ChildStopped extends ChildFlightEvent {
 
     ChildStopped(ChildEvent event) {
       super(event);
@@ -105,7 +105,7 @@ final class FlightEvents {
   @Name("supervised.ChildMoved")
   @Label("Child Moved")
   @Description("A child moved or failed over to this node")
-  static final class ChildMoved extends OfChild {
+  static final class ChildMoved extends ChildFlightEvent {
 
     @Label("From")
     final String from;
@@ -113,7 +113,7 @@ final class FlightEvents {
     @Label("Reason")
     final String reason;
 
-    ChildMoved(Arrival arrival) {
+    ChildMoved(ChildArrival arrival) {
       super(arrival.event().child());
       from = arrival.event().from().name();
       reason = arrival.reason().toString();
@@ -121,7 +121,7 @@ final class FlightEvents {
   }
 
   /** A child has failed. */
-  abstract static class Failed extends OfChild {
+  abstract static class Failed extends ChildFlightEvent {
 
     @Label("Reason")
     final String reason;
@@ -176,7 +176,7 @@ final class FlightEvents {
     @Description("Class of the exception, or empty")
     String failure = "";
 
-    void was(String called, Method invoked, String on, @Nullable Throwable thrown) {
+    void describe(String called, Method invoked, String on, @Nullable Throwable thrown) {
       child = called;
       method = invoked.getDeclaringClass().getName() + "." + invoked.getName();
       host = on;

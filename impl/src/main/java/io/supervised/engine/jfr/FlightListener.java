@@ -1,7 +1,7 @@
 package io.supervised.engine.jfr;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.Arrival;
+import io.supervised.engine.event.ChildArrival;
 import io.supervised.engine.event.ForwardingListener;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
@@ -49,7 +49,7 @@ record FlightListener(SupervisorListener next) implements ForwardingListener {
   }
 
   @Override
-  public void childMoved(Arrival arrival) {
+  public void childMoved(ChildArrival arrival) {
     new FlightEvents.ChildMoved(arrival).commit();
     next.childMoved(arrival);
   }

@@ -27,33 +27,33 @@ public record DeliveryRules(
     int outboxCapacity,
     long keyRetention,
     int maxKeyBytes) {
-  static final DeliveryRules DEFAULT = of(DeliveryRules.class, objection -> {});
+  static final DeliveryRules DEFAULT = of(DeliveryRules.class, error -> {});
   private static final int MAX_NAME = 1_024;
   private static final int MAX_DOUBLINGS = 27; // 365 days, doubled that often, still fit a long
 
   /** Reports each invalid value as a sentence about the bean. */
-  public static DeliveryRules of(Class<?> bean, Consumer<String> objections) {
+  public static DeliveryRules of(Class<?> bean, Consumer<String> definitionErrors) {
     DeliveryPolicy policy = bean.getAnnotation(DeliveryPolicy.class);
     return policy == null
         ? DEFAULT
         : new DeliveryRules(
-            number("maxAttempts", policy.maxAttempts(), 1, Integer.MAX_VALUE, objections),
-            millis("backoff", policy.backoff(), objections),
-            millis("maxBackoff", policy.maxBackoff(), objections),
-            number("outboxCapacity", policy.outboxCapacity(), 1, Integer.MAX_VALUE, objections),
-            millis("keyRetention", policy.keyRetention(), objections),
-            number("maxKeyBytes", policy.maxKeyBytes(), 8 << 10, 128 << 20, objections));
+            number("maxAttempts", policy.maxAttempts(), 1, Integer.MAX_VALUE, definitionErrors),
+            millis("backoff", policy.backoff(), definitionErrors),
+            millis("maxBackoff", policy.maxBackoff(), definitionErrors),
+            number("outboxCapacity", policy.outboxCapacity(), 1, Integer.MAX_VALUE, definitionErrors),
+            millis("keyRetention", policy.keyRetention(), definitionErrors),
+            number("maxKeyBytes", policy.maxKeyBytes(), 8 << 10, 128 << 20, definitionErrors));
   }
 
-  private static int number(String name, int value, int min, int max, Consumer<String> objections) {
+  private static int number(String name, int value, int min, int max, Consumer<String> definitionErrors) {
     if (value < min || value > max) {
-      objections.accept(
+      definitionErrors.accept(
           "its @DeliveryPolicy has " + name + " = " + value + "; use " + min + " to " + max);
     }
     return value;
   }
 
-  private static long millis(String name, String text, Consumer<String> objections) {
+  private static long millis(String name, String text, Consumer<String> definitionErrors) {
     try {
       long millis = Durations.parse(text).toMillis();
       if (millis >= 1 && millis <= Duration.ofDays(365).toMillis()) {
@@ -62,7 +62,7 @@ public record DeliveryRules(
     } catch (DateTimeParseException | ArithmeticException invalid) {
       // reported below
     }
-    objections.accept(
+    definitionErrors.accept(
         "its @DeliveryPolicy has " + name + " = '" + text + "'; use a duration of 1ms to 365d");
     return 1;
   }

@@ -102,7 +102,7 @@ public final class StoredValues {
     try {
       TreeNode root = tree(value, serialization);
       TreeNode object = objectIn(root);
-      boolean unique = object != null && !serialization.codec().hasNamesake(object.type());
+      boolean unique = object != null && !serialization.codec().hasOtherClassWithSimpleName(object.type());
       return new StateDocument(root, unique ? Map.of(UNIQUE, new byte[0]) : Map.of())
           .write(maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
     } catch (LimitExceededException exceeded) {

@@ -68,7 +68,7 @@ public record LockTable(
   public Optional<HeldLock> find(String name) {
     Map<?, ?> fields = lookup
         .state(PREFIX + name)
-        .map(DesiredState.Kept::state)
+        .map(DesiredState.SavedState::state)
         .filter(state -> !state.isNone())
         .<Map<?, ?>>map(state -> fields(name, state))
         .orElse(Map.of());

@@ -40,7 +40,7 @@ public interface BeanLog extends BasicLogger {
       id = 72,
       value = "No member has the bean '%s', so child '%s' and the bean's other children do not run,"
           + " and calls to them wait. Start a node with that bean, or terminate them")
-  void noMemberHas(String bean, String child);
+  void noMemberWithBean(String bean, String child);
 
   @Message(
       id = 73,

@@ -90,7 +90,7 @@ public interface ChildLog extends BasicLogger {
       id = 162,
       value = "No thread is available to stop child '%s' on node '%s' (%s); it is treated as"
           + " stopped when its shutdown timeout expires. Check the thread limit and free memory")
-  void noThreadForEnd(String child, ClusterNode node, Token token, @Cause Throwable cause);
+  void noThreadForStop(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -112,37 +112,37 @@ public interface ChildLog extends BasicLogger {
       id = 165,
       value = "The state of child '%s' on node '%s' (%s) could not be saved when it stopped; the"
           + " next instance restores the last saved state, if any. Correct its snapshot")
-  void stateNotKept(String child, ClusterNode node, Token token, @Cause Throwable cause);
+  void stateNotSaved(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 166,
       value = "Child '%s' on node '%s' (%s) crashed, because its state could not be saved after a"
           + " call. The call's changes to the state are discarded. Correct its snapshot")
-  void stateNotKeptAfterCall(String child, ClusterNode node, Token token, @Cause Throwable cause);
+  void stateNotSavedAfterCall(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
   @Message(
       id = 167,
       value = "The call to child '%s' ran on node '%s', but its state may not have been replicated:"
           + " %s")
-  OutcomeUnknownException notKept(String child, ClusterNode node, String why);
+  OutcomeUnknownException notReplicated(String child, ClusterNode node, String why);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 168, value = "'%s' failed %d more times with the same error (logged once a minute)")
   void repeated(String child, int times);
 
   @Message(id = 159, value = "Cannot schedule a task with a delay of %s. The maximum is %s")
-  IllegalArgumentException noDelay(
+  IllegalArgumentException invalidDelay(
       @FormatWith(DurationText.class) @Nullable Duration delay,
-      @FormatWith(DurationText.class) Duration longest);
+      @FormatWith(DurationText.class) Duration max);
 
   @Message(
       id = 160,
       value = "Cannot schedule a task with a period of %s. Use a period from %s to %s")
-  IllegalArgumentException noPeriod(
+  IllegalArgumentException invalidPeriod(
       @FormatWith(DurationText.class) @Nullable Duration period,
-      @FormatWith(DurationText.class) Duration shortest,
-      @FormatWith(DurationText.class) Duration longest);
+      @FormatWith(DurationText.class) Duration min,
+      @FormatWith(DurationText.class) Duration max);
 
   @Message(id = 161, value = "The task to schedule must not be null")
   IllegalArgumentException noTask();

@@ -25,7 +25,7 @@ public interface ClusterLog extends BasicLogger {
 
   @Message(id = 202, value = "The node could not connect to cluster '%s' from %s: %s")
   StartupException notConnected(
-      String cluster, NodePorts place, String reason, @Cause @Nullable Throwable cause);
+      String cluster, NodePorts ports, String reason, @Cause @Nullable Throwable cause);
 
   @Message(
       id = 203,
@@ -39,16 +39,16 @@ public interface ClusterLog extends BasicLogger {
       value = "Connecting to cluster '%s' from %s timed out after %s (attempt %d of %d); a member"
           + " may have failed during the join. If all attempts fail, raise"
           + " supervised.node.start-timeout")
-  void connectingHangs(
+  void connectTimedOut(
       String cluster,
-      NodePorts place,
-      @FormatWith(DurationText.class) Duration patience,
+      NodePorts ports,
+      @FormatWith(DurationText.class) Duration timeout,
       int attempt,
       int of);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(id = 205, value = "The node did not stop cleanly: %s")
-  void untidyStop(String what, @Cause Throwable cause);
+  void uncleanStop(String what, @Cause Throwable cause);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -100,7 +100,7 @@ public interface ClusterLog extends BasicLogger {
           + " although these nodes are members of cluster '%s'; its view is %s. Configure all"
           + " cache managers with the same cluster name and with JGroups stacks that discover"
           + " each other")
-  StartupException gridsApart(
+  StartupException gridsNotConnected(
       Set<String> members,
       @FormatWith(DurationText.class) Duration timeout,
       String cluster,
@@ -110,14 +110,14 @@ public interface ClusterLog extends BasicLogger {
       id = 215,
       value = "The cache manager '%s' of the @DataGrid bean has stopped (%s). Provide one that is"
           + " running or not yet started, and stop it after the node")
-  StartupException endedCacheManager(String manager, Enum<?> status);
+  StartupException stoppedCacheManager(String manager, Enum<?> status);
 
   @Message(
       id = 216,
       value = "Cluster '%s' refused the node: supervised.segments is %d and supervised.registry is"
           + " %s here, but the cluster has %d and %s. Set the same values on all nodes, then"
           + " restart this node")
-  StartupException otherData(
+  StartupException registrySettingsDiffer(
       String cluster, int segments, String registry, int segmentsThere, String registryThere);
 
   @Message(
@@ -142,5 +142,5 @@ public interface ClusterLog extends BasicLogger {
   void mergesUnprotected(String reason);
 
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
-  StartupException noFrames(String reason, @Cause Throwable cause);
+  StartupException noCallChannel(String reason, @Cause Throwable cause);
 }

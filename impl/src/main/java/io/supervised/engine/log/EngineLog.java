@@ -39,7 +39,7 @@ public interface EngineLog extends BasicLogger {
   void joined(
       ClusterNode node,
       String cluster,
-      NodePorts place,
+      NodePorts ports,
       long millis,
       List<ClusterNode> members,
       String trust);
@@ -50,14 +50,14 @@ public interface EngineLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 3, value = "Cluster membership changed to %s; left: %s, joined: %s")
-  void membersChanged(List<ClusterNode> members, List<ClusterNode> gone, List<ClusterNode> come);
+  void membersChanged(List<ClusterNode> members, List<ClusterNode> left, List<ClusterNode> joined);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 4,
       value = "Node '%s' is leaving although some of its children did not stop within %s; they are"
           + " abandoned")
-  void leavesUntidily(String node, @FormatWith(DurationText.class) Duration limit);
+  void childrenNotStopped(String node, @FormatWith(DurationText.class) Duration limit);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -87,7 +87,7 @@ public interface EngineLog extends BasicLogger {
       value =
           "Node '%s' has stopped its children and is trying to rejoin, because it was evicted or the cluster has to form again."
               + " The cause: %s")
-  void leftOut(String node, String cause);
+  void rejoining(String node, String cause);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(id = 6, value = "The cluster event listener failed; later events are still delivered")
@@ -105,7 +105,7 @@ public interface EngineLog extends BasicLogger {
       id = 8,
       value = "A cluster event observer did not return within %s during shutdown; %d events were"
           + " not delivered")
-  void listenerStuck(@FormatWith(DurationText.class) Duration patience, int dropped);
+  void listenerStuck(@FormatWith(DurationText.class) Duration timeout, int dropped);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -164,7 +164,7 @@ public interface EngineLog extends BasicLogger {
   @Message(
       id = 21,
       value = "Node '%s' could not join cluster '%s' within %s and cannot bootstrap a new one: %s")
-  StartupException notTakenIn(
+  StartupException notAdmitted(
       String node, String cluster, @FormatWith(DurationText.class) Duration timeout, String why);
 
   @Message(id = 22, value = "Node startup was interrupted")
@@ -180,7 +180,7 @@ public interface EngineLog extends BasicLogger {
       value = "Node '%s' could not start the child registry: %s. Check that supervised.registry is"
           + " the same on all nodes; if it is, restart the node or raise"
           + " supervised.node.start-timeout")
-  StartupException noData(String node, String reason, @Cause Throwable cause);
+  StartupException registryNotStarted(String node, String reason, @Cause Throwable cause);
 
   @Message(
       id = 27,
@@ -193,7 +193,7 @@ public interface EngineLog extends BasicLogger {
       id = 28,
       value = "Invalid child name '%s': a name has 1 to %d characters, without control characters"
           + " or unpaired surrogates")
-  IllegalArgumentException noName(@FormatWith(Escapes.Name.class) @Nullable String name, int most);
+  IllegalArgumentException invalidName(@FormatWith(Escapes.Name.class) @Nullable String name, int max);
 
   @Message(
       id = 29,
@@ -209,7 +209,7 @@ public interface EngineLog extends BasicLogger {
   @Message(
       id = 31,
       value = "%s was not confirmed within %s; it may have taken effect. It is safe to retry")
-  OutcomeUnknownException orderUnknown(
+  OutcomeUnknownException commandOutcomeUnknown(
       String what,
       @FormatWith(DurationText.class) Duration deadline,
       @Cause @Nullable Throwable last);
@@ -218,51 +218,51 @@ public interface EngineLog extends BasicLogger {
       id = 32,
       value = "%s was not executed: this node has lost quorum. Retry when it has quorum again, or"
           + " on another node")
-  QuorumLostException orderWithoutQuorum(String what);
+  QuorumLostException commandWithoutQuorum(String what);
 
   @Message(
       id = 33,
       value = "%s was not executed: no node accepted the request within %s. The child's segment may"
           + " be moving to another node. It is safe to retry")
-  NotExecutedException orderNotTaken(
+  NotExecutedException commandNotAccepted(
       String what, @FormatWith(DurationText.class) Duration deadline, @Cause Throwable last);
 
   @Message(
       id = 34,
       value = "The caller was interrupted. %s may have taken effect; it is safe to retry")
-  OutcomeUnknownException orderInterrupted(String what);
+  OutcomeUnknownException commandInterrupted(String what);
 
   @Message(
       id = 35,
       value = "Cannot start a child of type %s, which matches %s; candidates: %s. Use the class of"
           + " a bean, or an interface that only one bean implements")
-  IllegalArgumentException noBeanOf(String type, String howMany, List<String> beans);
+  IllegalArgumentException noUniqueBean(String type, String howMany, List<String> beans);
 
   @Message(id = 36, value = "The page size must be at least 1, but is %d")
-  IllegalArgumentException emptyPage(int limit);
+  IllegalArgumentException invalidPageSize(int limit);
 
   @Message(
       id = 37,
       value = "'%s' is not a page cursor. Pass the value of next() from the previous page, or null"
           + " for the first page")
-  IllegalArgumentException noPage(String from);
+  IllegalArgumentException invalidCursor(String from);
 
   @Message(
       id = 38,
       value = "The supervisor has not started yet or has stopped. %s was not executed")
-  NotExecutedException orderWithoutNode(String what);
+  NotExecutedException commandWithoutNode(String what);
 
   @Message(
       id = 39,
       value = "Child '%s' cannot be started %s: a name keeps the placement of its first start, and"
           + " this one was started %s. Choose another name")
-  ChildConflictException keepsItsPlace(String child, String wanted, String before);
+  ChildConflictException placementConflict(String child, String wanted, String before);
 
   @Message(
       id = 40,
       value = "A cluster supports at most %d different placement constraints; in use: %s. Use"
           + " labels instead of node names")
-  IllegalArgumentException tooManyGroups(int most, String present);
+  IllegalArgumentException tooManyGroups(int max, String present);
 
   @Message(
       id = 41,
@@ -280,7 +280,7 @@ public interface EngineLog extends BasicLogger {
       id = 43,
       value = "The name '%s' is reserved for a child of supervisor '%s'. Choose another name, or"
           + " use that supervisor")
-  IllegalArgumentException nameOfAnother(String name, String supervisor);
+  IllegalArgumentException reservedName(String name, String supervisor);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -294,13 +294,13 @@ public interface EngineLog extends BasicLogger {
       value = "%s was not executed: too many operations are queued on the responsible node. Retry"
           + " later with fewer concurrent operations; supervised.mailbox.capacity sets the queue"
           + " size")
-  OverloadedException orderOverloaded(String what);
+  OverloadedException commandOverloaded(String what);
 
   @Message(
       id = 47,
       value = "Node '%s' cannot be drained: every other member is drained, leaving or not eligible;"
           + " members: %s. The node keeps its children. Start another node first")
-  NotExecutedException nobodyToDrainTo(String node, List<ClusterNode> members);
+  NotExecutedException noDrainDestination(String node, List<ClusterNode> members);
 
   @Message(id = 48, value = "The drain of node '%s' ended before all children had moved: %s")
   NotExecutedException drainEnded(String node, String why);
@@ -313,5 +313,5 @@ public interface EngineLog extends BasicLogger {
   void drained(String node);
 
   @Message(id = 46, value = "Invalid supervision groups: %s")
-  StartupException noGroups(String objections);
+  StartupException invalidGroups(String violations);
 }

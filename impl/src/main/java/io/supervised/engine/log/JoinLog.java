@@ -27,7 +27,7 @@ public interface JoinLog extends BasicLogger {
   void waitsForOthers(
       String node,
       String cluster,
-      List<String> places,
+      List<String> addresses,
       String detail,
       @FormatWith(DurationText.class) Duration timeout);
 
@@ -46,9 +46,9 @@ public interface JoinLog extends BasicLogger {
           + " (supervised.quorum.wait-for-silent)")
   void waitsForSilent(
       String node,
-      List<String> places,
+      List<String> addresses,
       String cluster,
-      @FormatWith(DurationText.class) Duration patience);
+      @FormatWith(DurationText.class) Duration timeout);
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(
@@ -62,7 +62,7 @@ public interface JoinLog extends BasicLogger {
       id = 294,
       value = "The state transfer from cluster '%s' did not complete within %s. The node reconnects"
           + " once")
-  void connectsAnew(String cluster, @FormatWith(DurationText.class) Duration timeout);
+  void reconnecting(String cluster, @FormatWith(DurationText.class) Duration timeout);
 
   @Message(
       id = 293,

@@ -39,7 +39,7 @@ public interface OperationLog extends BasicLogger {
       id = 52,
       value = "Child '%s' cannot be placed near '%s', which has never been started and has no"
           + " placement yet. Start that child first")
-  IllegalArgumentException nearToNobody(String child, String other);
+  IllegalArgumentException nearUnknownChild(String child, String other);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -54,7 +54,7 @@ public interface OperationLog extends BasicLogger {
       value = "Node '%s' is stopping the children whose handoff did not complete within %s; they"
           + " then start on other nodes. If handoffs need more time, raise"
           + " supervised.shutdown.drain-timeout")
-  void notTakenOver(String node, @FormatWith(DurationText.class) Duration timeout);
+  void handoffTimedOut(String node, @FormatWith(DurationText.class) Duration timeout);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -83,19 +83,19 @@ public interface OperationLog extends BasicLogger {
   IllegalArgumentException nodeDrained(String child, String node);
 
   @Message(id = 59, value = "Child '%s' cannot be moved: an everyNode child is bound to its node")
-  IllegalArgumentException movesWithItsNode(String child);
+  IllegalArgumentException boundToNode(String child);
 
   @Message(
       id = 60,
       value = "Child '%s' cannot be moved: its placement constraint requires it to run %s. Start it"
           + " under another name without that constraint")
-  IllegalArgumentException hasItsPlace(String child, String where);
+  IllegalArgumentException boundByConstraint(String child, String where);
 
   @Message(
       id = 61,
       value = "Child '%s' cannot be moved, because the children %s must run near it. Terminate them"
           + " first, or start all of them elsewhere")
-  IllegalArgumentException movesWithOthers(String child, List<String> near);
+  IllegalArgumentException boundToNearChildren(String child, List<String> near);
 
   @Message(
       id = 62,

@@ -25,7 +25,7 @@ public interface ProblemLog extends BasicLogger {
       id = 1160,
       value =
           "Node '%s' at %s %s. Its children fail over to %s. Check its host, and start it again")
-  void nodeFailed(String node, NodePorts place, String how, List<ClusterNode> remaining);
+  void nodeFailed(String node, NodePorts ports, String how, List<ClusterNode> remaining);
 
   @Message(
       id = 1161,

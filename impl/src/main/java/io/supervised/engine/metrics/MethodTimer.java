@@ -16,7 +16,7 @@ public interface MethodTimer extends ObservedInstance.Observer {
   void record(Method method, long now, long nanos, @Nullable Throwable failure);
 
   @Override
-  default Run begins(Method method) {
+  default Run onInvocation(Method method) {
     long begun = System.nanoTime();
     return failure -> {
       long now = System.nanoTime();

@@ -53,7 +53,7 @@ public final class RecentCalls implements MethodTimer {
     }
   }
 
-  public synchronized LatencyHistogram figures(long now) {
+  public synchronized LatencyHistogram latencies(long now) {
     rotate(now);
     if (current == null && previous == null) {
       return LatencyHistogram.EMPTY;

@@ -1,14 +1,14 @@
 package io.supervised.engine.node;
 
 import io.supervised.Token;
-import io.supervised.engine.child.ChildReports;
-import io.supervised.engine.child.Ending;
+import io.supervised.engine.child.ActivationListener;
+import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.Input.SegmentClosed;
 import io.supervised.engine.core.Input.SegmentIdle;
-import io.supervised.engine.event.Arrival;
-import io.supervised.engine.event.Arrival.Reason;
+import io.supervised.engine.event.ChildArrival;
+import io.supervised.engine.event.ChildArrival.Reason;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.segment.SegmentEvents;
@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Forwards the lifecycle events of children and segments to the segments, the core, the listener and waiting calls. */
-final class ChildReporter implements ChildReports, SegmentEvents {
+final class ChildReporter implements ActivationListener, SegmentEvents {
 
   private final NodeWiring node;
   private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
@@ -44,11 +44,11 @@ final class ChildReporter implements ChildReports, SegmentEvents {
 
   @Override
   public void started(LiveChild child) {
-    node.opening.isThrough(child);
+    node.opening.startFinished(child);
     node.segments.reports().started(child);
     ChildEvent event = event(child);
-    node.events.ofChild(listener -> listener.childStarted(event));
-    node.callTimer.after(0, () -> node.calls.started(child.plan().name()));
+    node.events.postChildEvent(listener -> listener.childStarted(event));
+    node.callTimer.after(0, () -> node.calls.onChildStarted(child.plan().name()));
   }
 
   @Override
@@ -62,33 +62,33 @@ final class ChildReporter implements ChildReports, SegmentEvents {
   }
 
   @Override
-  public void ended(LiveChild child, Ending ending) {
+  public void ended(LiveChild child, ActivationOutcome ending) {
     node.host.forget(child);
-    node.opening.isThrough(child);
+    node.opening.startFinished(child);
     if (ending.activeMillis() >= 0) {
       ChildEvent event = event(child);
-      node.events.ofChild(listener -> listener.childStopped(event));
+      node.events.postChildEvent(listener -> listener.childStopped(event));
     }
     node.segments.reports().ended(child, ending);
   }
 
   @Override
   public void crashed(CrashEvent event) {
-    node.events.ofChild(listener -> listener.childCrashed(event));
+    node.events.postChildEvent(listener -> listener.childCrashed(event));
   }
 
   @Override
   public void givenUp(GivenUpEvent event) {
-    node.events.ofChild(listener -> listener.childGivenUp(event));
+    node.events.postChildEvent(listener -> listener.childGivenUp(event));
     node.callTimer.after(
-        0, () -> node.calls.started(event.child().name())); // notifies waiting callers
+        0, () -> node.calls.onChildStarted(event.child().name())); // notifies waiting callers
   }
 
   @Override
-  public void moved(MoveEvent event, Instant begun, boolean requested) {
-    Reason reason = requested ? Reason.REQUEST : node.handoverReasons.of(event.from());
-    Arrival arrival = new Arrival(event, reason, begun);
-    node.events.ofChild(listener -> listener.childMoved(arrival));
+  public void moved(MoveEvent event, Instant startedAt, boolean requested) {
+    Reason reason = requested ? Reason.REQUEST : node.handoffReasons.of(event.from());
+    ChildArrival arrival = new ChildArrival(event, reason, startedAt);
+    node.events.postChildEvent(listener -> listener.childMoved(arrival));
   }
 
   @Override
@@ -106,18 +106,18 @@ final class ChildReporter implements ChildReports, SegmentEvents {
   }
 
   @Override
-  public void come(int segment, int children, boolean again) {
-    node.handovers.come(segment, children, again);
+  public void childrenStarting(int segment, int children, boolean again) {
+    node.handoffs.arrived(segment, children, again);
   }
 
   @Override
-  public void go(int segment, int children) {
-    node.handovers.go(segment, children);
+  public void childrenStopping(int segment, int children) {
+    node.handoffs.departing(segment, children);
   }
 
   @Override
-  public void idle(AwaitIdle asked) {
-    node.loop.post(new SegmentIdle(asked));
+  public void idle(AwaitIdle request) {
+    node.loop.post(new SegmentIdle(request));
   }
 
   private static ChildEvent event(LiveChild child) {

@@ -58,7 +58,7 @@ final class ClusterProblems {
 
   /** All members miss the same nodes and links, except that some may know of fewer. */
   private static void reportOnce(String kind, Map<String, List<Problem>> byNode) {
-    String bestInformed = Collections.max(
+    String mostComplete = Collections.max(
             byNode.entrySet(),
             Comparator.comparingLong(node -> node.getValue().stream()
                 .filter(problem -> problem.kind().equals(kind))
@@ -66,7 +66,7 @@ final class ClusterProblems {
                 .sum()))
         .getKey();
     byNode.replaceAll((node, problems) -> problems.stream()
-        .filter(problem -> node.equals(bestInformed) || !problem.kind().equals(kind))
+        .filter(problem -> node.equals(mostComplete) || !problem.kind().equals(kind))
         .toList());
   }
 }

@@ -18,8 +18,8 @@ import io.supervised.engine.peer.PeerNetwork;
 import io.supervised.engine.peer.PeerOptions;
 import io.supervised.engine.tiebreak.DatabaseProof;
 import io.supervised.engine.tiebreak.NodeRegistration;
-import io.supervised.engine.tls.Sockets;
-import io.supervised.engine.tls.TlsSockets;
+import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.tls.TlsSocketFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * @param registration present with database discovery
  */
 record Connections(
-    NodePorts place,
+    NodePorts ports,
     PeerNetwork network,
     Cluster cluster,
     Member self,
@@ -51,17 +51,17 @@ record Connections(
     // before the ports are bound: nodes that start together must find each other at once
     Cluster cluster = new Cluster(options, plan.loader(), plan.applicationLoaders());
     try {
-      return discovery.settle(
-          options.startTimeout(), place -> at(place, plan, cluster, databases, loop, clock));
-    } catch (StartupException clear) {
-      throw clear;
+      return discovery.selectEndpoint(
+          options.startTimeout(), ports -> openAt(ports, plan, cluster, databases, loop, clock));
+    } catch (StartupException explained) {
+      throw explained;
     } catch (Exception failed) {
       throw EngineLog.LOG.notConnected(options.name(), String.valueOf(failed.getMessage()), failed);
     }
   }
 
-  private static Connections at(
-      NodePorts place,
+  private static Connections openAt(
+      NodePorts ports,
       NodePlan plan,
       Cluster cluster,
       List<SharedDatabase> databases,
@@ -69,30 +69,30 @@ record Connections(
       Supplier<Time> clock) {
     Configuration configuration = plan.configuration();
     ClusterOptions options = configuration.cluster();
-    String name = configuration.nodeName().orElse(options.discovery().nameAt(place));
-    Sockets sockets = options
+    String name = configuration.nodeName().orElse(options.discovery().nameAt(ports));
+    NodeSocketFactory sockets = options
         .credentials()
-        .<Sockets>map(shown -> TlsSockets.of(shown, name))
-        .orElse(Sockets.PLAIN);
+        .<NodeSocketFactory>map(credentials -> TlsSocketFactory.of(credentials, name))
+        .orElse(NodeSocketFactory.PLAIN);
     NodeId id = new NodeId(UUID.randomUUID());
     PeerOptions peers = new PeerOptions(
         options.name(),
-        place.life(),
+        ports.lifeAddress(),
         options.discovery().addresses(),
         configuration.ownership().lease(),
         configuration.ownership().trustsRefusals(),
         clock,
         "supervised-" + name + "-",
         sockets,
-        options.discovery().changes()
+        options.discovery().isDynamic()
             ? Optional.of(options.discovery()::addresses)
             : Optional.empty(),
         ProtocolSetup.hasElasticList(configuration));
     if (ProtocolSetup.isUnlisted(configuration)) {
-      MembershipLog.LOG.unlisted(place);
+      MembershipLog.LOG.unlisted(ports);
     }
     DepartureTracker departures = new DepartureTracker();
-    PeerNetwork network = listen(peers, place, id, new InputFeed(loop, cluster, departures));
+    PeerNetwork network = listen(peers, ports, id, new PeerEventAdapter(loop, cluster, departures));
     DatabaseProof proof = new DatabaseProof(name, databases, network, peers.lease());
     network.answerInquiries(proof);
     Optional<NodeRegistration> registration =
@@ -102,7 +102,7 @@ record Connections(
             : Optional.empty();
     try {
       registration.ifPresent(own -> own.open(id, options.startTimeout()));
-      cluster.connect(place, places(options.discovery(), network), name, sockets);
+      cluster.connect(ports, peerPorts(options.discovery(), network), name, sockets);
     } catch (RuntimeException failed) {
       registration.ifPresent(NodeRegistration::close);
       network.close();
@@ -111,25 +111,25 @@ record Connections(
     Member self = new Member(
         id,
         name,
-        place.life(),
-        cluster.data(),
+        ports.lifeAddress(),
+        cluster.gridAddress(),
         ProtocolSetup.settings(configuration, cluster.registry()),
         ProtocolSetup.labels(plan));
-    return new Connections(place, network, cluster, self, departures, registration, proof);
+    return new Connections(ports, network, cluster, self, departures, registration, proof);
   }
 
   /** Looks for peers first: data grids that know different subsets of the nodes would form separate clusters, and take long to merge. */
-  private static List<NodePorts> places(Discovery discovery, PeerNetwork network) {
-    return discovery.changes()
-        ? network.lookAbout().stream().map(NodePorts::of).toList()
-        : discovery.places();
+  private static List<NodePorts> peerPorts(Discovery discovery, PeerNetwork network) {
+    return discovery.isDynamic()
+        ? network.discoverAddresses().stream().map(NodePorts::of).toList()
+        : discovery.endpoints();
   }
 
-  private static PeerNetwork listen(PeerOptions peers, NodePorts place, NodeId id, InputFeed feed) {
+  private static PeerNetwork listen(PeerOptions peers, NodePorts ports, NodeId id, PeerEventAdapter feed) {
     try {
       return new PeerNetwork(peers, id, feed);
-    } catch (IOException taken) {
-      throw EngineLog.LOG.notListening(place.life(), String.valueOf(taken.getMessage()), taken);
+    } catch (IOException bindFailure) {
+      throw EngineLog.LOG.notListening(ports.lifeAddress(), String.valueOf(bindFailure.getMessage()), bindFailure);
     }
   }
 

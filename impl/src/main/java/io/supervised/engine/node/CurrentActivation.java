@@ -22,7 +22,7 @@ public final class CurrentActivation implements ChildActivation {
   }
 
   public static Optional<ChildActivation> on(Node node) {
-    return node.parts.current.get().map(child -> new CurrentActivation(child, node.parts));
+    return node.parts.currentChild.get().map(child -> new CurrentActivation(child, node.parts));
   }
 
   @Override

@@ -27,62 +27,62 @@ final class CurrentChild {
   }
 
   /** Wraps the bean so that its instances register their child as the current one while their code runs. */
-  SupervisedBean known(SupervisedBean bean) {
+  SupervisedBean track(SupervisedBean bean) {
     InstanceFactory factory = bean.factory();
-    return bean.made(context -> create(factory, context));
+    return bean.withFactory(context -> create(factory, context));
   }
 
   private Instance create(InstanceFactory factory, ChildContext context) throws Exception {
     LiveChild child = (LiveChild) context; // the host has no other kind of context
-    LiveChild before = enter(child);
+    LiveChild previous = enter(child);
     try {
-      return new Known(this, child, factory.create(context));
+      return new TrackedInstance(this, child, factory.create(context));
     } finally {
-      leave(before);
+      leave(previous);
     }
   }
 
   private @Nullable LiveChild enter(LiveChild child) {
-    LiveChild before = current.get();
+    LiveChild previous = current.get();
     current.set(child);
-    return before;
+    return previous;
   }
 
-  private void leave(@Nullable LiveChild before) {
-    current.set(before); // even null: after a removal, each call would recreate the entry
+  private void leave(@Nullable LiveChild previous) {
+    current.set(previous); // even null: after a removal, each call would recreate the entry
   }
 
-  private record Known(CurrentChild current, LiveChild child, Instance instance)
+  private record TrackedInstance(CurrentChild current, LiveChild child, Instance instance)
       implements ForwardingInstance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
         throws IllegalAccessException, InvocationTargetException {
-      LiveChild before = current.enter(child);
+      LiveChild previous = current.enter(child);
       try {
         return instance.invoke(method, arguments);
       } finally {
-        current.leave(before);
+        current.leave(previous);
       }
     }
 
     @Override
     public void run(Runnable task) {
-      LiveChild before = current.enter(child);
+      LiveChild previous = current.enter(child);
       try {
         instance.run(task);
       } finally {
-        current.leave(before);
+        current.leave(previous);
       }
     }
 
     @Override
     public void destroy() {
-      LiveChild before = current.enter(child);
+      LiveChild previous = current.enter(child);
       try {
         instance.destroy();
       } finally {
-        current.leave(before);
+        current.leave(previous);
       }
     }
   }

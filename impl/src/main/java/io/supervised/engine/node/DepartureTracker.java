@@ -4,7 +4,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
-import io.supervised.engine.event.Departure;
+import io.supervised.engine.event.DepartureKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,26 +27,26 @@ final class DepartureTracker {
   }
 
   /** Returns the members that have started to leave or drain since the last call. */
-  List<Member> begun(State state) {
-    leaving.removeIf(node -> state.member(node).isPresent() && !givesUpAll(state, node));
+  List<Member> pollNewlyLeaving(State state) {
+    leaving.removeIf(node -> state.member(node).isPresent() && !isLeavingOrDraining(state, node));
     return state.members().stream()
-        .filter(member -> givesUpAll(state, member.id()) && leaving.add(member.id()))
+        .filter(member -> isLeavingOrDraining(state, member.id()) && leaving.add(member.id()))
         .toList();
   }
 
-  static boolean givesUpAll(State state, NodeId node) {
+  static boolean isLeavingOrDraining(State state, NodeId node) {
     return state.isLeaving(node) || state.isDraining(node);
   }
 
-  /** Classifies the departure of a former member. */
-  Departure of(Member gone) {
+  /** Classifies the departure of a node that has ceased to be a member. */
+  DepartureKind classify(Member gone) {
     if (leaving.remove(gone.id())) {
-      return Departure.LEFT;
+      return DepartureKind.LEFT;
     }
-    NodeId there = met.get(gone.address());
-    boolean replaced = there != null && !isSameProcess(there, gone.id());
+    NodeId current = met.get(gone.address());
+    boolean replaced = current != null && !isSameProcess(current, gone.id());
     met.remove(gone.address(), gone.id()); // addresses change along with the nodes
-    return replaced || refusing.contains(gone.address()) ? Departure.DIED : Departure.SILENT;
+    return replaced || refusing.contains(gone.address()) ? DepartureKind.DIED : DepartureKind.SILENT;
   }
 
   /** The incarnation ids of one process differ only in their least significant bits. */

@@ -9,21 +9,21 @@ import io.supervised.engine.core.Effect.CloseSegment;
 import io.supervised.engine.core.Effect.DuplicateResolved;
 import io.supervised.engine.core.Effect.LeaseValid;
 import io.supervised.engine.core.Effect.MembersChanged;
-import io.supervised.engine.core.Effect.NewLife;
+import io.supervised.engine.core.Effect.NewIncarnation;
 import io.supervised.engine.core.Effect.OpenSegment;
 import io.supervised.engine.core.Effect.QuorumChanged;
 import io.supervised.engine.core.Effect.Reach;
 import io.supervised.engine.core.Effect.Refused;
 import io.supervised.engine.core.Effect.RetryAfter;
 import io.supervised.engine.core.Effect.Send;
-import io.supervised.engine.core.HostLists;
+import io.supervised.engine.core.HostListTracker;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.core.Input.RetryDue;
 import io.supervised.engine.core.LinkWatcher;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
-import io.supervised.engine.event.Departure;
+import io.supervised.engine.event.DepartureKind;
 import io.supervised.engine.event.EventDispatcher;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.engine.hosting.SegmentHost;
@@ -49,7 +49,7 @@ final class EffectPerformer implements Consumer<Effect> {
 
   private final String nodeName;
   private final EventLoop loop;
-  private final Instruments with;
+  private final Components components;
   private final CompletableFuture<Void> joined;
   private boolean quorumLost;
   private String lossCause = "";
@@ -59,16 +59,16 @@ final class EffectPerformer implements Consumer<Effect> {
    *
    * @param members is notified of membership changes; must not block
    */
-  record Instruments(
+  record Components(
       PeerNetwork network,
       Cluster grid,
       TieBreakerClient tieBreaker,
       Optional<NodeRegistration> registration,
       LeaseGate gate,
       SegmentHost segments,
-      Timer timer,
+      TaskTimer timer,
       EventDispatcher events,
-      PartitionSnapshot absence,
+      PartitionSnapshot partitionSnapshot,
       DepartureTracker departures,
       MembershipProblems problems,
       Function<List<ClusterNode>, String> quorumLoss,
@@ -80,10 +80,10 @@ final class EffectPerformer implements Consumer<Effect> {
    * @param joined completed when the node is admitted for the first time, or refused
    */
   EffectPerformer(
-      String nodeName, EventLoop loop, Instruments with, CompletableFuture<Void> joined) {
+      String nodeName, EventLoop loop, Components components, CompletableFuture<Void> joined) {
     this.nodeName = nodeName;
     this.loop = loop;
-    this.with = with;
+    this.components = components;
     this.joined = joined;
   }
 
@@ -93,41 +93,41 @@ final class EffectPerformer implements Consumer<Effect> {
       send(send);
     } else if (effect instanceof LeaseValid valid) {
       long since = System.nanoTime();
-      with.gate().validUntil(valid.until());
-      with.events().ofChild(listener -> listener.leased(since, valid.until().mono()));
+      components.gate().validUntil(valid.until());
+      components.events().postChildEvent(listener -> listener.leased(since, valid.until().mono()));
     } else if (effect instanceof OpenSegment open) {
-      with.segments().open(open.segment(), open.token());
+      components.segments().open(open.segment(), open.token());
     } else if (effect instanceof CloseSegment close) {
-      with.segments().close(close.segment());
-    } else if (effect instanceof AwaitIdle order) {
-      with.segments().awaitIdle(order);
+      components.segments().close(close.segment());
+    } else if (effect instanceof AwaitIdle request) {
+      components.segments().awaitIdle(request);
     } else if (effect instanceof RetryAfter retry) {
       RetryDue due = new RetryDue(retry.segment(), retry.token());
-      with.timer().after(retry.millis(), () -> loop.post(due));
+      components.timer().after(retry.millis(), () -> loop.post(due));
     } else if (effect instanceof MembersChanged change) {
-      tell(change);
+      report(change);
     } else if (effect instanceof QuorumChanged change) {
-      tell(change.present());
+      report(change.present());
     } else if (effect instanceof DuplicateResolved duplicate) {
-      tell(duplicate);
-    } else if (effect instanceof NewLife life) {
-      EngineLog.LOG.leftOut(
+      report(duplicate);
+    } else if (effect instanceof NewIncarnation incarnation) {
+      EngineLog.LOG.rejoining(
           nodeName,
-          quorumLost ? lossCause : with.quorumLoss().apply(nodes(loop.state().members())));
-      with.absence().leftOut();
-      with.network().become(life.self());
+          quorumLost ? lossCause : components.quorumLoss().apply(nodes(loop.state().members())));
+      components.partitionSnapshot().evicted();
+      components.network().switchIncarnation(incarnation.self());
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
-      with.registration().ifPresent(own -> own.send(heartbeat));
+      components.registration().ifPresent(own -> own.send(heartbeat));
     } else if (effect instanceof Effect.ProbeGrid probe) {
       watchLinks(probe.nodes());
     } else if (effect instanceof Effect.LeaveGrid leave) {
-      with.grid().isolate();
+      components.grid().isolate();
       Member self = loop.state().self();
-      with.problems()
+      components.problems()
           .linksBroken(
               leave.unreachable().stream().map(other -> List.of(other, self)).toList());
     } else if (effect instanceof Reach reach) {
-      with.network().reach(reach.addresses());
+      components.network().addAddresses(reach.addresses());
     } else if (effect instanceof Refused refused) {
       refuse(refused.reason());
     }
@@ -135,94 +135,94 @@ final class EffectPerformer implements Consumer<Effect> {
 
   private void send(Send send) {
     if (send.to().equals(NodeId.TIE_BREAKER)) {
-      with.tieBreaker().ask(send.message());
+      components.tieBreaker().ask(send.message());
     } else {
-      with.network().send(send.to(), send.message());
+      components.network().send(send.to(), send.message());
     }
   }
 
   private void watchLinks(List<Member> nodes) {
     State state = loop.state();
     Duration lease = Duration.ofMillis(state.self().settings().lease());
-    with.grid().probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
-    with.network().expectSilence(idlePeers(state));
-    with.problems().linksBroken(LinkWatcher.brokenLinks(state));
+    components.grid().probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
+    components.network().expectSilence(idlePeers(state));
+    components.problems().linksBroken(LinkWatcher.brokenLinks(state));
   }
 
-  private void tell(MembersChanged change) {
-    with.grid().rejoin(change.members());
-    with.members().accept(change);
-    for (Member member : change.gone()) {
-      Departure how = with.departures().of(member);
-      with.problems().gone(member, how);
-      with.events().ofNode(listener -> listener.nodeDown(member.asNode(), how));
-      if (how != Departure.LEFT && !member.name().equals(nodeName)) {
+  private void report(MembersChanged change) {
+    components.grid().rejoin(change.members());
+    components.members().accept(change);
+    for (Member member : change.removed()) {
+      DepartureKind departure = components.departures().classify(member);
+      components.problems().gone(member, departure);
+      components.events().postNodeEvent(listener -> listener.nodeDown(member.asNode(), departure));
+      if (departure != DepartureKind.LEFT && !member.name().equals(nodeName)) {
         ProblemLog.LOG.nodeFailed(
             member.name(),
             NodePorts.of(member.address()),
-            how == Departure.DIED ? "has died" : "stopped responding and was evicted",
+            departure == DepartureKind.DIED ? "has died" : "stopped responding and was evicted",
             nodes(change.members()));
       }
     }
     change
-        .come()
-        .forEach(member -> with.events().ofNode(listener -> listener.nodeUp(member.asNode())));
-    change.come().forEach(with.problems()::joined);
-    with.problems().listsChanged(HostLists.inForce(loop.state()), change.members());
-    with.network().expectSilence(idlePeers(loop.state()));
+        .added()
+        .forEach(member -> components.events().postNodeEvent(listener -> listener.nodeUp(member.asNode())));
+    change.added().forEach(components.problems()::joined);
+    components.problems().listsChanged(HostListTracker.inForce(loop.state()), change.members());
+    components.network().expectSilence(idlePeers(loop.state()));
     if (loop.state().leads()) {
-      with.events().ofNode(SupervisorListener::leads);
+      components.events().postNodeEvent(SupervisorListener::becameLeader);
     }
     if (!joined.complete(null)) {
       EngineLog.LOG.membersChanged(
-          nodes(change.members()), nodes(change.gone()), nodes(change.come()));
+          nodes(change.members()), nodes(change.removed()), nodes(change.added()));
     }
   }
 
   /** No lease depends on the connection between two non-voters, so they reconnect only once a link report is overdue. */
   private static Set<Address> idlePeers(State state) {
-    return state.isWitness(state.self().id())
+    return state.isVoter(state.self().id())
         ? Set.of()
         : state.members().stream()
             .filter(
-                member -> !state.isWitness(member.id()) && !LinkWatcher.isOverdue(state, member))
+                member -> !state.isVoter(member.id()) && !LinkWatcher.isOverdue(state, member))
             .map(Member::address)
             .collect(Collectors.toSet());
   }
 
   /** Does not report the first quorum of a node, which is part of its join. */
-  private void tell(boolean quorum) {
+  private void report(boolean quorum) {
     QuorumEvent event =
         new QuorumEvent(loop.state().self().asNode(), nodes(loop.state().members()));
     if (!quorum) {
       quorumLost = true;
-      lossCause = with.quorumLoss().apply(event.members());
-      with.problems().quorumLost(nodeName, lossCause);
-      with.segments().lapsed();
-      with.absence().quorumLost(lives());
+      lossCause = components.quorumLoss().apply(event.members());
+      components.problems().quorumLost(nodeName, lossCause);
+      components.segments().onLeaseExpiring();
+      components.partitionSnapshot().quorumLost(incarnations());
       EngineLog.LOG.quorumLost(nodeName, lossCause);
-      with.events().ofNode(listener -> listener.quorumLost(event));
+      components.events().postNodeEvent(listener -> listener.quorumLost(event));
     } else if (quorumLost) {
       quorumLost = false;
-      with.problems().quorumRegained();
-      with.segments().regained();
-      with.absence().quorumRegained(lives());
+      components.problems().quorumRegained();
+      components.segments().onQuorumRegained();
+      components.partitionSnapshot().quorumRegained(incarnations());
       EngineLog.LOG.quorumRegained(nodeName, event.members());
-      with.events().ofNode(listener -> listener.quorumRegained(event));
+      components.events().postNodeEvent(listener -> listener.quorumRegained(event));
     }
   }
 
-  private Set<NodeId> lives() {
+  private Set<NodeId> incarnations() {
     return loop.state().members().stream().map(Member::id).collect(Collectors.toSet());
   }
 
-  private void tell(DuplicateResolved duplicate) {
-    with.segments().runsElsewhere(duplicate.segment());
-    with.segments().active(duplicate.segment(), child -> {
+  private void report(DuplicateResolved duplicate) {
+    components.segments().runsElsewhere(duplicate.segment());
+    components.segments().forEachActive(duplicate.segment(), child -> {
       DuplicateEvent event = new DuplicateEvent(
           child.name(), child.bean(), child.node(), child.token(), duplicate.stays());
       EngineLog.LOG.duplicateResolved(child.name(), nodeName, event.stopped(), event.stays());
-      with.events().ofNode(listener -> listener.duplicateResolved(event));
+      components.events().postNodeEvent(listener -> listener.duplicateResolved(event));
     });
   }
 

@@ -5,7 +5,7 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.event.EventDispatcher;
-import io.supervised.engine.event.EventMemory;
+import io.supervised.engine.event.EventHistory;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class EventHistorySync {
 
   /** Several nodes are asked, because one may be gone or have no history. */
-  private static final int ASKED = 3;
+  private static final int HISTORY_SOURCES = 3;
 
   /** The data grid, which carries the requests, may take a while to merge, so they are repeated with exponential backoff. */
-  private static final long FIRST_PAUSE_MILLIS = 1_000;
+  private static final long MIN_BACKOFF_MILLIS = 1_000;
 
-  private static final long LAST_PAUSE_MILLIS = 32_000;
+  private static final long MAX_BACKOFF_MILLIS = 32_000;
 
   private static final long SHARE_DELAY_MILLIS = 2_000;
 
@@ -35,9 +35,9 @@ final class EventHistorySync {
   private final DepartureTracker departures;
   private final CallExchange calls;
   private final Supplier<State> state;
-  private final Timer timer;
+  private final TaskTimer timer;
   private final Set<NodeId> answered = new HashSet<>(); // confined to the listener's thread
-  private @Nullable NodeId life; // the incarnation that they have answered
+  private @Nullable NodeId incarnation; // the incarnation that they have answered
   private boolean quorum;
 
   EventHistorySync(
@@ -45,24 +45,24 @@ final class EventHistorySync {
       DepartureTracker departures,
       CallExchange calls,
       Supplier<State> state,
-      Timer timer) {
+      TaskTimer timer) {
     this.events = events;
     this.departures = departures;
     this.calls = calls;
     this.state = state;
     this.timer = timer;
-    calls.receivePast(this::receive);
+    calls.setHistoryReceiver(this::receive);
   }
 
   /** Records that the process did not run, and fetches what has happened meanwhile. */
   void paused(Duration time) {
-    events.ofNode(listener -> listener.stoodStill(state.get().self().asNode(), time));
+    events.postNodeEvent(listener -> listener.resumedAfterPause(state.get().self().asNode(), time));
     exchange();
   }
 
   /** Records a failed scheduled run, and soon sends it to the others, since the registry does not show it. */
   void runFailed(String child, String method, String cause) {
-    events.ofChild(listener -> {
+    events.postChildEvent(listener -> {
       listener.runFailed(state.get().self().asNode(), child, method, cause);
       if (shareScheduled.compareAndSet(false, true)) {
         timer.after(SHARE_DELAY_MILLIS, this::share);
@@ -72,13 +72,13 @@ final class EventHistorySync {
 
   private void share() {
     shareScheduled.set(false);
-    events.ofNode(listener -> tell(listener.memory(), 0));
+    events.postNodeEvent(listener -> sendOwnEvents(listener.history(), 0));
   }
 
   /** Observes each state of the protocol, on the event loop. */
-  void see(State now) {
-    for (Member member : departures.begun(now)) {
-      events.ofNode(listener -> listener.nodeLeaves(member.asNode()));
+  void onState(State now) {
+    for (Member member : departures.pollNewlyLeaving(now)) {
+      events.postNodeEvent(listener -> listener.nodeLeaving(member.asNode()));
     }
     if (now.hasQuorum() && !quorum) {
       exchange();
@@ -88,23 +88,23 @@ final class EventHistorySync {
 
   /** Exchanges events immediately, because this node or those with more history may stop soon. */
   private void exchange() {
-    events.ofNode(listener -> {
-      NodeId present = state.get().self().id();
-      if (!present.equals(life)) { // it was evicted, and the others continued without it
+    events.postNodeEvent(listener -> {
+      NodeId current = state.get().self().id();
+      if (!current.equals(incarnation)) { // it was evicted, and the others continued without it
         answered.clear();
-        life = present;
+        incarnation = current;
       }
-      tell(listener.memory(), ASKED);
+      sendOwnEvents(listener.history(), HISTORY_SOURCES);
     });
-    askAfter(FIRST_PAUSE_MILLIS);
+    requestAfter(MIN_BACKOFF_MILLIS);
   }
 
-  private void askAfter(long millis) {
+  private void requestAfter(long millis) {
     timer.after(
         millis,
-        () -> events.ofNode(listener -> {
-          if (tell(listener.memory(), ASKED) && millis < LAST_PAUSE_MILLIS) {
-            askAfter(2 * millis);
+        () -> events.postNodeEvent(listener -> {
+          if (sendOwnEvents(listener.history(), HISTORY_SOURCES) && millis < MAX_BACKOFF_MILLIS) {
+            requestAfter(2 * millis);
           }
         }));
   }
@@ -112,29 +112,29 @@ final class EventHistorySync {
   /**
    * Sends this node's own events to the other members.
    *
-   * @param asked how many of the oldest members are asked for their history, unless they have already answered
+   * @param sources how many of the oldest members are asked for their history, unless they have already answered
    * @return whether any member was asked
    */
-  private boolean tell(EventMemory memory, int asked) {
+  private boolean sendOwnEvents(EventHistory history, int sources) {
     NodeId self = state.get().self().id();
     List<NodeId> others = state.get().members().stream()
         .map(Member::id)
         .filter(id -> !id.equals(self))
         .toList();
-    List<NodeId> unheard =
-        others.stream().limit(asked).filter(other -> !answered.contains(other)).toList();
-    others.forEach(other -> calls.tellPast(other, false, unheard.contains(other), memory.own()));
-    return !unheard.isEmpty();
+    List<NodeId> unanswered =
+        others.stream().limit(sources).filter(other -> !answered.contains(other)).toList();
+    others.forEach(other -> calls.sendHistory(other, false, unanswered.contains(other), history.own()));
+    return !unanswered.isEmpty();
   }
 
-  private void receive(NodeId from, boolean whole, boolean asking, List<String> lines) {
-    events.ofNode(listener -> {
-      listener.memory().learn(lines);
-      if (whole) {
+  private void receive(NodeId from, boolean complete, boolean wantsHistory, List<String> lines) {
+    events.postNodeEvent(listener -> {
+      listener.history().merge(lines);
+      if (complete) {
         answered.add(from);
       }
-      if (asking) {
-        calls.tellPast(from, true, false, listener.memory().all());
+      if (wantsHistory) {
+        calls.sendHistory(from, true, false, listener.history().all());
       }
     });
   }

@@ -35,7 +35,7 @@ final class EventLoop implements AutoCloseable {
   }
 
   /** Sets the initial state. */
-  void begin(State initial) {
+  void initialize(State initial) {
     state = initial;
   }
 
@@ -69,10 +69,10 @@ final class EventLoop implements AutoCloseable {
   }
 
   /** Waits until the state matches; false on timeout. */
-  synchronized boolean await(Predicate<State> wanted, Duration patience)
+  synchronized boolean await(Predicate<State> condition, Duration timeout)
       throws InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
-    while (!wanted.test(state())) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.test(state())) {
       long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
       if (left <= 0) {
         return false;
@@ -83,13 +83,13 @@ final class EventLoop implements AutoCloseable {
   }
 
   /** As {@code await}, but uninterruptibly: the interrupt flag is restored afterwards. */
-  boolean awaitInSpite(Predicate<State> wanted, Duration patience) {
-    long deadline = System.nanoTime() + patience.toNanos();
+  boolean awaitUninterruptibly(Predicate<State> condition, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     boolean interrupted = false;
     try {
       while (true) {
         try {
-          return await(wanted, Duration.ofNanos(deadline - System.nanoTime()));
+          return await(condition, Duration.ofNanos(deadline - System.nanoTime()));
         } catch (InterruptedException later) {
           interrupted = true;
         }
@@ -109,7 +109,7 @@ final class EventLoop implements AutoCloseable {
   private void run(Consumer<Effect> performer, Consumer<State> observer) {
     try {
       while (true) {
-        take(inbox.take(), performer, observer);
+        process(inbox.take(), performer, observer);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -117,7 +117,7 @@ final class EventLoop implements AutoCloseable {
   }
 
   /** Advances the state first: an effect that fails counts as performed, like a lost message. */
-  private void take(Event event, Consumer<Effect> performer, Consumer<State> observer) {
+  private void process(Event event, Consumer<Effect> performer, Consumer<State> observer) {
     Step step;
     try {
       step = Protocol.step(state(), new Input(clock.get(), event));
@@ -125,7 +125,7 @@ final class EventLoop implements AutoCloseable {
       EngineLog.LOG.stepFailed(event, failed);
       return;
     }
-    become(step.state());
+    publish(step.state());
     try {
       observer.accept(step.state());
     } catch (RuntimeException | Error failed) {
@@ -140,7 +140,7 @@ final class EventLoop implements AutoCloseable {
     }
   }
 
-  private synchronized void become(State next) {
+  private synchronized void publish(State next) {
     state = next;
     notifyAll();
   }

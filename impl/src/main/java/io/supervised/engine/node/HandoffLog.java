@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.log.OperationLog;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,102 +13,102 @@ final class HandoffLog implements AutoCloseable {
   static final long QUIET_MILLIS = 1_000;
 
   private final String node;
-  private final Origins origins;
+  private final Descriptions descriptions;
   private final BiConsumer<Long, Runnable> timer;
-  private final Map<String, Integer> come = new TreeMap<>();
-  private final Map<Integer, Integer> gone = new TreeMap<>();
+  private final Map<String, Integer> arrivals = new TreeMap<>();
+  private final Map<Integer, Integer> departures = new TreeMap<>();
   private final Map<Integer, String> reasons = new TreeMap<>();
-  private boolean beganByLoss;
+  private boolean departureFirst;
   private long changes;
 
   /** Describes the source and destination of a segment's children for the log. */
-  interface Origins {
+  interface Descriptions {
 
     /** The text after the number of children that are starting here. */
     String from(int segment);
 
     /** The reason why the children of a segment are stopping at this moment. */
-    String whyGone();
+    String departureReason();
 
     /** The text after the number of children that stopped here a while ago. */
     String to(int segment);
   }
 
   /** Creates a log without changes; {@code timer} runs a task after a number of milliseconds. */
-  HandoffLog(String node, Origins origins, BiConsumer<Long, Runnable> timer) {
+  HandoffLog(String node, Descriptions descriptions, BiConsumer<Long, Runnable> timer) {
     this.node = node;
-    this.origins = origins;
+    this.descriptions = descriptions;
     this.timer = timer;
   }
 
   /** Records children that start here; {@code again} if they ran here before and were stopped only temporarily. */
-  synchronized void come(int segment, int children, boolean again) {
-    if (counts(segment, children)) {
-      come.merge(again ? "that it had stopped" : origins.from(segment), children, Integer::sum);
+  synchronized void arrived(int segment, int children, boolean again) {
+    if (isHandoff(segment, children)) {
+      arrivals.merge(again ? "that it had stopped" : descriptions.from(segment), children, Integer::sum);
       changed(false);
     }
   }
 
   /** Records children that are about to stop here. */
-  synchronized void go(int segment, int children) {
-    if (counts(segment, children)) {
-      gone.put(segment, children);
-      reasons.put(segment, origins.whyGone());
+  synchronized void departing(int segment, int children) {
+    if (isHandoff(segment, children)) {
+      departures.put(segment, children);
+      reasons.put(segment, descriptions.departureReason());
       changed(true);
     }
   }
 
   /** The node's local segment is never handed off. */
-  private static boolean counts(int segment, int children) {
-    return children > 0 && segment != Holdings.LOCAL;
+  private static boolean isHandoff(int segment, int children) {
+    return children > 0 && segment != HeldSegments.LOCAL;
   }
 
-  private void changed(boolean byLoss) {
+  private void changed(boolean departure) {
     changes++;
     if (changes == 1) {
-      beganByLoss = byLoss;
-      lookAfter(changes);
+      departureFirst = departure;
+      scheduleFlush(changes);
     }
   }
 
-  private void lookAfter(long change) {
-    timer.accept(QUIET_MILLIS, () -> look(change));
+  private void scheduleFlush(long change) {
+    timer.accept(QUIET_MILLIS, () -> flushIfQuiet(change));
   }
 
-  private synchronized void look(long change) {
+  private synchronized void flushIfQuiet(long change) {
     if (changes == change) {
-      tell();
+      flush();
     } else if (changes > 0) {
-      lookAfter(changes);
+      scheduleFlush(changes);
     }
   }
 
-  private void tell() {
-    if (beganByLoss) {
-      tellOfGone();
+  private void flush() {
+    if (departureFirst) {
+      logDepartures();
     }
-    if (!come.isEmpty()) {
-      OperationLog.LOG.moreChildren(node, words(come));
+    if (!arrivals.isEmpty()) {
+      OperationLog.LOG.moreChildren(node, format(arrivals));
     }
-    if (!beganByLoss) {
-      tellOfGone();
+    if (!departureFirst) {
+      logDepartures();
     }
-    come.clear();
-    gone.clear();
+    arrivals.clear();
+    departures.clear();
     reasons.clear();
     changes = 0;
   }
 
-  private void tellOfGone() {
+  private void logDepartures() {
     Map<String, Integer> left = new TreeMap<>();
-    gone.forEach((segment, children) ->
-        left.merge(origins.to(segment) + reasons.get(segment), children, Integer::sum));
+    departures.forEach((segment, children) ->
+        left.merge(descriptions.to(segment) + reasons.get(segment), children, Integer::sum));
     if (!left.isEmpty()) {
-      OperationLog.LOG.fewerChildren(node, words(left));
+      OperationLog.LOG.fewerChildren(node, format(left));
     }
   }
 
-  private static String words(Map<String, Integer> parts) {
+  private static String format(Map<String, Integer> parts) {
     return parts.entrySet().stream()
         .map(part -> part.getValue() + " " + part.getKey())
         .collect(Collectors.joining("; "));
@@ -117,6 +117,6 @@ final class HandoffLog implements AutoCloseable {
   /** Logs the remaining changes. */
   @Override
   public synchronized void close() {
-    tell();
+    flush();
   }
 }

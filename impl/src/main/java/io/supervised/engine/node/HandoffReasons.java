@@ -4,12 +4,12 @@ import io.supervised.ClusterNode;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.directory.RouteHistory;
-import io.supervised.engine.event.Arrival.Reason;
+import io.supervised.engine.event.ChildArrival.Reason;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Describes the source, destination and cause of a handoff, as far as this node knows them. */
-record HandoffReasons(Supplier<State> state, RouteHistory history) implements HandoffLog.Origins {
+record HandoffReasons(Supplier<State> state, RouteHistory history) implements HandoffLog.Descriptions {
 
   @Override
   public String from(int segment) {
@@ -21,10 +21,10 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
     if (holder.get().equals(now.self().asNode())) {
       return "that it had stopped";
     }
-    return "from node '" + holder.get().name() + "', " + words(of(holder.get()));
+    return "from node '" + holder.get().name() + "', " + describe(of(holder.get()));
   }
 
-  private static String words(Reason reason) {
+  private static String describe(Reason reason) {
     return switch (reason) {
       case FAILOVER -> "which failed or was evicted";
       case DRAIN -> "which is drained or leaving";
@@ -38,21 +38,21 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
     return now.members().stream()
         .filter(member -> member.asNode().equals(other))
         .findFirst()
-        .map(member -> givesUpAll(now, member) ? Reason.DRAIN : Reason.REBALANCE)
+        .map(member -> isLeavingOrDraining(now, member) ? Reason.DRAIN : Reason.REBALANCE)
         .orElse(Reason.FAILOVER);
   }
 
-  private static boolean givesUpAll(State now, Member member) {
+  private static boolean isLeavingOrDraining(State now, Member member) {
     return now.isDraining(member.id()) || now.isLeaving(member.id());
   }
 
   @Override
-  public String whyGone() {
+  public String departureReason() {
     State now = state.get();
     if (!now.hasQuorum()) {
       return ", since its lease expired";
     }
-    return givesUpAll(now, now.self()) ? ", since it is drained or leaving" : ", for rebalancing";
+    return isLeavingOrDraining(now, now.self()) ? ", since it is drained or leaving" : ", for rebalancing";
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.Set;
 /** Connects and schedules eviction, the activation of due children, and the memory guard. */
 final class HeapWiring {
 
-  private static final Duration EVICT = Duration.ofMillis(500);
+  private static final Duration EVICTION_INTERVAL = Duration.ofMillis(500);
   private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
 
   private final MemoryGuard memory;
@@ -19,14 +19,14 @@ final class HeapWiring {
   private final NodeWiring parts;
 
   /** The guard scans the registry and waits for the data grid, which must not delay other timers. */
-  private final Timer memoryTimer;
+  private final TaskTimer memoryTimer;
 
   HeapWiring(NodeWiring parts) {
     this.parts = parts;
-    this.memoryTimer = new Timer("supervised-" + parts.name + "-memory");
+    this.memoryTimer = new TaskTimer("supervised-" + parts.name + "-memory");
     int limit = parts.configuration.supervision().memoryLimit();
     this.memory = new MemoryGuard(
-        parts.name, limit, this::evicts, parts.registry::bytesHere, System::nanoTime);
+        parts.name, limit, this::evicts, parts.registry::localBytes, System::nanoTime);
     PassivatedSegments passivated = parts.segments.passivated();
     this.wakeup = new DueWakeup(
         parts.onDemand,
@@ -34,10 +34,10 @@ final class HeapWiring {
         parts.host,
         parts.host.deliveries().clock()::instant,
         () -> memory.problem().isPresent());
-    passivated.follow(wakeup);
+    passivated.setSchedule(wakeup);
     parts.host.deliveries().includeParked(passivated::parked);
     parts.host.deliveries().onAdvance(wakeup::check);
-    parts.segments.guardWith(memory);
+    parts.segments.setMemoryGuard(memory);
   }
 
   private boolean evicts() {
@@ -59,7 +59,7 @@ final class HeapWiring {
     }
     parts.timer.every(DueWakeup.INTERVAL, wakeup::check);
     if (parts.registry.evicts()) {
-      parts.timer.every(EVICT, parts.segments.maintenance()::evict);
+      parts.timer.every(EVICTION_INTERVAL, parts.segments.maintenance()::evict);
     }
   }
 

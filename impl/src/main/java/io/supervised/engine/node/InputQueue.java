@@ -18,12 +18,12 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class InputQueue {
 
-  static final int MOST_MESSAGES = 10_000;
+  static final int MAX_MESSAGES = 10_000;
 
   private final Lock lock = new ReentrantLock();
-  private final Condition filled = lock.newCondition();
+  private final Condition notEmpty = lock.newCondition();
   private final Queue<Event> urgent = new ArrayDeque<>();
-  private final Queue<Event> ofSegments = new ArrayDeque<>();
+  private final Queue<Event> segmentEvents = new ArrayDeque<>();
 
   void add(Event event) {
     lock.lock();
@@ -32,11 +32,11 @@ final class InputQueue {
           || event instanceof SegmentClosed
           || event instanceof SegmentIdle
           || event instanceof RetryDue) {
-        ofSegments.add(event);
-      } else if (!(event instanceof Received) || urgent.size() < MOST_MESSAGES) {
+        segmentEvents.add(event);
+      } else if (!(event instanceof Received) || urgent.size() < MAX_MESSAGES) {
         urgent.add(event);
       }
-      filled.signal();
+      notEmpty.signal();
     } finally {
       lock.unlock();
     }
@@ -46,11 +46,11 @@ final class InputQueue {
     lock.lockInterruptibly();
     try {
       while (true) {
-        Event next = urgent.isEmpty() ? ofSegments.poll() : urgent.poll();
+        Event next = urgent.isEmpty() ? segmentEvents.poll() : urgent.poll();
         if (next != null) {
           return next;
         }
-        filled.await();
+        notEmpty.await();
       }
     } finally {
       lock.unlock();

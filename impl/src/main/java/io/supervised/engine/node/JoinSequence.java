@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 record JoinSequence(String name, Configuration configuration, EventLoop loop, Cluster grid) {
 
   /** The time after which the node logs what its start is waiting for. */
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  private static final Duration LOG_DELAY = Duration.ofSeconds(2);
 
   /** Refuses a node with another database before it can import its stored entries. */
   void proveDatabases(DatabaseProof proof) {
@@ -54,17 +54,17 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
   /** Waits until the members have admitted this node, or it has bootstrapped a cluster. */
   void await(CompletableFuture<Void> joined) {
     try {
-      Duration first = timeout().compareTo(SILENCE) < 0 ? timeout() : SILENCE;
+      Duration first = timeout().compareTo(LOG_DELAY) < 0 ? timeout() : LOG_DELAY;
       if (!isDone(joined, first)) {
-        sayWhoIsAwaited();
+        logAwaitedNodes();
       }
       joined.get(timeout().minus(first).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
-      throw EngineLog.LOG.notTakenIn(
+      throw EngineLog.LOG.notAdmitted(
           name,
           configuration.cluster().name(),
           timeout(),
-          new AwaitedNodes(loop.state()).whatIsMissing(JoinSequence::configured)
+          new AwaitedNodes(loop.state()).describeMissing(JoinSequence::configuredAddress)
               + configuration
                   .cluster()
                   .discovery()
@@ -81,21 +81,21 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     }
   }
 
-  private static boolean isDone(CompletableFuture<Void> joined, Duration patience)
+  private static boolean isDone(CompletableFuture<Void> joined, Duration timeout)
       throws InterruptedException, ExecutionException {
     try {
-      joined.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      joined.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException notYet) {
       return false;
     }
   }
 
-  private void sayWhoIsAwaited() {
+  private void logAwaitedNodes() {
     AwaitedNodes nodes = new AwaitedNodes(loop.state());
     List<String> awaited =
-        nodes.addresses().stream().map(JoinSequence::configured).toList();
-    List<String> silent = nodes.silent().stream().map(JoinSequence::configured).toList();
+        nodes.addresses().stream().map(JoinSequence::configuredAddress).toList();
+    List<String> silent = nodes.silent().stream().map(JoinSequence::configuredAddress).toList();
     String cluster = configuration.cluster().name();
     if (!awaited.isEmpty()) {
       String detail = configuration.cluster().discovery() instanceof DatabaseDiscovery database
@@ -104,12 +104,12 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
       JoinLog.LOG.waitsForOthers(name, cluster, awaited, detail, timeout());
     } else if (!silent.isEmpty()) {
       JoinLog.LOG.waitsForSilent(
-          name, silent, cluster, configuration.ownership().patience());
+          name, silent, cluster, configuration.ownership().waitForSilent());
     }
   }
 
   /** Users know a node by the port that is configured, and not by that of its life socket. */
-  private static String configured(Address address) {
+  private static String configuredAddress(Address address) {
     return NodePorts.of(address).toString();
   }
 
@@ -117,10 +117,10 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
    * If the application provides the data grid, waits until it reaches all members. Separate grids would have separate data and could not
    * carry calls.
    */
-  void meetMembers() {
+  void awaitMembersInGrid() {
     try {
-      if (grid.isGiven() && !loop.await(state -> missing(state).isEmpty(), timeout())) {
-        throw grid.apart(missing(loop.state()));
+      if (grid.isGridProvided() && !loop.await(state -> missing(state).isEmpty(), timeout())) {
+        throw grid.gridsNotMergedError(missing(loop.state()));
       }
     } catch (InterruptedException stop) {
       throw interrupted();

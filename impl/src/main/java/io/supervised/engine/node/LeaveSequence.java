@@ -5,7 +5,7 @@ import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.Input.End;
 import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.State;
-import io.supervised.engine.core.State.Standing;
+import io.supervised.engine.core.State.MemberStatus;
 import io.supervised.engine.hosting.SegmentPlan;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
@@ -26,15 +26,15 @@ record LeaveSequence(
     CallExchange calls,
     NodeDrain draining) {
 
-  private static final Duration PATIENCE_WITH_CALLERS = Duration.ofSeconds(1);
-  private static final Duration ONE_WAY_HANDOVER = Duration.ofSeconds(5);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+  private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration ONE_WAY_HANDOFF_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
    * Hands the children off to other nodes, if there are any and this node has quorum. Waits until the drain timeout or an interrupt at
    * most.
    */
-  void handOver() {
+  void handOff() {
     Duration timeout = configuration.rebalance().drainTimeout();
     long deadline = System.nanoTime() + timeout.toNanos();
     if (timeout.isZero() || !loop.state().hasQuorum()) {
@@ -44,10 +44,10 @@ record LeaveSequence(
     try {
       while (!drained.isDone() && loop.state().hasQuorum()) {
         if (System.nanoTime() - deadline >= 0) {
-          OperationLog.LOG.notTakenOver(node, timeout);
+          OperationLog.LOG.handoffTimedOut(node, timeout);
           return;
         }
-        loop.await(state -> drained.isDone(), LOOK_AGAIN);
+        loop.await(state -> drained.isDone(), POLL_INTERVAL);
       }
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
@@ -57,11 +57,11 @@ record LeaveSequence(
   /** Stops the children and releases their segments, waiting as long as the slowest child may take. */
   void stopChildren() {
     Duration stop = configuration.childStopTimeout();
-    Duration patience =
-        children.longestStop(stop).plus(SegmentPlan.patienceWithStates(stop)).plusSeconds(1);
+    Duration timeout =
+        children.maxStopTimeout(stop).plus(SegmentPlan.stateWriteTimeout(stop)).plusSeconds(1);
     loop.post(new Leave());
-    if (!loop.awaitInSpite(State::hasNothingLeftToStop, patience)) {
-      EngineLog.LOG.leavesUntidily(node, patience);
+    if (!loop.awaitUninterruptibly(State::hasNothingLeftToStop, timeout)) {
+      EngineLog.LOG.childrenNotStopped(node, timeout);
     }
   }
 
@@ -69,22 +69,22 @@ record LeaveSequence(
   void endCalls() {
     // The stopped children have returned the one-way calls of this node, which must reach their
     // successors.
-    loop.awaitInSpite(
+    loop.awaitUninterruptibly(
         state -> state.members().size() < 2 || !state.hasQuorum() || !calls.hasUndelivered(),
-        ONE_WAY_HANDOVER);
-    CompletableFuture<Void> noted = calls.leave();
-    var unused = noted.whenComplete((none, failure) -> loop.wake());
-    if (!loop.awaitInSpite(state -> noted.isDone(), PATIENCE_WITH_CALLERS)) {
+        ONE_WAY_HANDOFF_TIMEOUT);
+    CompletableFuture<Void> acknowledged = calls.leave();
+    var unused = acknowledged.whenComplete((none, failure) -> loop.wake());
+    if (!loop.awaitUninterruptibly(state -> acknowledged.isDone(), CALLER_TIMEOUT)) {
       EngineLog.LOG.debugf("node '%s' leaves before all others have noted it", node);
     }
   }
 
   /** Waits up to one lease for an epoch without this node, then sends a farewell to the nodes that it can reach. */
   void depart() {
-    Duration patience = configuration.ownership().lease();
-    if (!loop.awaitInSpite(state -> state.standing() == Standing.GONE, patience)) {
+    Duration timeout = configuration.ownership().lease();
+    if (!loop.awaitUninterruptibly(state -> state.status() == MemberStatus.GONE, timeout)) {
       loop.post(new End());
-      loop.awaitInSpite(state -> state.standing() == Standing.GONE, Duration.ofSeconds(1));
+      loop.awaitUninterruptibly(state -> state.status() == MemberStatus.GONE, Duration.ofSeconds(1));
     }
     configuration.cluster().store().ifPresent(Store::prepareClose);
   }

@@ -6,7 +6,7 @@ import io.supervised.engine.lock.LockTable;
 import io.supervised.engine.operator.ClusterOperator;
 import io.supervised.engine.operator.LocalOperator;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.replica.Replicas;
+import io.supervised.engine.replica.ReplicaManager;
 import java.util.Set;
 
 /** Connects backups, the view of locks and operators' requests to a running node. */
@@ -41,7 +41,7 @@ public final class MaintenanceWiring {
 
   /** Makes the segments that have no current replica available, and returns them. */
   public static Set<Integer> acceptLoss(Node node) {
-    return node.parts.open.cluster().replicas().map(Replicas::acceptLoss).orElse(Set.of());
+    return node.parts.connections.cluster().replicas().map(ReplicaManager::acceptLoss).orElse(Set.of());
   }
 
   static LocalOperator localOperator(NodeWiring parts) {
@@ -63,6 +63,6 @@ public final class MaintenanceWiring {
         parts.loop::state,
         parts.names,
         new RegistryLookup(parts.registry, parts.names::homeOf),
-        parts.calls.router().completingOn(parts.threads.endings()));
+        parts.calls.router().completingOn(parts.threads.internalCallbacks()));
   }
 }

@@ -3,7 +3,7 @@ package io.supervised.engine.node;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.event.Departure;
+import io.supervised.engine.event.DepartureKind;
 import io.supervised.engine.log.ProblemLog;
 import io.supervised.engine.peer.LinkLog;
 import io.supervised.engine.peer.MembershipLog;
@@ -49,8 +49,8 @@ final class MembershipProblems {
     listed.forEach(this::expect);
   }
 
-  synchronized void gone(Member member, Departure how) {
-    if (listed.isEmpty() ? how != Departure.LEFT : listed.contains(member.address())) {
+  synchronized void gone(Member member, DepartureKind departure) {
+    if (listed.isEmpty() ? departure != DepartureKind.LEFT : listed.contains(member.address())) {
       vacancies.put(
           member.address(),
           new MissingNode(member.name(), NodePorts.of(member.address()).toString(), clock.get()));

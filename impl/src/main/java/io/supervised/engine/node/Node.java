@@ -46,13 +46,13 @@ import java.util.stream.Collectors;
  */
 public final class Node {
 
-  private static final Duration LOOK_AT_GROUPS = Duration.ofMillis(100);
-  private static final Duration LOOK_AT_BEANS = Duration.ofMillis(200);
-  private static final Duration LOOK_AT_CHILD_GROUPS = Duration.ofSeconds(1);
-  private static final Duration LOOK_AT_ENDED = Duration.ofSeconds(1);
-  private static final Duration LOOK_AT_OBSERVERS = Duration.ofSeconds(1);
-  private static final Duration LOOK_AT_UNUSED = Duration.ofMillis(500);
-  private static final int TICKS_IN_A_LEASE = 48;
+  private static final Duration PLACEMENT_GROUP_INTERVAL = Duration.ofMillis(100);
+  private static final Duration BEAN_CHECK_INTERVAL = Duration.ofMillis(200);
+  private static final Duration CHILD_GROUP_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration OBSERVER_CHECK_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
+  private static final int TICKS_PER_LEASE = 48;
 
   final NodeWiring parts;
 
@@ -60,34 +60,34 @@ public final class Node {
   private final ShutdownConsole console = new ShutdownConsole();
 
   /** Runs only the tick that renews the lease, so that no scan and no child's timer can delay it. */
-  private final Timer leaseTimer;
+  private final TaskTimer leaseTimer;
 
   private Node(NodeWiring parts, Optional<ReloadingContext> adminTls) {
     this.monitor = new NodeMonitor(parts, adminTls);
     this.parts = parts;
-    this.leaseTimer = new Timer("supervised-" + parts.name + "-lease");
+    this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
   }
 
   /** Binds the node's ports and connects to the other nodes, without becoming a member. If it throws, nothing is left open. */
   public static Node connect(NodePlan plan) {
     NodeClock clock = new NodeClock();
     EventLoop loop = new EventLoop(clock);
-    Connections open = Connections.open(plan, loop, clock);
+    Connections connections = Connections.open(plan, loop, clock);
     try {
       AdminOptions admin = plan.configuration().admin();
       Optional<ReloadingContext> adminTls = admin
           .tls()
-          .filter(files -> admin.isOpen())
-          .map(files -> new ReloadingContext(files, open.self().name(), "supervised.admin.tls"));
-      return new Node(new NodeWiring(plan, open, loop, clock), adminTls);
+          .filter(files -> admin.isEnabled())
+          .map(files -> new ReloadingContext(files, connections.self().name(), "supervised.admin.tls"));
+      return new Node(new NodeWiring(plan, connections, loop, clock), adminTls);
     } catch (RuntimeException failed) {
-      open.close();
+      connections.close();
       throw failed;
     }
   }
 
-  public NodePorts place() {
-    return parts.open.place();
+  public NodePorts ports() {
+    return parts.connections.ports();
   }
 
   public Directory directory() {
@@ -106,9 +106,9 @@ public final class Node {
     return parts.drain;
   }
 
-  /** As {@link io.supervised.engine.child.ChildHost#tell}. */
-  public void tell(Class<?> bean, Method method, Object event) {
-    parts.host.tell(bean, method, event);
+  /** As {@link io.supervised.engine.child.ChildHost#dispatchEvent}. */
+  public void deliverEvent(Class<?> bean, Method method, Object event) {
+    parts.host.dispatchEvent(bean, method, event);
   }
 
   public NodeMonitor monitor() {
@@ -140,60 +140,60 @@ public final class Node {
     return parts.calls.router();
   }
 
-  /** Joins the cluster. If this throws, the caller must call {@link #giveUp}. */
+  /** Joins the cluster. If this throws, the caller must call {@link #abortJoin}. */
   public void join() {
     JoinSequence joining =
-        new JoinSequence(parts.name, parts.configuration, parts.loop, parts.open.cluster());
-    joining.proveDatabases(parts.open.proof());
+        new JoinSequence(parts.name, parts.configuration, parts.loop, parts.connections.cluster());
+    joining.proveDatabases(parts.connections.proof());
     RegistryStartup data = new RegistryStartup(parts, this::gridChanged);
     data.restore();
     CompletableFuture<Void> joined = new CompletableFuture<>();
     parts.loop.start(
-        new EffectPerformer(parts.name, parts.loop, instruments(), joined),
-        this::see,
+        new EffectPerformer(parts.name, parts.loop, effectComponents(), joined),
+        this::onState,
         "supervised-" + parts.name + "-loop");
     leaseTimer.every(
-        parts.configuration.ownership().lease().dividedBy(TICKS_IN_A_LEASE), this::tick);
-    parts.open.network().open();
-    parts.tieBreaker.begin();
+        parts.configuration.ownership().lease().dividedBy(TICKS_PER_LEASE), this::tick);
+    parts.connections.network().open();
+    parts.tieBreaker.startChecks();
     joining.await(joined);
-    joining.proveDatabasesToMembers(parts.open.proof());
-    joining.meetMembers();
+    joining.proveDatabasesToMembers(parts.connections.proof());
+    joining.awaitMembersInGrid();
     try {
       data.open();
-      knowPlaces();
+      awaitPlacement();
       monitor.start();
       parts.segments.maintenance().watchGroups();
-      parts.timer.every(LOOK_AT_CHILD_GROUPS, parts.segments.maintenance()::lookAtGroups);
-      parts.timer.every(LOOK_AT_GROUPS, this::lookAtGroups);
+      parts.timer.every(CHILD_GROUP_INTERVAL, parts.segments.maintenance()::reconcileGroups);
+      parts.timer.every(PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
       if (!parts.configuration.ownership().available()) { // partitions know different names
-        parts.timer.every(LOOK_AT_ENDED, parts.segments.maintenance()::compact);
+        parts.timer.every(COMPACTION_INTERVAL, parts.segments.maintenance()::compact);
       }
-      parts.timer.every(LOOK_AT_BEANS, this::lookAtBeans);
-      parts.timer.every(LOOK_AT_OBSERVERS, parts.events::look);
+      parts.timer.every(BEAN_CHECK_INTERVAL, this::checkBeans);
+      parts.timer.every(OBSERVER_CHECK_INTERVAL, parts.events::checkBlocked);
       if (parts.onDemand.mayEnd()) {
-        parts.timer.every(LOOK_AT_UNUSED, parts.onDemand::endUnused);
+        parts.timer.every(IDLE_CHECK_INTERVAL, parts.onDemand::endUnused);
       }
       parts.heap.start();
-      StuckCallLimits patience = parts.configuration.supervision().patience();
-      patience
+      StuckCallLimits limits = parts.configuration.supervision().stuckCallLimits();
+      limits
           .interval()
           .ifPresent(
-              pause -> parts.watchTimer.every(pause, () -> parts.host.lookForStuckCalls(patience)));
+              pause -> parts.watchTimer.every(pause, () -> parts.host.checkStuckCalls(limits)));
       parts.watch.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
-    } catch (StartupException clear) {
-      throw clear;
+    } catch (StartupException explained) {
+      throw explained;
     } catch (RuntimeException failed) {
-      throw EngineLog.LOG.noData(parts.name, String.valueOf(failed.getMessage()), failed);
+      throw EngineLog.LOG.registryNotStarted(parts.name, String.valueOf(failed.getMessage()), failed);
     }
   }
 
-  private void see(State state) {
-    parts.known.see(state);
-    parts.history.see(state);
+  private void onState(State state) {
+    parts.knownNodes.update(state);
+    parts.routeHistory.update(state);
     // without a history too, departures must be tracked to distinguish a shutdown from a failure
-    parts.past.ifPresentOrElse(
-        past -> past.see(state), () -> parts.open.departures().begun(state));
+    parts.historySync.ifPresentOrElse(
+        historySync -> historySync.onState(state), () -> parts.connections.departures().pollNewlyLeaving(state));
   }
 
   private void gridChanged(Placement hash, GridView grid) {
@@ -202,11 +202,11 @@ public final class Node {
   }
 
   /** Waits for the placement and the routing table, so that they are known before the first query. */
-  private void knowPlaces() {
-    parts.registry.entry(RegistryKey.GROUPS).ifPresent(this::groups);
+  private void awaitPlacement() {
+    parts.registry.entry(RegistryKey.GROUPS).ifPresent(this::updatePlacementGroups);
     try {
       parts.loop.await(
-          state -> parts.placement.isNewest(state.placement()) && state.routes().areTold(),
+          state -> parts.placement.isNewest(state.placement()) && state.routes().isPublished(),
           parts.configuration.ownership().lease());
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
@@ -214,60 +214,60 @@ public final class Node {
   }
 
   /** Polls the placement groups, because change notifications are unreliable when partitions of the data grid merge. */
-  private void lookAtGroups() {
-    parts.segments.poll(RegistryKey.GROUPS, this::groups);
+  private void pollPlacementGroups() {
+    parts.segments.poll(RegistryKey.GROUPS, this::updatePlacementGroups);
   }
 
-  private void lookAtBeans() {
-    parts.beans.look(parts.loop.state());
-    parts.strays.look(move -> parts.segments.withoutBean(
-        child -> parts.threads.endings().execute(() -> move.accept(child))));
+  private void checkBeans() {
+    parts.beans.check(parts.loop.state());
+    parts.strays.check(move -> parts.segments.forEachWithoutBean(
+        child -> parts.threads.internalCallbacks().execute(() -> move.accept(child))));
   }
 
-  private void groups(ChildEntry entry) {
+  private void updatePlacementGroups(ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Groups groups) {
       parts.placement.groups(groups.constraints());
     }
   }
 
-  private EffectPerformer.Instruments instruments() {
-    return new EffectPerformer.Instruments(
-        parts.open.network(),
-        parts.open.cluster(),
+  private EffectPerformer.Components effectComponents() {
+    return new EffectPerformer.Components(
+        parts.connections.network(),
+        parts.connections.cluster(),
         parts.tieBreaker,
-        parts.open.registration(),
+        parts.connections.registration(),
         parts.gate,
         parts.segments,
         parts.timer,
         parts.events,
-        parts.absence,
-        parts.open.departures(),
+        parts.partitionSnapshot,
+        parts.connections.departures(),
         monitor.membership,
         monitor::quorumLoss,
         this::membersChanged);
   }
 
   private void membersChanged(MembersChanged change) {
-    parts.open.cluster().evict(change.gone(), parts.loop.state().epoch());
-    Set<NodeId> lives = change.gone().stream().map(Member::id).collect(Collectors.toSet());
-    parts.callTimer.after(0, () -> parts.calls.gone(lives));
-    change.gone().forEach(member -> parts.watch.gone(member.asNode()));
+    parts.connections.cluster().evict(change.removed(), parts.loop.state().epoch());
+    Set<NodeId> incarnations = change.removed().stream().map(Member::id).collect(Collectors.toSet());
+    parts.callTimer.after(0, () -> parts.calls.onNodesRemoved(incarnations));
+    change.removed().forEach(member -> parts.watch.gone(member.asNode()));
     boolean haveDisks = parts.configuration.cluster().store().isPresent();
-    parts.segments.maintenance().membersChanged(haveDisks && !change.come().isEmpty());
+    parts.segments.maintenance().membersChanged(haveDisks && !change.added().isEmpty());
   }
 
   private void tick() {
-    monitor.pauses.tick().ifPresent(pause -> parts.past.ifPresent(past -> past.paused(pause)));
-    parts.open.network().search(!parts.loop.state().hasQuorum());
+    monitor.pauses.tick().ifPresent(pause -> parts.historySync.ifPresent(historySync -> historySync.paused(pause)));
+    parts.connections.network().setSearching(!parts.loop.state().hasQuorum());
     parts.loop.post(new Tick());
   }
 
   /** Stops the children, releases their segments, leaves the membership, and then closes the remaining resources. */
   public void leave() {
     ClusterNode self = parts.directory.localNode();
-    LeaveSequence leaving = leaving();
+    LeaveSequence leaving = leaveSequence();
     console.restore();
-    leaving.handOver();
+    leaving.handOff();
     leaving.stopChildren();
     leaving.endCalls();
     leaving.depart();
@@ -277,16 +277,16 @@ public final class Node {
   }
 
   /** Cleans up after a failed join. */
-  public void giveUp() {
+  public void abortJoin() {
     if (parts.loop.hasStarted()) {
-      LeaveSequence leaving = leaving();
+      LeaveSequence leaving = leaveSequence();
       leaving.stopChildren();
       leaving.depart();
     }
     close();
   }
 
-  LeaveSequence leaving() {
+  LeaveSequence leaveSequence() {
     return new LeaveSequence(
         parts.name, parts.configuration, parts.loop, parts.host, parts.calls, parts.drain);
   }
@@ -310,7 +310,7 @@ public final class Node {
     parts.watchTimer.close();
     parts.heap.close();
     parts.segments.close();
-    parts.handovers.close();
+    parts.handoffs.close();
     parts.registry.close();
     parts.timer.close();
     leaseTimer.close();
@@ -318,7 +318,7 @@ public final class Node {
     parts.tieBreaker.close();
     parts.threads.close();
     parts.events.close();
-    parts.open.close();
+    parts.connections.close();
     parts.configuration.cluster().store().ifPresent(Store::close);
   }
 }

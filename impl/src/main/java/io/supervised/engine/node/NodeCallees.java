@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildState;
-import io.supervised.engine.call.Callees;
+import io.supervised.engine.call.LocalChildren;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.hosting.SegmentHost;
 import io.supervised.engine.operator.LocalOperator;
 import io.supervised.engine.operator.OperatorEndpoint;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The call targets of a node: its running children, and the registrars of its segments. */
 record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalOperator operator)
-    implements Callees {
+    implements LocalChildren {
 
   @Override
   public @Nullable Callee find(String called) {
     if (lacksReplica(called)) {
       return null;
     }
-    if (!RegistrarNames.isOne(called)) {
+    if (!RegistrarNames.isRegistrar(called)) {
       return children.callee(called);
     }
     Callee registrar = registrar(called);
@@ -30,17 +30,17 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalO
   }
 
   private @Nullable Callee registrar(String called) {
-    String place = RegistrarNames.node(called);
-    if (place == null) {
+    String targetNode = RegistrarNames.node(called);
+    if (targetNode == null) {
       return segments.registrar(RegistrarNames.segment(called));
     }
-    return place.equals(node) ? segments.registrar(Holdings.LOCAL) : null;
+    return targetNode.equals(node) ? segments.registrar(HeldSegments.LOCAL) : null;
   }
 
   @Override
   public boolean awaitsStore(String name) {
     return children.isStoreRefusing()
-        && !RegistrarNames.isOne(name)
+        && !RegistrarNames.isRegistrar(name)
         && (segments.lacks(name)
             || segments
                 .entry(name)

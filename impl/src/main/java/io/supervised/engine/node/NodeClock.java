@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** The clocks of the machine. */
 final class NodeClock implements Supplier<Time> {
 
-  private volatile @Nullable Time stopped;
+  private volatile @Nullable Time frozenAt;
 
   /** Freezes the clock, to simulate a pause. */
-  void stop() {
-    stopped = get();
+  void freeze() {
+    frozenAt = get();
   }
 
   @Override
   public Time get() {
-    Time last = stopped;
+    Time last = frozenAt;
     return last != null
         ? last
         : new Time(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System.currentTimeMillis());

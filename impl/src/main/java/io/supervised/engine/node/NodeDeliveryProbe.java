@@ -57,7 +57,7 @@ public record NodeDeliveryProbe(Node node) {
       Snapshot record = node.parts
           .registry
           .stateEntry(key)
-          .map(state -> state.stateOf(entry.desired().life()))
+          .map(state -> state.stateOf(entry.desired().startId()))
           .orElse(Snapshot.NONE);
       byte[] ledger = LedgerSection.of(record);
       if (ledger != null) {
@@ -75,7 +75,7 @@ public record NodeDeliveryProbe(Node node) {
 
   static boolean canDeliver(ChildEntry entry) {
     return entry.isPassivated()
-        || (entry.runs()
+        || (entry.shouldRun()
             && entry
                 .child()
                 .filter(child -> child.state() == ChildState.GIVEN_UP)

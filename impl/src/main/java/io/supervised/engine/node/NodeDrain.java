@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeDrain {
 
-  private static final long LOOK_AGAIN_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   private final String node;
   private final EventLoop loop;
-  private final Timer timer;
+  private final TaskTimer timer;
   private final AtomicLong resumes = new AtomicLong();
   private final Executor callbacks;
   private final ChildHost children;
   private @Nullable CompletableFuture<Void> drained;
 
-  NodeDrain(String node, EventLoop loop, Timer timer, Executor callbacks, ChildHost children) {
+  NodeDrain(String node, EventLoop loop, TaskTimer timer, Executor callbacks, ChildHost children) {
     this.children = children;
     this.node = node;
     this.loop = loop;
@@ -65,20 +65,20 @@ public final class NodeDrain {
    * progress or complete.
    */
   public synchronized CompletableFuture<Void> begin() {
-    CompletableFuture<Void> present = drained;
+    CompletableFuture<Void> current = drained;
     State state = loop.state();
     boolean refilled = !state.isDrained(); // if it was the only node for a time
-    if (present != null && !(present.isDone() && refilled)) {
-      return present;
+    if (current != null && !(current.isDone() && refilled)) {
+      return current;
     }
-    if (!hasHeirs(state)) {
-      return CompletableFuture.failedFuture(nobody(state));
+    if (!hasDestination(state)) {
+      return CompletableFuture.failedFuture(noDestination(state));
     }
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    drained = begun;
+    CompletableFuture<Void> drain = new CompletableFuture<>();
+    drained = drain;
     loop.post(new Drain(true));
-    timer.after(LOOK_AGAIN_MILLIS, () -> look(begun));
-    return begun;
+    timer.after(POLL_MILLIS, () -> poll(drain));
+    return drain;
   }
 
   /** Cancels the drain, so that the node takes its share of the children again. */
@@ -94,37 +94,37 @@ public final class NodeDrain {
 
   private void end(String why) {
     resumes.incrementAndGet();
-    CompletableFuture<Void> present = drained;
+    CompletableFuture<Void> current = drained;
     drained = null;
-    if (present != null && !present.isDone()) {
-      callbacks.execute(() -> present.completeExceptionally(EngineLog.LOG.drainEnded(node, why)));
+    if (current != null && !current.isDone()) {
+      callbacks.execute(() -> current.completeExceptionally(EngineLog.LOG.drainEnded(node, why)));
     }
   }
 
-  private synchronized void look(CompletableFuture<Void> begun) {
+  private synchronized void poll(CompletableFuture<Void> drain) {
     State state = loop.state();
-    if (drained != begun) {
+    if (drained != drain) {
       return;
     }
     if (state.isDrained()) {
       EngineLog.LOG.drained(node);
-      callbacks.execute(() -> begun.complete(null));
-    } else if (!hasHeirs(state)) {
+      callbacks.execute(() -> drain.complete(null));
+    } else if (!hasDestination(state)) {
       drained = null;
       loop.post(new Drain(false));
-      callbacks.execute(() -> begun.completeExceptionally(nobody(state)));
+      callbacks.execute(() -> drain.completeExceptionally(noDestination(state)));
     } else {
-      timer.after(LOOK_AGAIN_MILLIS, () -> look(begun));
+      timer.after(POLL_MILLIS, () -> poll(drain));
     }
   }
 
-  private RuntimeException nobody(State state) {
-    return EngineLog.LOG.nobodyToDrainTo(
+  private RuntimeException noDestination(State state) {
+    return EngineLog.LOG.noDrainDestination(
         node, state.members().stream().map(member -> member.asNode()).toList());
   }
 
   /** Whether any other node can take children. */
-  private static boolean hasHeirs(State state) {
+  private static boolean hasDestination(State state) {
     NodeId self = state.self().id();
     return state.destinations().values().stream().anyMatch(other -> !other.equals(self));
   }

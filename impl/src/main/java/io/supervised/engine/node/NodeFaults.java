@@ -6,28 +6,28 @@ public final class NodeFaults {
   private NodeFaults() {}
 
   /** Closes the node's sockets while it keeps running, so that no traffic passes in either direction. */
-  public static void cutOff(Node node) {
-    node.parts.open.network().close();
-    node.parts.open.cluster().cut();
+  public static void closeSockets(Node node) {
+    node.parts.connections.network().close();
+    node.parts.connections.cluster().simulateCrash();
   }
 
   /** Simulates a pulled cable: no traffic passes, but the sockets stay open, so the others cannot prove that the node is dead. */
   public static void silence(Node node) {
-    node.parts.open.network().silence();
-    node.parts.open.cluster().cut();
+    node.parts.connections.network().silence();
+    node.parts.connections.cluster().simulateCrash();
   }
 
   /** Silences the node and freezes its clock. Its code continues like a thread that was paused just before it acts. */
   public static void pause(Node node) {
-    node.parts.clock.stop();
+    node.parts.clock.freeze();
     silence(node);
   }
 
   /** Makes the node look like a killed process to the others. No new work starts, and its children are stopped afterwards. */
   public static void crash(Node node) {
     node.parts.gate.close();
-    cutOff(node);
-    node.leaving().stopChildren();
+    closeSockets(node);
+    node.leaveSequence().stopChildren();
     node.close();
   }
 

@@ -19,7 +19,7 @@ import io.supervised.engine.rollout.UnclaimedStates;
 import io.supervised.engine.tiebreak.NodeRegistration;
 import io.supervised.engine.tls.CertificateMonitor;
 import io.supervised.engine.tls.ReloadingContext;
-import io.supervised.engine.tls.TlsSockets;
+import io.supervised.engine.tls.TlsSocketFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,9 +35,9 @@ import javax.net.ssl.SSLContext;
 /** Answers monitoring questions about a running node and its cluster: health, problems, calls and certificates. Thread-safe. */
 public final class NodeMonitor {
 
-  private static final Duration TURN = Duration.ofSeconds(5);
-  private static final Duration CHECK_CERTIFICATES = Duration.ofSeconds(10);
-  private static final Duration COMPARE_DATABASES = Duration.ofSeconds(5);
+  private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration DATABASE_CHECK_INTERVAL = Duration.ofSeconds(5);
 
   final MembershipProblems membership;
   final PauseDetector pauses;
@@ -56,7 +56,7 @@ public final class NodeMonitor {
     this.parts = parts;
     this.adminTls = adminTls;
     this.unclaimed = new UnclaimedStates(parts.loop::state, parts.registry, parts.names::homeOf);
-    parts.past.ifPresent(past -> parts.host.problems().onRunFailure(past::runFailed));
+    parts.historySync.ifPresent(historySync -> parts.host.problems().onRunFailure(historySync::runFailed));
     Discovery discovery = parts.configuration.cluster().discovery();
     this.membership = new MembershipProblems(
         discovery instanceof HostsDiscovery ? discovery.addresses() : List.of(), Instant::now);
@@ -69,30 +69,30 @@ public final class NodeMonitor {
             : Duration.ZERO);
     this.survey = new NodeSurvey(parts.name, parts.loop::state, parts.registrars);
     this.problems = new ClusterProblems(survey, this::localProblems);
-    Duration notice = parts.configuration.admin().certificateWarning();
-    if (parts.open.network().sockets() instanceof TlsSockets tls
+    Duration warningPeriod = parts.configuration.admin().certificateWarning();
+    if (parts.connections.network().sockets() instanceof TlsSocketFactory tls
         && tls.context().expiry().isPresent()) {
-      certificates.add(new CertificateMonitor("transport", parts.name, tls.context(), notice));
+      certificates.add(new CertificateMonitor("transport", parts.name, tls.context(), warningPeriod));
     }
     adminTls.ifPresent(
-        tls -> certificates.add(new CertificateMonitor("admin", parts.name, tls, notice)));
+        tls -> certificates.add(new CertificateMonitor("admin", parts.name, tls, warningPeriod)));
   }
 
   void start() {
     restores.start(parts);
-    parts.watchTimer.every(COMPARE_DATABASES, () -> {
+    parts.watchTimer.every(DATABASE_CHECK_INTERVAL, () -> {
       State state = parts.loop.state();
       stores.compare(state.members());
-      parts.open.proof().review(JoinSequence.otherMembers(state));
+      parts.connections.proof().review(JoinSequence.otherMembers(state));
     });
     parts.watchTimer.every(
-        UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.endings()));
+        UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.internalCallbacks()));
     sampleCalls(); // or the first calls would be spread over the time of the join
     parts.watchTimer.every(NodeMetrics.INTERVAL, this::sampleCalls);
-    parts.segments.answerProblemsWith(this::localProblems);
+    parts.segments.setProblemSource(this::localProblems);
     for (CertificateMonitor certificate : certificates) {
       certificate.check(Instant.now());
-      parts.watchTimer.every(CHECK_CERTIFICATES, () -> certificate.check(Instant.now()));
+      parts.watchTimer.every(CERTIFICATE_CHECK_INTERVAL, () -> certificate.check(Instant.now()));
     }
   }
 
@@ -120,10 +120,10 @@ public final class NodeMonitor {
     List<Problem> all = new ArrayList<>(membership.problems());
     discoveryProblem().ifPresent(all::add);
     parts.tieBreaker.problem().ifPresent(all::add);
-    parts.open.proof().problem().ifPresent(all::add);
+    parts.connections.proof().problem().ifPresent(all::add);
     stores.compare(parts.loop.state().members()).ifPresent(all::add);
     parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
-    parts.open.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
+    parts.connections.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
     all.addAll(parts.segments.problems());
     all.addAll(restores.problems());
     all.addAll(unclaimed.problems());
@@ -132,7 +132,7 @@ public final class NodeMonitor {
   }
 
   private Optional<Problem> discoveryProblem() {
-    return parts.open.registration().flatMap(NodeRegistration::problem);
+    return parts.connections.registration().flatMap(NodeRegistration::problem);
   }
 
   /** Returns the problems of all members, waiting for the others for {@code wait} or a second, whichever is shorter. */
@@ -144,10 +144,10 @@ public final class NodeMonitor {
   public NodeHealth health(boolean readyWithQuorum) {
     State before = parts.loop.state();
     parts.loop.post(new Tick());
-    boolean live = parts.loop.awaitInSpite(now -> !now.equals(before), TURN);
+    boolean live = parts.loop.awaitUninterruptibly(now -> !now.equals(before), LIVENESS_TIMEOUT);
     NodeId self = before.self().id();
-    boolean takesPart = !before.isDraining(self) && !before.isLeaving(self);
-    return new NodeHealth(true, takesPart && (!readyWithQuorum || before.hasQuorum()), live);
+    boolean acceptsChildren = !before.isDraining(self) && !before.isLeaving(self);
+    return new NodeHealth(true, acceptsChildren && (!readyWithQuorum || before.hasQuorum()), live);
   }
 
   /**
@@ -168,7 +168,7 @@ public final class NodeMonitor {
   public Set<String> drainedNodes() {
     State state = parts.loop.state();
     return state.members().stream()
-        .filter(member -> DepartureTracker.givesUpAll(state, member.id()))
+        .filter(member -> DepartureTracker.isLeavingOrDraining(state, member.id()))
         .map(Member::name)
         .collect(Collectors.toSet());
   }
@@ -179,6 +179,6 @@ public final class NodeMonitor {
 
   /** Returns the TLS context of the admin endpoint, whose certificate is monitored here. */
   public Optional<SSLContext> adminTls() {
-    return adminTls.map(ReloadingContext::following);
+    return adminTls.map(ReloadingContext::delegatingContext);
   }
 }

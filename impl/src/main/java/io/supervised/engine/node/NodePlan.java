@@ -68,7 +68,7 @@ public record NodePlan(
         beans.stream().flatMap(bean -> bean.policy().keepOn().stream()).collect(Collectors.toSet());
     return new Codec(
             AllowList.of(called, options.allowed())
-                .withExceptionsBeside(types)
+                .withExceptionsInArchivesOf(types)
                 .withExceptions(kept),
             loader,
             maxBytes,

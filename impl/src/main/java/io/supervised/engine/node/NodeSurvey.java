@@ -28,7 +28,7 @@ record NodeSurvey(String self, Supplier<State> state, RegistrarClient registrars
     CompletableFuture<?>[] pending = others().stream()
         .map(node -> registrars
             .within(TIMEOUT)
-            .give(new RegistrarClient.Order<>(
+            .send(new RegistrarClient.RegistrarCommand<>(
                 "The request for a report of node '" + node + "'",
                 RegistrarNames.at(node),
                 question,

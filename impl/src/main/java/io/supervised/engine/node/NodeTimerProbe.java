@@ -13,7 +13,7 @@ import java.util.function.BinaryOperator;
 public record NodeTimerProbe(Node node) {
 
   public void useClock(InstantSource clock) {
-    node.parts.host.timerClock().follow(clock);
+    node.parts.host.timerClock().setSource(clock);
   }
 
   /** Starts the work that is due after a step of the clock. */

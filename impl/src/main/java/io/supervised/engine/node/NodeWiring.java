@@ -16,11 +16,11 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.directory.ChildNames;
 import io.supervised.engine.directory.Directory;
 import io.supervised.engine.directory.KnownNodes;
-import io.supervised.engine.directory.Membership;
+import io.supervised.engine.directory.NodeNameValidator;
 import io.supervised.engine.directory.PlacementExplainer;
 import io.supervised.engine.directory.RebalancePlanner;
 import io.supervised.engine.directory.RouteHistory;
-import io.supervised.engine.directory.Specifications;
+import io.supervised.engine.directory.ChildSpecConverter;
 import io.supervised.engine.directory.SupervisorScope;
 import io.supervised.engine.event.ClusterWatch;
 import io.supervised.engine.event.EventDispatcher;
@@ -35,15 +35,15 @@ import io.supervised.engine.operation.ChildOperations;
 import io.supervised.engine.operation.MoveRules;
 import io.supervised.engine.operation.OperationContext;
 import io.supervised.engine.operation.RegistrarClient;
-import io.supervised.engine.operation.StrayChildren;
+import io.supervised.engine.operation.StrayChildMover;
 import io.supervised.engine.options.Configuration;
 import io.supervised.engine.options.SupervisionOptions;
 import io.supervised.engine.passivation.OnDemandChildren;
 import io.supervised.engine.placement.PlacementFeed;
 import io.supervised.engine.placement.PlacementGroups;
 import io.supervised.engine.placement.PlacementOptions;
-import io.supervised.engine.recovery.DiscardedStates;
-import io.supervised.engine.recovery.KnownStates;
+import io.supervised.engine.recovery.DiscardedStateDetector;
+import io.supervised.engine.recovery.RegistryStateReader;
 import io.supervised.engine.recovery.PartitionSnapshot;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.rollout.ClusterRollout;
@@ -71,37 +71,37 @@ final class NodeWiring {
   final NodePlan plan;
   final Configuration configuration;
   final String name;
-  final Connections open;
+  final Connections connections;
   final NodeClock clock;
   final EventLoop loop;
-  final Timer timer;
+  final TaskTimer timer;
   final EventDispatcher events;
   final ChildThreads threads;
   final LeaseGate gate;
   final FormatGate formats;
   final ChildHost host;
   final ChildRegistry registry;
-  final DiscardedStates discarded;
-  final PartitionSnapshot absence;
+  final DiscardedStateDetector discarded;
+  final PartitionSnapshot partitionSnapshot;
   final ChildNames names;
-  final Specifications specifications;
-  final CurrentChild current = new CurrentChild();
-  final KnownNodes known = new KnownNodes();
-  final Membership membership;
+  final ChildSpecConverter specifications;
+  final CurrentChild currentChild = new CurrentChild();
+  final KnownNodes knownNodes = new KnownNodes();
+  final NodeNameValidator membership;
   final SegmentHost segments;
   final Directory directory;
-  final RouteHistory history;
-  final HandoffReasons handoverReasons;
-  final HandoffLog handovers;
+  final RouteHistory routeHistory;
+  final HandoffReasons handoffReasons;
+  final HandoffLog handoffs;
   final PlacementFeed placement;
   final PlacementExplainer explainer;
   final ClusterWatch watch;
-  final Timer callTimer;
-  final Timer watchTimer;
+  final TaskTimer callTimer;
+  final TaskTimer watchTimer;
   final CallExchange calls;
   final RegistrarClient registrars;
   final OperationContext operations;
-  final StrayChildren strays;
+  final StrayChildMover strays;
   final OnDemandChildren onDemand;
   final HeapWiring heap;
   final BeanComparison beans;
@@ -109,18 +109,18 @@ final class NodeWiring {
   final OpeningSegments opening;
   final NodeDrain drain;
   final RebalancePlanner planner;
-  final Optional<EventHistorySync> past;
+  final Optional<EventHistorySync> historySync;
 
-  NodeWiring(NodePlan plan, Connections open, EventLoop loop, NodeClock clock) {
+  NodeWiring(NodePlan plan, Connections connections, EventLoop loop, NodeClock clock) {
     this.plan = plan;
     this.configuration = plan.configuration();
-    this.open = open;
+    this.connections = connections;
     this.clock = clock;
-    this.name = open.self().name();
+    this.name = connections.self().name();
     this.loop = loop;
     this.formats = new EpochFormatGate(loop::state);
     String prefix = "supervised-" + name + "-";
-    this.timer = new Timer(prefix + "timer");
+    this.timer = new TaskTimer(prefix + "timer");
     this.events =
         new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
     events.hold(); // a rejoin after late data would otherwise report the members twice
@@ -140,25 +140,25 @@ final class NodeWiring {
         reporter,
         Clock.systemUTC(),
         plan.codec(supervision.maxState(), formats));
-    if (configuration.admin().isOpen()) {
+    if (configuration.admin().isEnabled()) {
       host.countCalls();
     }
     configuration.cluster().store().ifPresent(store -> host.refuseWhile(store::isRefusing));
     this.watch = new ClusterWatch(events);
     this.registry = new ChildRegistry(prefix + "registry");
-    BiConsumer<Long, Runnable> waiting =
+    BiConsumer<Long, Runnable> scheduler =
         (millis, task) -> timer.after(millis, () -> threads.callbacks().execute(task));
-    this.discarded = new DiscardedStates(
-        new KnownStates(registry),
+    this.discarded = new DiscardedStateDetector(
+        new RegistryStateReader(registry),
         BeanNames.index(plan.beans()),
         plan.codec(supervision.maxState(), formats),
         events,
-        waiting);
-    this.absence = new PartitionSnapshot(
-        registry::states, !configuration.cluster().distributed(), discarded::lookFor, waiting);
+        scheduler);
+    this.partitionSnapshot = new PartitionSnapshot(
+        registry::states, !configuration.cluster().distributed(), discarded::watch, scheduler);
     PlacedNames placed = new PlacedNames();
-    this.names = new ChildNames(plan.beans(), open.cluster()::segmentOf, placed);
-    this.specifications = new Specifications(plan.beans(), plan.codec(formats));
+    this.names = new ChildNames(plan.beans(), connections.cluster()::segmentOf, placed);
+    this.specifications = new ChildSpecConverter(plan.beans(), plan.codec(formats));
     ChildGroups groups = new ChildGroups(plan.beans());
     Map<Integer, List<DeclaredChild>> declared = names.declaredOn(name);
     this.segments = new SegmentHost(
@@ -167,40 +167,40 @@ final class NodeWiring {
         host,
         registry,
         reporter,
-        new SegmentThreads(prefix, threads.endings(), threads.callbacks(), timer::after),
+        new SegmentThreads(prefix, threads.internalCallbacks(), threads.callbacks(), timer::after),
         placed,
-        this::order);
-    int number = configuration.cluster().segments();
+        this::submitCommand);
+    int segmentCount = configuration.cluster().segments();
     this.directory =
-        new Directory(loop::state, names, number, host, registry, specifications, groups);
-    this.membership = new Membership(loop::state, names, known);
-    this.history = new RouteHistory(PlacementGroups.segments(number), Instant::now);
-    this.handoverReasons = new HandoffReasons(loop::state, history);
-    this.handovers = new HandoffLog(name, handoverReasons, timer::after);
-    this.placement = new PlacementFeed(number, configuration.placement(), loop::post);
+        new Directory(loop::state, names, segmentCount, host, registry, specifications, groups);
+    this.membership = new NodeNameValidator(loop::state, names, knownNodes);
+    this.routeHistory = new RouteHistory(PlacementGroups.segments(segmentCount), Instant::now);
+    this.handoffReasons = new HandoffReasons(loop::state, routeHistory);
+    this.handoffs = new HandoffLog(name, handoffReasons, timer::after);
+    this.placement = new PlacementFeed(segmentCount, configuration.placement(), loop::post);
     this.explainer =
-        new PlacementExplainer(loop::state, names, directory, history, configuration.placement());
-    this.planner = new RebalancePlanner(loop::state, directory, staying());
+        new PlacementExplainer(loop::state, names, directory, routeHistory, configuration.placement());
+    this.planner = new RebalancePlanner(loop::state, directory, pinnedBeans());
     this.opening =
         new OpeningSegments((segment, token) -> loop.post(new SegmentOpened(segment, token)));
     this.drain = new NodeDrain(name, loop, timer, threads.callbacks(), host);
-    this.callTimer = new Timer(prefix + "calls");
-    this.watchTimer = new Timer(prefix + "watch");
+    this.callTimer = new TaskTimer(prefix + "calls");
+    this.watchTimer = new TaskTimer(prefix + "watch");
     this.tieBreaker = new TieBreakerClient(
         configuration.ownership().tieBreaker(), loop::post, prefix + "tie-breaker");
-    loop.begin(new State(ProtocolSetup.of(plan), open.self(), clock.get()));
-    this.calls = open.cluster().openFrames(channel -> exchange(channel));
-    CallRouter orders = calls.router().completingOn(threads.endings());
+    loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
+    this.calls = connections.cluster().openFrames(channel -> exchange(channel));
+    CallRouter commandRouter = calls.router().completingOn(threads.internalCallbacks());
     this.registrars = new RegistrarClient(
-        registrar -> orders,
+        registrar -> commandRouter,
         configuration.calls().deadline(),
-        (millis, task) -> callTimer.after(millis, () -> threads.endings().execute(task)),
+        (millis, task) -> callTimer.after(millis, () -> threads.internalCallbacks().execute(task)),
         System::nanoTime);
     this.operations = operations();
     ChildOperations own = new ChildOperations(operations, registrars, NodeWiring::noChild);
-    host.follow(new ClusterRollout(
-        loop::state, formats, configuration.placement(), own, threads.endings()));
-    this.strays = new StrayChildren(own, loop::state, ChildNames.forAll(declared));
+    host.setRollout(new ClusterRollout(
+        loop::state, formats, configuration.placement(), own, threads.internalCallbacks()));
+    this.strays = new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
     this.onDemand = new OnDemandChildren(
         plan.beans(),
         new ChildOperations(operations, registrars, this::child),
@@ -208,16 +208,16 @@ final class NodeWiring {
         segments,
         registry,
         plan.codec(supervision.maxState(), formats),
-        full -> scope(full).local(full),
-        threads.endings());
-    host.deliveries().lookUpIn(new ReceiverDirectory(this, full -> scope(full).local(full)));
+        fullName -> scope(fullName).local(fullName),
+        threads.internalCallbacks());
+    host.deliveries().lookUpIn(new ReceiverDirectory(this, fullName -> scope(fullName).local(fullName)));
     StrandedMessages stranded = new StrandedMessages(this);
     host.deliveries().includeStranded(stranded::problem);
     watchTimer.every(StrandedMessages.INTERVAL, stranded::check);
     this.heap = new HeapWiring(this);
     this.beans = new BeanComparison(configuration.cluster().name());
-    this.past = configuration.admin().isOpen()
-        ? Optional.of(new EventHistorySync(events, open.departures(), calls, loop::state, timer))
+    this.historySync = configuration.admin().isEnabled()
+        ? Optional.of(new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
         : Optional.empty(); // no event history is kept
   }
 
@@ -231,7 +231,7 @@ final class NodeWiring {
     return (Child<?>) requireNonNull(plan.references().resolve(reference), "a type of this node");
   }
 
-  private Set<String> staying() {
+  private Set<String> pinnedBeans() {
     return plan.beans().stream()
         .filter(bean -> !bean.policy().rebalance().allowed())
         .map(SupervisedBean::name)
@@ -246,28 +246,28 @@ final class NodeWiring {
         membership,
         placement,
         new MoveRules(loop::state, names, directory, configuration.placement()),
-        child -> current.is(child) || calls.router().isAwaitedBy(child),
-        child -> current.is(child) && current.get().orElseThrow().terminateWithCommit(),
+        child -> currentChild.is(child) || calls.router().isAwaitedBy(child),
+        child -> currentChild.is(child) && currentChild.get().orElseThrow().terminateWithCommit(),
         threads.callbacks(),
         configuration.cluster().segments(),
         configuration.calls().maxBytes(),
         configuration.childStopTimeout());
   }
 
-  private SupervisorScope scope(String full) {
-    return SupervisorScope.of(full, configuration.supervisors().keySet());
+  private SupervisorScope scope(String fullName) {
+    return SupervisorScope.of(fullName, configuration.supervisors().keySet());
   }
 
   private SegmentPlan segmentPlan(ChildGroups groups, Map<Integer, List<DeclaredChild>> declared) {
     PlacementOptions placement = plan.placement();
     return new SegmentPlan(
-        BeanNames.index(plan.beans().stream().map(current::known).toList()),
+        BeanNames.index(plan.beans().stream().map(currentChild::track).toList()),
         declared,
         configuration.cluster().segments(),
         names::homeOf,
         groups,
-        full -> scope(full).supervisor(),
-        spec -> placement.suit(name, spec),
+        fullName -> scope(fullName).supervisor(),
+        spec -> placement.allows(name, spec),
         specifications::arguments,
         specifications::difference,
         configuration.supervision().backoff(),
@@ -285,33 +285,33 @@ final class NodeWiring {
         new RoutingTable(
             loop::state,
             names,
-            known,
+            knownNodes,
             this::lacks,
             () -> onDemand,
             this::givenUp,
             host.problems()::startFailure,
-            open.network()::certificateOf),
+            connections.network()::certificateOf),
         new NodeCallees(name, host, segments, MaintenanceWiring.localOperator(this)),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         host.chains(),
         specifications.codec(),
         channel,
         callTimer::after,
-        threads.waiting(),
+        threads.senders(),
         threads.callbacks(),
         System::nanoTime);
   }
 
   /** Submits a registrar operation off the segment thread, on which the operation may be executed. */
-  private CompletionStage<Reply> order(
-      int segment, Function<Registrar, CompletionStage<Reply>> question) {
-    RegistrarClient.Order<Reply> order = new RegistrarClient.Order<>(
+  private CompletionStage<Reply> submitCommand(
+      int segment, Function<Registrar, CompletionStage<Reply>> request) {
+    RegistrarClient.RegistrarCommand<Reply> command = new RegistrarClient.RegistrarCommand<>(
         "An order for segment " + segment,
         RegistrarNames.of(segment),
-        question,
-        ChildOperations::isOpen);
-    return CompletableFuture.completedFuture(order)
-        .thenComposeAsync(registrars::give, threads.endings());
+        request,
+        ChildOperations::isUnsettled);
+    return CompletableFuture.completedFuture(command)
+        .thenComposeAsync(registrars::send, threads.internalCallbacks());
   }
 
   /** Checks the lease last, because this node's view of its segments is accurate only while the lease is valid. */
@@ -320,6 +320,6 @@ final class NodeWiring {
   }
 
   private Optional<String> givenUp(String child) {
-    return segments.givenUp(child).filter(reason -> gate.isValid());
+    return segments.givenUpReason(child).filter(reason -> gate.isValid());
   }
 }

@@ -28,18 +28,18 @@ final class OpeningSegments {
   }
 
   /** A child has started, or failed to. */
-  synchronized void isThrough(LiveChild child) {
+  synchronized void startFinished(LiveChild child) {
     int segment = child.plan().segment();
     Set<LiveChild> left = starting.get(segment);
     if (left != null && left.remove(child) && left.isEmpty()) {
       starting.remove(segment);
-      look(segment);
+      notifyIfRunning(segment);
     }
   }
 
   synchronized void opened(int segment, Token token) {
     opened.put(segment, token);
-    look(segment);
+    notifyIfRunning(segment);
   }
 
   synchronized void closed(int segment) {
@@ -47,7 +47,7 @@ final class OpeningSegments {
     starting.remove(segment);
   }
 
-  private void look(int segment) {
+  private void notifyIfRunning(int segment) {
     Token token = opened.get(segment);
     if (token != null && !starting.containsKey(segment)) {
       opened.remove(segment);

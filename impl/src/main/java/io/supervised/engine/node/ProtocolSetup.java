@@ -3,10 +3,10 @@ package io.supervised.engine.node;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.FormatLevels;
-import io.supervised.engine.core.HostLists;
-import io.supervised.engine.core.Hosts;
+import io.supervised.engine.core.HostListTracker;
+import io.supervised.engine.core.ClusterHosts;
 import io.supervised.engine.core.MoveLimits;
-import io.supervised.engine.core.Setup;
+import io.supervised.engine.core.ProtocolConfig;
 import io.supervised.engine.core.Timing;
 import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.jdbc.SharedDatabase;
@@ -32,20 +32,20 @@ final class ProtocolSetup {
 
   private ProtocolSetup() {}
 
-  static Setup of(NodePlan plan) {
+  static ProtocolConfig of(NodePlan plan) {
     Configuration configuration = plan.configuration();
     OwnershipOptions ownership = configuration.ownership();
-    return new Setup(
+    return new ProtocolConfig(
         Timing.of(ownership.lease().toMillis()),
         hosts(configuration),
         ownership.tieBreaker().isPresent(),
         ownership.available(),
-        haveDisks(configuration.cluster()),
+        hasLocalStores(configuration.cluster()),
         limits(configuration.rebalance()));
   }
 
   /** Requires a host list: nodes on one machine share a directory, and dynamically discovered nodes cannot be waited for. */
-  private static boolean haveDisks(ClusterOptions cluster) {
+  private static boolean hasLocalStores(ClusterOptions cluster) {
     return cluster.store().filter(store -> !store.isShared()).isPresent()
         && cluster.discovery() instanceof HostsDiscovery;
   }
@@ -92,7 +92,7 @@ final class ProtocolSetup {
   static Set<String> labels(NodePlan plan) {
     Set<String> labels = new TreeSet<>(plan.placement().labels());
     if (hasElasticList(plan.configuration())) {
-      labels.add(HostLists.ELASTIC);
+      labels.add(HostListTracker.ELASTIC);
     }
     labels.add(StoreComparison.label(plan.configuration().cluster().store()));
     return FormatLevels.announce(labels, plan.configuration().ownership().formatLevel());
@@ -126,14 +126,14 @@ final class ProtocolSetup {
         : Duration.ZERO;
   }
 
-  private static Hosts hosts(Configuration configuration) {
+  private static ClusterHosts hosts(Configuration configuration) {
     Discovery discovery = configuration.cluster().discovery();
     OwnershipOptions ownership = configuration.ownership();
-    return new Hosts(
+    return new ClusterHosts(
         discovery.addresses(),
         ownership.quorum().orElse(discovery.defaultQuorum()),
-        ownership.patience().toMillis(),
-        discovery.changes(),
+        ownership.waitForSilent().toMillis(),
+        discovery.isDynamic(),
         outageTolerance(discovery).toMillis());
   }
 }

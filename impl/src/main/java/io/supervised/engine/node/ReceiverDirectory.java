@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 /**
  * Gives the senders of reliable messages this node's view of their receivers.
  *
- * @param shown maps a child's full name to its name within its supervisor
+ * @param localName maps a child's full name to its name within its supervisor
  */
-record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> shown)
+record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> localName)
     implements NodeDeliveries.Directory {
 
   @Override
@@ -23,7 +23,7 @@ record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> shown)
 
   @Override
   public boolean isPossible(String child, Class<?> type) {
-    String name = shown.apply(child);
+    String name = localName.apply(child);
     List<SupervisedBean> beans = parts.names.beans().stream()
         .filter(bean -> type.isAssignableFrom(bean.type()))
         .toList();
@@ -42,7 +42,7 @@ record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> shown)
   public Snapshot recordOf(String child) {
     return new RegistryLookup(parts.registry, parts.names::homeOf)
         .state(child)
-        .map(DesiredState.Kept::state)
+        .map(DesiredState.SavedState::state)
         .orElse(Snapshot.NONE);
   }
 }

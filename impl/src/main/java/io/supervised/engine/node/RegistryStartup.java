@@ -6,12 +6,12 @@ import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.JoinLog;
-import io.supervised.engine.recovery.StoredChildren;
-import io.supervised.engine.recovery.StoredChildren.Restored;
+import io.supervised.engine.recovery.StoreRecovery;
+import io.supervised.engine.recovery.StoreRecovery.Restored;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.replica.ReplicaContext;
-import io.supervised.engine.replica.Replicas;
+import io.supervised.engine.replica.ReplicaManager;
 import io.supervised.engine.store.Store;
 import java.util.Optional;
 
@@ -49,7 +49,7 @@ final class RegistryStartup {
 
   private void trackReplicas() {
     ClusterOptions options = parts.configuration.cluster();
-    Cluster cluster = parts.open.cluster();
+    Cluster cluster = parts.connections.cluster();
     ReplicaContext context = new ReplicaContext(
         parts.name,
         options.replicas().copies(),
@@ -65,18 +65,18 @@ final class RegistryStartup {
   }
 
   private void restore(Store store) throws InterruptedException {
-    Restored restored = new StoredChildren(
+    Restored restored = new StoreRecovery(
             store,
             parts.name,
             parts.configuration.cluster().startTimeout(),
-            parts.open.cluster()::segmentOf,
-            parts.open.cluster().replicas().map(Replicas::journal))
+            parts.connections.cluster()::segmentOf,
+            parts.connections.cluster().replicas().map(ReplicaManager::journal))
         .restore(this::start);
     parts.discarded.report(restored.discarded());
     marks = restored.marks();
     if (restored.lastRound() > 0) {
       long margin = restored.lastRound() >= System.currentTimeMillis() ? ROUNDS_OF_LATE_HOSTS : 0;
-      parts.loop.begin(parts.loop.state().remembering(restored.lastRound(), margin));
+      parts.loop.initialize(parts.loop.state().withStoredRound(restored.lastRound(), margin));
     }
   }
 
@@ -85,7 +85,7 @@ final class RegistryStartup {
     if (!parts.registry.isOpen()) {
       start();
     }
-    parts.open.cluster().replicas().ifPresent(Replicas::start);
+    parts.connections.cluster().replicas().ifPresent(ReplicaManager::start);
     try {
       marks.ifPresent(restored -> restored.publish(parts.loop.state().foundingRound()));
     } catch (RuntimeException gridBusy) {
@@ -95,14 +95,14 @@ final class RegistryStartup {
 
   private ReplicatedMap start() {
     try {
-      ReplicatedMap data = parts.open.cluster().startData(events, parts.formats);
+      ReplicatedMap data = parts.connections.cluster().startData(events, parts.formats);
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;
-    } catch (StartupException clear) {
-      throw clear;
+    } catch (StartupException explained) {
+      throw explained;
     } catch (RuntimeException failed) {
-      throw EngineLog.LOG.noData(parts.name, String.valueOf(failed.getMessage()), failed);
+      throw EngineLog.LOG.registryNotStarted(parts.name, String.valueOf(failed.getMessage()), failed);
     }
   }
 }

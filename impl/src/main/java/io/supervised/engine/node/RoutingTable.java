@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lacks whether a child is known not to exist
  * @param demand starts children that are called
- * @param why the reason why a child was given up, if it was
+ * @param givenUpReason the reason why a child was given up, if it was
  * @param certificates the certificate names with which nodes have authenticated
  */
 record RoutingTable(
@@ -35,7 +35,7 @@ record RoutingTable(
     KnownNodes known,
     Predicate<String> lacks,
     Supplier<OnDemandChildren> demand,
-    Function<String, Optional<String>> why,
+    Function<String, Optional<String>> givenUpReason,
     Function<String, Optional<StartFailure>> failures,
     Function<NodeId, Optional<String>> certificates)
     implements ChildLocations {
@@ -52,7 +52,7 @@ record RoutingTable(
 
   @Override
   public @Nullable NodeId hostOf(String child) {
-    boolean registrar = RegistrarNames.isOne(child);
+    boolean registrar = RegistrarNames.isRegistrar(child);
     String node = registrar ? RegistrarNames.node(child) : names.nodeIn(child);
     if (node != null) {
       return state.get().memberNamed(node).map(Member::id).orElse(null);
@@ -62,18 +62,18 @@ record RoutingTable(
   }
 
   @Override
-  public boolean lacks(String child) {
-    return !RegistrarNames.isOne(child) && lacks.test(child);
+  public boolean isKnownAbsent(String child) {
+    return !RegistrarNames.isRegistrar(child) && lacks.test(child);
   }
 
   @Override
   public boolean startsOnDemand(String child, Predicate<Class<?>> called) {
-    return !RegistrarNames.isOne(child) && demand.get().begin(child, called);
+    return !RegistrarNames.isRegistrar(child) && demand.get().begin(child, called);
   }
 
   @Override
   public Optional<Class<?>> passivatedType(String child) {
-    return lacks(child)
+    return isKnownAbsent(child)
         ? demand.get().passivatedBean(child).map(SupervisedBean::type)
         : Optional.empty();
   }
@@ -84,12 +84,12 @@ record RoutingTable(
   }
 
   @Override
-  public Optional<String> givenUp(String child) {
-    return RegistrarNames.isOne(child) ? Optional.empty() : why.apply(child);
+  public Optional<String> givenUpReason(String child) {
+    return RegistrarNames.isRegistrar(child) ? Optional.empty() : givenUpReason.apply(child);
   }
 
   @Override
-  public Optional<String> elsewhere(String child) {
+  public Optional<String> remoteLocation(String child) {
     return names
         .placed()
         .of(child)
@@ -103,12 +103,12 @@ record RoutingTable(
   }
 
   @Override
-  public void learn(String child, String where) {
+  public void recordLocation(String child, String where) {
     names.placed().learn(child, SegmentHint.read(where));
   }
 
   @Override
-  public void forget(String child) {
+  public void forgetLocation(String child) {
     names.placed().forget(child);
   }
 

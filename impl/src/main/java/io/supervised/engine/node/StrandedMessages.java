@@ -42,7 +42,7 @@ final class StrandedMessages {
         && now.hasQuorum()
         && parts.registry.isOpen()
         && scanning.compareAndSet(false, true)) {
-      parts.threads.endings().execute(() -> update(now));
+      parts.threads.internalCallbacks().execute(() -> update(now));
     }
   }
 
@@ -65,11 +65,11 @@ final class StrandedMessages {
     NavigableMap<String, Outbox> found = new TreeMap<>();
     parts.registry.forEachResident((child, entry) -> {
       String node = parts.names.nodeIn(child);
-      if (node != null && entry.runs() && now.memberNamed(node).isEmpty()) {
+      if (node != null && entry.shouldRun() && now.memberNamed(node).isEmpty()) {
         parts
             .registry
             .stateEntry(child)
-            .map(state -> PendingWork.of(state.stateOf(entry.desired().life())).messages())
+            .map(state -> PendingWork.of(state.stateOf(entry.desired().startId())).messages())
             .filter(messages -> messages > 0)
             .map(messages -> new Outbox(messages, Instant.now()))
             .ifPresent(outbox -> found.put(child, stranded.getOrDefault(child, outbox)));

@@ -30,7 +30,7 @@ final class TieBreakerClient implements AutoCloseable {
   private final ThreadPoolExecutor thread;
 
   /** Separate, so that a check that hangs delays no question. */
-  private final Timer checks;
+  private final TaskTimer checks;
 
   private volatile boolean silent;
   private volatile Optional<Problem> problem = Optional.empty();
@@ -38,7 +38,7 @@ final class TieBreakerClient implements AutoCloseable {
   TieBreakerClient(Optional<TieBreaker> tieBreaker, Consumer<Event> answers, String threadName) {
     this.tieBreaker = tieBreaker;
     this.answers = answers;
-    this.checks = new Timer(threadName + "-check");
+    this.checks = new TaskTimer(threadName + "-check");
     this.thread = new ThreadPoolExecutor(
         1,
         1,
@@ -51,26 +51,26 @@ final class TieBreakerClient implements AutoCloseable {
   }
 
   /** Checks the tie-breaker periodically, so that an operator can repair it before it is needed. */
-  void begin() {
-    tieBreaker.ifPresent(asked -> checks.after(0, () -> check(asked)));
+  void startChecks() {
+    tieBreaker.ifPresent(arbiter -> checks.after(0, () -> check(arbiter)));
   }
 
-  private void check(TieBreaker asked) {
+  private void check(TieBreaker arbiter) {
     try {
-      asked.check();
+      arbiter.check();
       if (problem.isPresent()) {
         problem = Optional.empty();
-        EngineLog.LOG.tieBreakerUsable(asked.kind());
+        EngineLog.LOG.tieBreakerUsable(arbiter.kind());
       }
     } catch (Exception unusable) {
       if (problem.isEmpty() && !thread.isShutdown()) {
         String message =
-            EngineLog.LOG.tieBreakerUnusable(asked.kind(), String.valueOf(unusable.getMessage()));
+            EngineLog.LOG.tieBreakerUnusable(arbiter.kind(), String.valueOf(unusable.getMessage()));
         problem = Optional.of(new Problem("tie-breaker-failing", message, 1, Instant.now()));
         EngineLog.LOG.warn(message);
       }
     }
-    checks.after(problem.isEmpty() ? CHECK_MILLIS : RECHECK_MILLIS, () -> check(asked));
+    checks.after(problem.isEmpty() ? CHECK_MILLIS : RECHECK_MILLIS, () -> check(arbiter));
   }
 
   /** Present while the checks fail. */
@@ -79,12 +79,12 @@ final class TieBreakerClient implements AutoCloseable {
   }
 
   void ask(Message question) {
-    tieBreaker.ifPresent(asked -> thread.execute(() -> ask(asked, question)));
+    tieBreaker.ifPresent(arbiter -> thread.execute(() -> ask(arbiter, question)));
   }
 
-  private void ask(TieBreaker asked, Message question) {
+  private void ask(TieBreaker arbiter, Message question) {
     try {
-      TieBreakerVote vote = asked.ask(row -> TieBreakerVote.on(row, question));
+      TieBreakerVote vote = arbiter.ask(row -> TieBreakerVote.on(row, question));
       Message answer = vote.answer();
       silent = false;
       if (answer != null) {
@@ -92,7 +92,7 @@ final class TieBreakerClient implements AutoCloseable {
       }
     } catch (Exception unreachable) {
       if (!silent) {
-        EngineLog.LOG.tieBreakerSilent(asked.kind(), unreachable);
+        EngineLog.LOG.tieBreakerSilent(arbiter.kind(), unreachable);
       }
       silent = true;
     }

@@ -16,35 +16,35 @@ import java.util.stream.Collectors;
 public final class BeanComparison {
 
   private final String cluster;
-  private final Set<NodeId> told = new HashSet<>();
+  private final Set<NodeId> compared = new HashSet<>();
 
   public BeanComparison(String cluster) {
     this.cluster = cluster;
   }
 
   /** To be called when the members may have changed. */
-  public void look(State state) {
+  public void check(State state) {
     Set<NodeId> members = state.members().stream().map(Member::id).collect(Collectors.toSet());
-    told.retainAll(members);
-    if (told.containsAll(members)) {
+    compared.retainAll(members);
+    if (compared.containsAll(members)) {
       return;
     }
-    Set<String> here = BeanLabels.beansOf(state.self());
+    Set<String> local = BeanLabels.beansOf(state.self());
     Map<Set<String>, List<String>> others = state.members().stream()
-        .filter(member -> told.add(member.id()))
-        .filter(member -> !BeanLabels.beansOf(member).equals(here))
+        .filter(member -> compared.add(member.id()))
+        .filter(member -> !BeanLabels.beansOf(member).equals(local))
         .collect(Collectors.groupingBy(
             BeanLabels::beansOf, Collectors.mapping(Member::name, Collectors.toList())));
-    others.forEach((there, nodes) -> tell(state.self().name(), nodes, there, here));
+    others.forEach((remote, nodes) -> logDifference(state.self().name(), nodes, remote, local));
   }
 
-  private void tell(String self, List<String> nodes, Set<String> there, Set<String> here) {
-    Set<String> onlyThere = without(there, here);
-    Set<String> onlyHere = without(here, there);
-    if (onlyThere.size() == there.size() && !there.isEmpty() && !here.isEmpty()) {
-      BeanLog.LOG.otherApplication(nodes, cluster, self, onlyThere, onlyHere);
+  private void logDifference(String self, List<String> nodes, Set<String> remote, Set<String> local) {
+    Set<String> onlyRemote = without(remote, local);
+    Set<String> onlyLocal = without(local, remote);
+    if (onlyRemote.size() == remote.size() && !remote.isEmpty() && !local.isEmpty()) {
+      BeanLog.LOG.otherApplication(nodes, cluster, self, onlyRemote, onlyLocal);
     } else {
-      BeanLog.LOG.otherBeans(nodes, self, onlyThere, onlyHere);
+      BeanLog.LOG.otherBeans(nodes, self, onlyRemote, onlyLocal);
     }
   }
 

@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class BulkStart {
 
-  private static final int BATCHES_UNDER_WAY = 32;
-  private static final String WHAT = "The start of children";
+  private static final int MAX_BATCHES_IN_FLIGHT = 32;
+  private static final String DESCRIPTION = "The start of children";
 
   private final ChildOperations operations;
   private final List<ChildSpec<?>> specs;
   private final StartResult[] results;
-  private final Semaphore room = new Semaphore(BATCHES_UNDER_WAY);
-  private final List<CompletableFuture<Void>> underWay = new ArrayList<>();
+  private final Semaphore permits = new Semaphore(MAX_BATCHES_IN_FLIGHT);
+  private final List<CompletableFuture<Void>> inFlight = new ArrayList<>();
 
   BulkStart(ChildOperations operations, List<ChildSpec<?>> specs) {
     this.operations = operations;
@@ -47,12 +47,12 @@ final class BulkStart {
     StartBatches batches = new StartBatches(operations.context().maxBytes());
     List<Integer> alone = new ArrayList<>();
     List<Integer> near = new ArrayList<>();
-    for (int place = 0; place < results.length; place++) {
-      Optional<Constraint> constraint = specs.get(place).constraint();
+    for (int index = 0; index < results.length; index++) {
+      Optional<Constraint> constraint = specs.get(index).constraint();
       if (constraint.isEmpty()) {
-        addTo(batches, place);
+        addTo(batches, index);
       } else {
-        (constraint.get() instanceof NearTo ? near : alone).add(place);
+        (constraint.get() instanceof NearTo ? near : alone).add(index);
       }
     }
     alone.forEach(this::startAlone);
@@ -63,14 +63,14 @@ final class BulkStart {
   }
 
   /** Adds a child to its batch, or rejects it here if no command can be built for it. */
-  private void addTo(StartBatches batches, int place) {
-    ChildSpec<?> spec = specs.get(place);
+  private void addTo(StartBatches batches, int index) {
+    ChildSpec<?> spec = specs.get(index);
     try {
-      StartOrder order = operations.order(spec);
+      StartOrder command = operations.startCommand(spec);
       batches.add(
-          operations.context().names().homeRegistrarOf(spec.name()), new Item(place, order));
-    } catch (RuntimeException unfit) {
-      results[place] = new Rejected(spec.name(), unfit);
+          operations.context().names().homeRegistrarOf(spec.name()), new Item(index, command));
+    } catch (RuntimeException invalid) {
+      results[index] = new Rejected(spec.name(), invalid);
     }
   }
 
@@ -78,13 +78,13 @@ final class BulkStart {
    * Starts each child after the one that it must be near. Those in a cycle are tried in the given order, since none of
    * them can start.
    */
-  private void startNear(List<Integer> places) {
-    List<Integer> left = places;
+  private void startNear(List<Integer> indexes) {
+    List<Integer> left = indexes;
     while (!left.isEmpty()) {
       Set<String> pending =
-          left.stream().map(place -> specs.get(place).name()).collect(Collectors.toSet());
+          left.stream().map(index -> specs.get(index).name()).collect(Collectors.toSet());
       Map<Boolean, List<Integer>> waits = left.stream()
-          .collect(Collectors.partitioningBy(place -> pending.contains(neighbour(place))));
+          .collect(Collectors.partitioningBy(index -> pending.contains(neighbour(index))));
       List<Integer> next = requireNonNull(waits.get(false));
       List<Integer> later = requireNonNull(waits.get(true));
       (next.isEmpty() ? later : next).forEach(this::startAlone);
@@ -93,36 +93,36 @@ final class BulkStart {
     }
   }
 
-  private String neighbour(int place) {
-    return ((NearTo) specs.get(place).constraint().orElseThrow()).child();
+  private String neighbour(int index) {
+    return ((NearTo) specs.get(index).constraint().orElseThrow()).child();
   }
 
-  private void startAlone(int place) {
-    ChildSpec<?> spec = specs.get(place);
+  private void startAlone(int index) {
+    ChildSpec<?> spec = specs.get(index);
     acquire();
     CompletableFuture<StartResult> started;
     try {
       started = operations.start(spec);
-    } catch (RuntimeException unfit) {
-      started = CompletableFuture.failedFuture(unfit);
+    } catch (RuntimeException invalid) {
+      started = CompletableFuture.failedFuture(invalid);
     }
-    underWay.add(started.handle((result, failure) -> {
-      note(place, result, failure);
-      room.release();
+    inFlight.add(started.handle((result, failure) -> {
+      recordResult(index, result, failure);
+      permits.release();
       return null;
     }));
   }
 
   private void start(String registrar, List<Item> batch) {
-    List<StartOrder> orders = batch.stream().map(Item::order).toList();
-    String what =
-        "The start of " + batch.size() + " children, '" + orders.get(0).child() + "' among them,";
+    List<StartOrder> commands = batch.stream().map(Item::command).toList();
+    String description =
+        "The start of " + batch.size() + " children, '" + commands.get(0).child() + "' among them,";
     acquire();
-    underWay.add(operations
-        .start(registrar, what, orders)
-        .whenComplete((replies, failure) -> room.release())
+    inFlight.add(operations
+        .start(registrar, description, commands)
+        .whenComplete((replies, failure) -> permits.release())
         .exceptionally(failure -> {
-          batch.forEach(item -> note(item.place(), null, failure));
+          batch.forEach(item -> recordResult(item.index(), null, failure));
           return List.of();
         })
         .thenCompose(replies -> conclude(batch, replies)));
@@ -130,40 +130,40 @@ final class BulkStart {
 
   private void acquire() {
     try {
-      room.acquire();
+      permits.acquire();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw EngineLog.LOG.orderInterrupted(WHAT);
+      throw EngineLog.LOG.commandInterrupted(DESCRIPTION);
     }
   }
 
   private void awaitAll() {
     try {
       // each completes by its deadline, and none fails
-      CompletableFuture.allOf(underWay.toArray(CompletableFuture[]::new)).get();
-      underWay.clear();
+      CompletableFuture.allOf(inFlight.toArray(CompletableFuture[]::new)).get();
+      inFlight.clear();
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw EngineLog.LOG.orderInterrupted(WHAT);
+      throw EngineLog.LOG.commandInterrupted(DESCRIPTION);
     }
   }
 
   private CompletableFuture<Void> conclude(List<Item> batch, List<Reply> replies) {
     CompletableFuture<?>[] concluded = new CompletableFuture<?>[replies.size()];
     for (int i = 0; i < concluded.length; i++) {
-      int place = batch.get(i).place();
+      int index = batch.get(i).index();
       concluded[i] = operations
-          .conclude(specs.get(place), replies.get(i))
-          .handle((result, failure) -> note(place, result, failure));
+          .conclude(specs.get(index), replies.get(i))
+          .handle((result, failure) -> recordResult(index, result, failure));
     }
     return CompletableFuture.allOf(concluded);
   }
 
-  private boolean note(int place, @Nullable StartResult result, @Nullable Throwable failure) {
-    results[place] = result == null
-        ? new Rejected(specs.get(place).name(), ChildOperations.reason(failure))
+  private boolean recordResult(int index, @Nullable StartResult result, @Nullable Throwable failure) {
+    results[index] = result == null
+        ? new Rejected(specs.get(index).name(), ChildOperations.reason(failure))
         : result;
     return true;
   }

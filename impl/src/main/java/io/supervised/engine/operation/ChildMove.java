@@ -4,7 +4,7 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
-import io.supervised.engine.operation.RegistrarClient.Order;
+import io.supervised.engine.operation.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.placement.ConstraintText;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
  * Moves a child: finds the segment for the constraint, checks that a node holds it, has the child's holder hand it off,
  * and waits for the end of the move. The holders of the two segments complete the move even if this node fails.
  *
- * @param what describes the operation in messages
+ * @param description describes the operation in messages
  */
 record ChildMove(
-    ChildOperations operations, String what, String child, Constraint target, UUID operation) {
+    ChildOperations operations, String description, String child, Constraint target, UUID operation) {
 
   /**
    * Moves the child.
@@ -28,33 +28,33 @@ record ChildMove(
    * @param awaited whether to wait until it has arrived, rather than until all members know of the move
    */
   void run(boolean awaited) {
-    RegistrarClient patient = operations.patient(child);
-    CompletableFuture<Reply> decided = decide(patient);
+    RegistrarClient client = operations.clientFor(child);
+    CompletableFuture<Reply> decided = decide(client);
     CompletableFuture<Reply> moved =
-        awaited ? decided.thenCompose(reply -> arrival(patient)) : decided;
+        awaited ? decided.thenCompose(reply -> arrival(client)) : decided;
     var unused = awaited
-        ? ChildOperations.await(what, moved, patient.deadline())
-        : ChildOperations.awaitInSpite(moved);
+        ? ChildOperations.await(description, moved, client.deadline())
+        : ChildOperations.awaitUninterruptibly(moved);
   }
 
   /** Completes once all members know that the child will move. */
-  CompletableFuture<Reply> decide(RegistrarClient patient) {
+  CompletableFuture<Reply> decide(RegistrarClient client) {
     return operations
         .placedStart()
-        .segment(what, child, target)
-        .thenCompose(segment -> isReady(patient, segment)
+        .segment(description, child, target)
+        .thenCompose(segment -> isReady(client, segment)
             .thenCompose(ready -> operations.follow(
-                patient,
-                what,
+                client,
+                description,
                 child,
                 registrar -> registrar.move(child, operation, segment, ConstraintText.of(target)))))
         .thenApply(this::accepted);
   }
 
   /** The child must not be stopped before the target segment can receive it. */
-  private CompletableFuture<Reply> isReady(RegistrarClient patient, int segment) {
-    return patient.give(
-        new Order<>(what, RegistrarNames.of(segment), Registrar::ready, ChildOperations::isOpen));
+  private CompletableFuture<Reply> isReady(RegistrarClient client, int segment) {
+    return client.send(
+        new RegistrarCommand<>(description, RegistrarNames.of(segment), Registrar::ready, ChildOperations::isUnsettled));
   }
 
   private Reply accepted(Reply reply) {
@@ -64,17 +64,17 @@ record ChildMove(
       case CONFLICT ->
         throw reply.detail().isEmpty()
             ? OperationLog.LOG.givenUpDoesNotMove(child)
-            : OperationLog.LOG.wouldLoseState(what, child, reply.detail());
+            : OperationLog.LOG.wouldLoseState(description, child, reply.detail());
       case PRESENT, ELSEWHERE, UNSETTLED -> throw new IllegalStateException(reply + " to a move");
     };
   }
 
-  private CompletableFuture<Reply> arrival(RegistrarClient patient) {
-    Duration limit = patient.deadline();
+  private CompletableFuture<Reply> arrival(RegistrarClient client) {
+    Duration limit = client.deadline();
     return operations
-        .follow(patient, what, child, registrar -> registrar.moved(child, operation))
+        .follow(client, description, child, registrar -> registrar.moved(child, operation))
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-            EngineLog.LOG.orderUnknown(what, limit, ChildOperations.reason(failure))))
+            EngineLog.LOG.commandOutcomeUnknown(description, limit, ChildOperations.reason(failure))))
         .thenCompose(this::start);
   }
 
@@ -85,7 +85,7 @@ record ChildMove(
   private CompletableFuture<Reply> start(Reply arrived) {
     return target instanceof OnNode there
         ? operations
-            .arrival(what, child, there.node(), registrar -> registrar.moved(child, operation))
+            .arrival(description, child, there.node(), registrar -> registrar.moved(child, operation))
             .exceptionally(late -> arrived)
         : CompletableFuture.completedFuture(arrived);
   }

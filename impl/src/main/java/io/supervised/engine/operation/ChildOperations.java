@@ -9,11 +9,11 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.directory.Specifications;
+import io.supervised.engine.directory.ChildSpecConverter;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
 import io.supervised.engine.memory.MemoryGuard;
-import io.supervised.engine.operation.RegistrarClient.Order;
+import io.supervised.engine.operation.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.placement.BeanLabels;
 import io.supervised.engine.placement.ConstraintText;
 import io.supervised.engine.registry.StoredSpec;
@@ -46,7 +46,7 @@ public record ChildOperations(
     Function<ChildSpec<?>, Child<?>> children) {
 
   /** The wait beyond the deadline: a command that expires reports more detail than the waiting caller could. */
-  private static final Duration PATIENCE_WITH_ENDINGS = Duration.ofMillis(200);
+  private static final Duration DEADLINE_GRACE = Duration.ofMillis(200);
 
   /** Starts a child; fails if it was not started, or the outcome is unknown. */
   public CompletableFuture<StartResult> start(ChildSpec<?> spec) {
@@ -61,18 +61,18 @@ public record ChildOperations(
   /**
    * Starts a child without a constraint in the segment that its name belongs to.
    *
-   * @param life the start operation; with an earlier one, the child finds the state that it left under it
+   * @param startId the start operation; with an earlier one, the child finds the state that it left under it
    */
-  public CompletableFuture<StartResult> startWhereItBelongs(ChildSpec<?> spec, UUID life) {
+  public CompletableFuture<StartResult> startInCurrentSegment(ChildSpec<?> spec, UUID startId) {
     int segment = context.directory().segmentOf(spec.name());
-    StartOrder order =
-        new StartOrder(spec.name(), life, storedWhereItBelongs(spec).encoded());
-    return start(RegistrarNames.of(segment), what(spec), List.of(order))
+    StartOrder command =
+        new StartOrder(spec.name(), startId, storedForCurrentSegment(spec).encoded());
+    return start(RegistrarNames.of(segment), describeStart(spec), List.of(command))
         .thenApply(replies -> result(spec, replies.get(0)));
   }
 
   /** A specification with the constraint of the segment that its name belongs to. */
-  public StoredSpec storedWhereItBelongs(ChildSpec<?> spec) {
+  public StoredSpec storedForCurrentSegment(ChildSpec<?> spec) {
     return context
         .specifications()
         .stored(spec, placedStart().inherited(context.directory().segmentOf(spec.name())));
@@ -84,7 +84,7 @@ public record ChildOperations(
 
   /** Starts a child whose registrar is known, unless it has been moved. */
   CompletableFuture<StartResult> startIn(String registrar, ChildSpec<?> spec, StoredSpec stored) {
-    return start(registrar, what(spec), List.of(order(spec, stored)))
+    return start(registrar, describeStart(spec), List.of(startCommand(spec, stored)))
         .thenCompose(replies -> conclude(spec, replies.get(0)));
   }
 
@@ -95,7 +95,7 @@ public record ChildOperations(
   CompletableFuture<StartResult> conclude(ChildSpec<?> spec, Reply reply) {
     if (reply.kind() != Kind.ELSEWHERE
         || spec.constraint().isPresent()
-        || !wasPlacedByNoUser(reply)) {
+        || !wasMovedOrPlacedByBean(reply)) {
       return CompletableFuture.completedFuture(result(spec, reply));
     }
     int segment = reply.asHint().segment();
@@ -104,14 +104,14 @@ public record ChildOperations(
     return startIn(RegistrarNames.of(segment), spec, there);
   }
 
-  private boolean wasPlacedByNoUser(Reply reply) {
+  private boolean wasMovedOrPlacedByBean(Reply reply) {
     return reply.asHint().moves() > 0
         || ConstraintText.read(placedStart().inherited(reply.asHint().segment()))
             .flatMap(BeanLabels::beanIn)
             .isPresent();
   }
 
-  public static String what(ChildSpec<?> spec) {
+  public static String describeStart(ChildSpec<?> spec) {
     return "The start of child '" + spec.name() + "'";
   }
 
@@ -127,26 +127,26 @@ public record ChildOperations(
    * @throws io.supervised.NoSuchChildException if its name is that of a per-node child of an unknown node
    * @throws io.supervised.SerializationException if an argument cannot be serialized
    */
-  StartOrder order(ChildSpec<?> spec) {
-    return order(spec, context.specifications().stored(spec));
+  StartOrder startCommand(ChildSpec<?> spec) {
+    return startCommand(spec, context.specifications().stored(spec));
   }
 
-  private StartOrder order(ChildSpec<?> spec, StoredSpec stored) {
+  private StartOrder startCommand(ChildSpec<?> spec, StoredSpec stored) {
     context.membership().check(spec.name());
-    StartOrder order = new StartOrder(spec.name(), UUID.randomUUID(), stored.encoded());
-    if (StartBatches.bytes(order) > context.maxBytes() / 2) {
+    StartOrder command = new StartOrder(spec.name(), UUID.randomUUID(), stored.encoded());
+    if (StartBatches.bytes(command) > context.maxBytes() / 2) {
       // also checked for a local start: the result must not depend on which node holds the name
-      context.specifications().checkSendable(List.of(order));
+      context.specifications().checkSendable(List.of(command));
     }
-    return order;
+    return command;
   }
 
-  CompletableFuture<List<Reply>> start(String registrar, String what, List<StartOrder> orders) {
-    return registrars.give(new Order<>(
-        what,
+  CompletableFuture<List<Reply>> start(String registrar, String description, List<StartOrder> commands) {
+    return registrars.send(new RegistrarCommand<>(
+        description,
         registrar,
-        asked -> asked.start(orders),
-        replies -> replies.stream().anyMatch(ChildOperations::isOpen)));
+        asked -> asked.start(commands),
+        replies -> replies.stream().anyMatch(ChildOperations::isUnsettled)));
   }
 
   private StartResult result(ChildSpec<?> spec, Reply reply) {
@@ -164,16 +164,16 @@ public record ChildOperations(
                 spec.name(),
                 reply.detail(),
                 context.specifications().text(context.specifications().stored(spec))));
-      case ELSEWHERE -> keepsItsPlace(spec, reply);
+      case ELSEWHERE -> rejectPlacementChange(spec, reply);
       case ABSENT, UNSETTLED -> throw new IllegalStateException(reply + " to a start");
     };
   }
 
   /** Rejects the start of a name that already has a different placement. */
-  StartResult keepsItsPlace(ChildSpec<?> spec, Reply reply) {
+  StartResult rejectPlacementChange(ChildSpec<?> spec, Reply reply) {
     String before = reply.kind() == Kind.ELSEWHERE ? placeOf(spec.name(), reply) : reply.detail();
     String wanted = spec.constraint().map(Object::toString).orElse("anywhere");
-    return new Rejected(spec.name(), EngineLog.LOG.keepsItsPlace(spec.name(), wanted, before));
+    return new Rejected(spec.name(), EngineLog.LOG.placementConflict(spec.name(), wanted, before));
   }
 
   /** Describes where the first start placed a name; if that child was terminated, only its segment is known. */
@@ -181,7 +181,7 @@ public record ChildOperations(
     return context
         .directory()
         .specOf(child)
-        .map(Specifications::where)
+        .map(ChildSpecConverter::where)
         .orElseGet(() -> "in the placement group that segment " + reply.detail() + " belongs to");
   }
 
@@ -190,11 +190,11 @@ public record ChildOperations(
     if (context.terminatesItself().test(child)) {
       return true;
     }
-    Ask order = (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
-    return ask(whatEnds(child), child, order).kind() == Kind.DONE;
+    StopCommand command = (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
+    return ask(describeTermination(child), child, command).kind() == Kind.DONE;
   }
 
-  private static String whatEnds(String child) {
+  private static String describeTermination(String child) {
     return "The termination of child '" + child + "'";
   }
 
@@ -208,13 +208,13 @@ public record ChildOperations(
   }
 
   private void restartAlone(String child) {
-    Ask order = (registrar, operation, stopped) -> registrar.restart(child, operation, stopped);
-    String what = "The restart of child '" + child + "'";
-    Reply reply = ask(what, child, order);
+    StopCommand command = (registrar, operation, stopped) -> registrar.restart(child, operation, stopped);
+    String description = "The restart of child '" + child + "'";
+    Reply reply = ask(description, child, command);
     if (reply.kind() == Kind.ABSENT) {
       throw EngineLog.LOG.noSuchChild(child);
     } else if (reply.kind() == Kind.CONFLICT) {
-      throw OperationLog.LOG.wouldLoseState(what, child, reply.detail());
+      throw OperationLog.LOG.wouldLoseState(description, child, reply.detail());
     }
   }
 
@@ -222,13 +222,13 @@ public record ChildOperations(
   public void move(String child, String node) {
     context.membership().check(child);
     context.moves().check(child, node);
-    String what = "The move of child '" + child + "' to node '" + node + "'";
-    new ChildMove(this, what, child, new OnNode(node), UUID.randomUUID())
-        .run(!context.within().test(child));
+    String description = "The move of child '" + child + "' to node '" + node + "'";
+    new ChildMove(this, description, child, new OnNode(node), UUID.randomUUID())
+        .run(!context.isCalledFromChild().test(child));
   }
 
   /** A command for a registrar; {@code stopped} says whether it replies only once the child has stopped. */
-  private interface Ask {
+  private interface StopCommand {
     CompletionStage<Reply> of(Registrar registrar, UUID operation, boolean stopped);
   }
 
@@ -236,57 +236,57 @@ public record ChildOperations(
    * Code that the child waits for must not wait for the child. It therefore gets the reply before the stop, and an
    * interrupt by the stop does not end its wait.
    */
-  private Reply ask(String what, String child, Ask order) {
+  private Reply ask(String description, String child, StopCommand command) {
     context.membership().check(child);
     UUID operation = UUID.randomUUID();
-    boolean waitedFor = context.within().test(child);
-    Function<Registrar, CompletionStage<Reply>> question =
-        registrar -> order.of(registrar, operation, !waitedFor);
-    RegistrarClient patient = patient(child);
-    CompletableFuture<Reply> reply = follow(patient, what, child, question);
-    return waitedFor ? awaitInSpite(reply) : await(what, reply, patient.deadline());
+    boolean waitedFor = context.isCalledFromChild().test(child);
+    Function<Registrar, CompletionStage<Reply>> request =
+        registrar -> command.of(registrar, operation, !waitedFor);
+    RegistrarClient client = clientFor(child);
+    CompletableFuture<Reply> reply = follow(client, description, child, request);
+    return waitedFor ? awaitUninterruptibly(reply) : await(description, reply, client.deadline());
   }
 
   /** A client whose deadline includes the time that the child may take to stop. */
-  RegistrarClient patient(String child) {
-    return registrars.waiting(timeToStop(child));
+  RegistrarClient clientFor(String child) {
+    return registrars.extendedBy(timeToStop(child));
   }
 
   /** Sends a command to the child's current segment, following its moves. */
   CompletableFuture<Reply> follow(
-      RegistrarClient patient,
-      String what,
+      RegistrarClient client,
+      String description,
       String child,
-      Function<Registrar, CompletionStage<Reply>> question) {
-    return give(patient, what, child, question).thenCompose(reply -> {
+      Function<Registrar, CompletionStage<Reply>> request) {
+    return send(client, description, child, request).thenCompose(reply -> {
       if (reply.kind() != Kind.ELSEWHERE) {
         return CompletableFuture.completedFuture(reply);
       }
       context.names().placed().learn(child, reply.asHint());
-      return follow(patient, what, child, question);
+      return follow(client, description, child, request);
     });
   }
 
-  private CompletableFuture<Reply> give(
-      RegistrarClient patient,
-      String what,
+  private CompletableFuture<Reply> send(
+      RegistrarClient client,
+      String description,
       String child,
-      Function<Registrar, CompletionStage<Reply>> question) {
-    return patient.give(
-        new Order<>(what, context.names().registrarOf(child), question, ChildOperations::isOpen));
+      Function<Registrar, CompletionStage<Reply>> request) {
+    return client.send(
+        new RegistrarCommand<>(description, context.names().registrarOf(child), request, ChildOperations::isUnsettled));
   }
 
   /** Polls until a moved child runs on a node or is not expected to soon, for at most the duration of a call. */
   CompletableFuture<Reply> arrival(
-      String what,
+      String description,
       String child,
       String node,
-      Function<Registrar, CompletionStage<Reply>> question) {
-    return registrars.give(new Order<>(
-        what,
+      Function<Registrar, CompletionStage<Reply>> request) {
+    return registrars.send(new RegistrarCommand<>(
+        description,
         context.names().registrarOf(child),
-        question,
-        reply -> context.moves().isOnItsWay(child, node)));
+        request,
+        reply -> context.moves().isArriving(child, node)));
   }
 
   private Duration timeToStop(String child) {
@@ -298,26 +298,26 @@ public record ChildOperations(
         .orElse(context.stopTimeout());
   }
 
-  public static boolean isOpen(Reply reply) {
+  public static boolean isUnsettled(Reply reply) {
     return reply.kind() == Kind.UNSETTLED;
   }
 
   /** Waits for the end of a start, at most until its deadline. */
-  public <R> R await(String what, CompletableFuture<R> operation) {
-    return await(what, operation, registrars.deadline());
+  public <R> R await(String description, CompletableFuture<R> operation) {
+    return await(description, operation, registrars.deadline());
   }
 
-  static <R> R await(String what, CompletableFuture<R> operation, Duration limit) {
+  static <R> R await(String description, CompletableFuture<R> operation, Duration limit) {
     try {
       return operation.get(
-          CallOptions.nanos(limit) + PATIENCE_WITH_ENDINGS.toNanos(), TimeUnit.NANOSECONDS);
+          CallOptions.nanos(limit) + DEADLINE_GRACE.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException failed) {
       throw asUnchecked(failed.getCause());
     } catch (TimeoutException late) {
-      throw EngineLog.LOG.orderUnknown(what, limit, null);
+      throw EngineLog.LOG.commandOutcomeUnknown(description, limit, null);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw EngineLog.LOG.orderInterrupted(what);
+      throw EngineLog.LOG.commandInterrupted(description);
     }
   }
 
@@ -330,7 +330,7 @@ public record ChildOperations(
   }
 
   /** Waits even if the thread is interrupted. */
-  static <R> R awaitInSpite(CompletableFuture<R> operation) {
+  static <R> R awaitUninterruptibly(CompletableFuture<R> operation) {
     try {
       return operation.join();
     } catch (CompletionException failed) {
@@ -339,6 +339,6 @@ public record ChildOperations(
   }
 
   static RuntimeException asUnchecked(@Nullable Throwable failure) {
-    return failure instanceof RuntimeException asItIs ? asItIs : new IllegalStateException(failure);
+    return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
   }
 }

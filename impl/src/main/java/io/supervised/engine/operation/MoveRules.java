@@ -27,16 +27,16 @@ public record MoveRules(
    */
   void check(String child, String node) {
     if (names.nodeIn(child) != null) {
-      throw OperationLog.LOG.movesWithItsNode(child);
+      throw OperationLog.LOG.boundToNode(child);
     }
     directory.specOf(child).ifPresent(spec -> {
-      checkPlace(child, spec.constraint());
+      checkConstraint(child, spec.constraint());
       checkBean(child, node, spec.bean());
       checkVersion(child, node, spec.bean());
     });
     List<String> neighbours = directory.near(child);
     if (!neighbours.isEmpty()) {
-      throw OperationLog.LOG.movesWithOthers(child, neighbours);
+      throw OperationLog.LOG.boundToNearChildren(child, neighbours);
     }
     State now = state.get();
     if (now.hasQuorum()) {
@@ -44,10 +44,10 @@ public record MoveRules(
     }
   }
 
-  private static void checkPlace(String child, String where) {
+  private static void checkConstraint(String child, String where) {
     if (!mayMove(where)) {
       String text = ConstraintText.read(where).map(Constraint::toString).orElse(where);
-      throw OperationLog.LOG.hasItsPlace(child, text);
+      throw OperationLog.LOG.boundByConstraint(child, text);
     }
   }
 
@@ -89,15 +89,15 @@ public record MoveRules(
       throw OperationLog.LOG.noNodeToMoveTo(child, node, members);
     } else if (!options.isEligible(target)) {
       throw OperationLog.LOG.nodeNotEligible(child, node, options.describe());
-    } else if (!takes(target)) {
+    } else if (!acceptsChildren(target)) {
       throw OperationLog.LOG.nodeDrained(child, node);
     }
   }
 
   /** Whether a child is about to run on a node, as far as this node knows. */
-  boolean isOnItsWay(String child, String node) {
-    return state.get().memberNamed(node).filter(this::takes).isPresent()
-        && !wasSentOn(child)
+  boolean isArriving(String child, String node) {
+    return state.get().memberNamed(node).filter(this::acceptsChildren).isPresent()
+        && !wasForwarded(child)
         && directory
             .find(child)
             .filter(there -> switch (there.state()) {
@@ -109,7 +109,7 @@ public record MoveRules(
   }
 
   /** The target could not read the state, and has passed the child to another release. */
-  private boolean wasSentOn(String child) {
+  private boolean wasForwarded(String child) {
     return directory
         .specOf(child)
         .flatMap(spec -> ConstraintText.read(spec.constraint()))
@@ -117,7 +117,7 @@ public record MoveRules(
         .isPresent();
   }
 
-  private boolean takes(Member node) {
+  private boolean acceptsChildren(Member node) {
     State now = state.get();
     return !now.isDraining(node.id()) && !now.isLeaving(node.id());
   }

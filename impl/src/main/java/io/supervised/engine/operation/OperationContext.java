@@ -2,8 +2,8 @@ package io.supervised.engine.operation;
 
 import io.supervised.engine.directory.ChildNames;
 import io.supervised.engine.directory.Directory;
-import io.supervised.engine.directory.Membership;
-import io.supervised.engine.directory.Specifications;
+import io.supervised.engine.directory.NodeNameValidator;
+import io.supervised.engine.directory.ChildSpecConverter;
 import io.supervised.engine.placement.PlacementFeed;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -14,24 +14,24 @@ import java.util.function.Predicate;
  *
  * @param membership checks which nodes exist
  * @param moves which children may be moved where
- * @param within whether this thread runs a child's code, or code for which that child waits
+ * @param isCalledFromChild whether this thread runs a child's code, or code for which that child waits
  * @param terminatesItself enters the termination in the child's commit, if its own code runs on this thread; false
  *     otherwise
  * @param callbacks runs the application's callbacks when operations end
- * @param hashed the number of segments that get their names by hash
+ * @param hashSegments the number of segments that get their names by hash
  * @param maxBytes the maximum size of one call
  * @param stopTimeout how long a child may take to stop, unless its specification overrides it
  */
 public record OperationContext(
     ChildNames names,
-    Specifications specifications,
+    ChildSpecConverter specifications,
     Directory directory,
-    Membership membership,
+    NodeNameValidator membership,
     PlacementFeed placement,
     MoveRules moves,
-    Predicate<String> within,
+    Predicate<String> isCalledFromChild,
     Predicate<String> terminatesItself,
     Executor callbacks,
-    int hashed,
+    int hashSegments,
     int maxBytes,
     Duration stopTimeout) {}

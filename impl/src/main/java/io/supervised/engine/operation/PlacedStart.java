@@ -5,11 +5,11 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.StartResult;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.directory.ChildNames;
 import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.log.OperationLog;
-import io.supervised.engine.operation.RegistrarClient.Order;
+import io.supervised.engine.operation.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.placement.ConstraintText;
 import io.supervised.engine.placement.PlacementGroups;
 import io.supervised.engine.registry.RegistryKey;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 record PlacedStart(ChildOperations operations, OperationContext context) {
 
   CompletableFuture<StartResult> start(ChildSpec<?> spec, Constraint constraint) {
-    String what = ChildOperations.what(spec);
-    return segment(what, spec.name(), constraint)
-        .thenCompose(segment -> placed(what, spec, segment))
+    String description = ChildOperations.describeStart(spec);
+    return segment(description, spec.name(), constraint)
+        .thenCompose(segment -> placed(description, spec, segment))
         .thenCompose(place -> place.refusal() == null
             ? operations.startIn(
                 RegistrarNames.of(place.segment()), spec, stored(spec, place.segment()))
@@ -49,11 +49,11 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
 
   /** The constraint of all children in a segment, as text. */
   String inherited(int segment) {
-    return segment < context.hashed()
+    return segment < context.hashSegments()
         ? StoredSpec.ANYWHERE
         : context
             .directory()
-            .constraintOf(PlacementGroups.group(context.hashed(), segment))
+            .constraintOf(PlacementGroups.group(context.hashSegments(), segment))
             .orElseThrow(() -> new IllegalStateException("segment " + segment + " of no group"));
   }
 
@@ -61,7 +61,7 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
   private record Place(int segment, @Nullable StartResult refusal) {}
 
   /** The segment of a name for a constraint. */
-  CompletableFuture<Integer> segment(String what, String name, Constraint constraint) {
+  CompletableFuture<Integer> segment(String description, String name, Constraint constraint) {
     if (constraint instanceof NearTo near) {
       return CompletableFuture.completedFuture(near(name, near.child()));
     }
@@ -72,47 +72,47 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
     OptionalInt known = context.placement().number(text);
     if (known.isPresent()) {
       return CompletableFuture.completedFuture(
-          PlacementGroups.segment(context.hashed(), known.getAsInt(), name));
+          PlacementGroups.segment(context.hashSegments(), known.getAsInt(), name));
     }
     return ask(
-            what,
+            description,
             context.names().homeRegistrarOf(RegistryKey.GROUPS),
-            registrar -> registrar.group(text, PlacementGroups.MOST))
+            registrar -> registrar.group(text, PlacementGroups.MAX_GROUPS))
         .thenApply(reply -> {
           if (reply.kind() != Kind.DONE) {
-            throw EngineLog.LOG.tooManyGroups(PlacementGroups.MOST, reply.detail());
+            throw EngineLog.LOG.tooManyGroups(PlacementGroups.MAX_GROUPS, reply.detail());
           }
           context.placement().settled(text, reply.asNumber());
-          return PlacementGroups.segment(context.hashed(), reply.asNumber(), name);
+          return PlacementGroups.segment(context.hashSegments(), reply.asNumber(), name);
         });
   }
 
   private int near(String name, String other) {
     int segment = context.directory().segmentOf(other);
-    if (segment == Holdings.LOCAL || other.equals(name)) {
+    if (segment == HeldSegments.LOCAL || other.equals(name)) {
       throw EngineLog.LOG.notNear(name, other);
     }
-    if (!context.directory().hasPlace(other)) {
-      throw OperationLog.LOG.nearToNobody(name, other);
+    if (!context.directory().isPlaced(other)) {
+      throw OperationLog.LOG.nearUnknownChild(name, other);
     }
     return segment;
   }
 
-  private CompletableFuture<Place> placed(String what, ChildSpec<?> spec, int segment) {
+  private CompletableFuture<Place> placed(String description, ChildSpec<?> spec, int segment) {
     ChildNames names = context.names();
     if (segment == names.homeOf(spec.name())) {
       return CompletableFuture.completedFuture(new Place(segment, null));
     }
-    return place(what, spec.name(), segment)
+    return place(description, spec.name(), segment)
         .thenApply(reply -> reply.kind() == Kind.DONE
             ? new Place(segment, null)
-            : new Place(segment, operations.keepsItsPlace(spec, reply)));
+            : new Place(segment, operations.rejectPlacementChange(spec, reply)));
   }
 
   /** Assigns a name to a segment, unless it belongs elsewhere. */
-  CompletableFuture<Reply> place(String what, String child, int segment) {
+  CompletableFuture<Reply> place(String description, String child, int segment) {
     ChildNames names = context.names();
-    return ask(what, names.homeRegistrarOf(child), registrar -> registrar.place(child, segment))
+    return ask(description, names.homeRegistrarOf(child), registrar -> registrar.place(child, segment))
         .thenApply(reply -> {
           if (reply.kind() == Kind.DONE) {
             names.placed().learn(child, segment);
@@ -122,9 +122,9 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
   }
 
   private CompletableFuture<Reply> ask(
-      String what, String registrar, Function<Registrar, CompletionStage<Reply>> question) {
+      String description, String registrar, Function<Registrar, CompletionStage<Reply>> request) {
     return operations
         .registrars()
-        .give(new Order<>(what, registrar, question, ChildOperations::isOpen));
+        .send(new RegistrarCommand<>(description, registrar, request, ChildOperations::isUnsettled));
   }
 }

@@ -28,63 +28,63 @@ import java.util.function.Predicate;
  */
 public final class RegistrarClient {
 
-  private static final long AGAIN_MILLIS = 10;
+  private static final long RETRY_MILLIS = 10;
 
   private final StubClass<Registrar> registrar;
-  private final ChildReference.Calls calls;
+  private final ChildReference.RouterProvider calls;
   private final Duration deadline;
-  private final BiConsumer<Long, Runnable> later;
+  private final BiConsumer<Long, Runnable> timer;
   private final LongSupplier clock;
 
   /**
    * Creates the client of a node.
    *
-   * @param later runs a task after a number of milliseconds
+   * @param timer runs a task after a number of milliseconds
    * @param clock monotonic, in nanoseconds
    */
   public RegistrarClient(
-      ChildReference.Calls calls,
+      ChildReference.RouterProvider calls,
       Duration deadline,
-      BiConsumer<Long, Runnable> later,
+      BiConsumer<Long, Runnable> timer,
       LongSupplier clock) {
-    this(StubClass.of(Registrar.class), calls, deadline, later, clock);
+    this(StubClass.of(Registrar.class), calls, deadline, timer, clock);
   }
 
   private RegistrarClient(
       StubClass<Registrar> registrar,
-      ChildReference.Calls calls,
+      ChildReference.RouterProvider calls,
       Duration deadline,
-      BiConsumer<Long, Runnable> later,
+      BiConsumer<Long, Runnable> timer,
       LongSupplier clock) {
     this.registrar = registrar;
     this.calls = calls;
     this.deadline = deadline;
-    this.later = later;
+    this.timer = timer;
     this.clock = clock;
   }
 
   /** The same with another deadline. */
   public RegistrarClient within(Duration other) {
-    return new RegistrarClient(registrar, calls, other, later, clock);
+    return new RegistrarClient(registrar, calls, other, timer, clock);
   }
 
   /** The same with a deadline that is longer by the given time. */
-  RegistrarClient waiting(Duration longer) {
+  RegistrarClient extendedBy(Duration longer) {
     return within(deadline.plus(longer));
   }
 
   /**
    * A command for a registrar.
    *
-   * @param what describes it in messages, for example {@code the start of child 'x'}
+   * @param description describes it in messages, for example {@code the start of child 'x'}
    * @param to the name of the registrar
-   * @param isOpen whether a reply leaves the outcome open, so that the command must be repeated
+   * @param isUnsettled whether a reply leaves the outcome open, so that the command must be repeated
    */
-  public record Order<R>(
-      String what,
+  public record RegistrarCommand<R>(
+      String description,
       String to,
-      Function<Registrar, CompletionStage<R>> question,
-      Predicate<R> isOpen) {}
+      Function<Registrar, CompletionStage<R>> request,
+      Predicate<R> isUnsettled) {}
 
   /** The maximum duration of an operation. */
   Duration deadline() {
@@ -92,21 +92,21 @@ public final class RegistrarClient {
   }
 
   /** Sends a command. Completes by its deadline, on a thread that must not block or run application code. */
-  public <R> CompletableFuture<R> give(Order<R> order) {
+  public <R> CompletableFuture<R> send(RegistrarCommand<R> command) {
     CompletableFuture<R> result = new CompletableFuture<>();
-    new Attempts<>(order, result, clock.getAsLong() + CallOptions.nanos(deadline)).next();
+    new Attempts<>(command, result, clock.getAsLong() + CallOptions.nanos(deadline)).next();
     return result;
   }
 
   private final class Attempts<R> {
 
-    private final Order<R> order;
+    private final RegistrarCommand<R> command;
     private final CompletableFuture<R> result;
     private final long end;
-    private boolean doubt;
+    private boolean inDoubt;
 
-    Attempts(Order<R> order, CompletableFuture<R> result, long end) {
-      this.order = order;
+    Attempts(RegistrarCommand<R> command, CompletableFuture<R> result, long end) {
+      this.command = command;
       this.result = result;
       this.end = end;
     }
@@ -114,13 +114,13 @@ public final class RegistrarClient {
     void next() {
       Duration left = Duration.ofNanos(end - clock.getAsLong());
       if (left.isNegative() || left.isZero()) {
-        result.completeExceptionally(EngineLog.LOG.orderUnknown(order.what(), deadline, null));
+        result.completeExceptionally(EngineLog.LOG.commandOutcomeUnknown(command.description(), deadline, null));
         return;
       }
       try {
-        new ChildReference<>(registrar, order.to(), calls)
+        new ChildReference<>(registrar, command.to(), calls)
             .within(left)
-            .call(order.question()::apply)
+            .call(command.request()::apply)
             .whenComplete(this::ended);
       } catch (RuntimeException refused) {
         failed(refused);
@@ -133,8 +133,8 @@ public final class RegistrarClient {
             failure instanceof CompletionException && failure.getCause() != null
                 ? failure.getCause()
                 : failure);
-      } else if (order.isOpen().test(reply)) {
-        again();
+      } else if (command.isUnsettled().test(reply)) {
+        retry();
       } else {
         result.complete(reply);
       }
@@ -142,36 +142,36 @@ public final class RegistrarClient {
 
     private void failed(Throwable failure) {
       if (failure instanceof StoreOutcomeUnknownException
-          || (failure instanceof StoreUnavailableException && !doubt)
-          || (failure instanceof StateUnavailableException && !doubt)) {
+          || (failure instanceof StoreUnavailableException && !inDoubt)
+          || (failure instanceof StateUnavailableException && !inDoubt)) {
         result.completeExceptionally(failure);
       } else if (failure instanceof OutcomeUnknownException) {
-        again();
+        retry();
       } else {
-        result.completeExceptionally(asSeenByTheUser(failure));
+        result.completeExceptionally(toUserException(failure));
       }
     }
 
-    private void again() {
-      doubt = true;
-      later.accept(AGAIN_MILLIS, this::next);
+    private void retry() {
+      inDoubt = true;
+      timer.accept(RETRY_MILLIS, this::next);
     }
 
-    private Throwable asSeenByTheUser(Throwable failure) {
+    private Throwable toUserException(Throwable failure) {
       if (!(failure instanceof SupervisedException reason)) {
         return failure;
       }
-      if (doubt) {
-        return EngineLog.LOG.orderUnknown(order.what(), deadline, reason);
+      if (inDoubt) {
+        return EngineLog.LOG.commandOutcomeUnknown(command.description(), deadline, reason);
       }
       if (reason instanceof QuorumLostException) {
-        return EngineLog.LOG.orderWithoutQuorum(order.what());
+        return EngineLog.LOG.commandWithoutQuorum(command.description());
       }
       if (reason instanceof OverloadedException) {
-        return EngineLog.LOG.orderOverloaded(order.what());
+        return EngineLog.LOG.commandOverloaded(command.description());
       }
       return reason instanceof NotExecutedException
-          ? EngineLog.LOG.orderNotTaken(order.what(), deadline, reason)
+          ? EngineLog.LOG.commandNotAccepted(command.description(), deadline, reason)
           : reason;
     }
   }

@@ -22,8 +22,8 @@ public record ReleaseMoves(ChildOperations operations) {
 
   /** Completes when all members know of the move. */
   public CompletableFuture<?> move(String child, StateLabel release) {
-    String what = "The move of child '" + child + "' to a node that can read its state";
-    return new ChildMove(operations, what, child, release.constraint(), UUID.randomUUID())
-        .decide(operations.patient(child));
+    String description = "The move of child '" + child + "' to a node that can read its state";
+    return new ChildMove(operations, description, child, release.constraint(), UUID.randomUUID())
+        .decide(operations.clientFor(child));
   }
 }

@@ -13,12 +13,12 @@ import java.util.function.BiConsumer;
  */
 final class StartBatches {
 
-  private static final int MOST_ORDERS = 100;
-  private static final int BYTES_BESIDE = 300; // id, names of classes, lengths
-  private static final int BYTES_OF_A_CHARACTER = 3;
+  private static final int MAX_COMMANDS = 100;
+  private static final int OVERHEAD_BYTES = 300; // id, names of classes, lengths
+  private static final int BYTES_PER_CHARACTER = 3;
 
   /** The index of a specification among all of them, and its start command. */
-  record Item(int place, StartOrder order) {}
+  record Item(int index, StartOrder command) {}
 
   /** The commands collected for one call to a registrar. */
   private static final class Batch {
@@ -26,7 +26,7 @@ final class StartBatches {
     private long bytes;
   }
 
-  private final long mostBytes;
+  private final long maxBatchBytes;
   private final Map<String, List<Batch>> batches = new LinkedHashMap<>();
 
   /**
@@ -35,14 +35,14 @@ final class StartBatches {
    * @param maxBytes the maximum size of a call
    */
   StartBatches(int maxBytes) {
-    this.mostBytes = maxBytes / 2; // a safety margin, because sizes are estimated
+    this.maxBatchBytes = maxBytes / 2; // a safety margin, because sizes are estimated
   }
 
   void add(String registrar, Item item) {
     List<Batch> present = batches.computeIfAbsent(registrar, none -> new ArrayList<>());
-    long bytes = bytes(item.order());
+    long bytes = bytes(item.command());
     Batch last = present.isEmpty() ? null : present.get(present.size() - 1);
-    if (last == null || last.items.size() == MOST_ORDERS || last.bytes + bytes > mostBytes) {
+    if (last == null || last.items.size() == MAX_COMMANDS || last.bytes + bytes > maxBatchBytes) {
       last = new Batch();
       present.add(last);
     }
@@ -51,10 +51,10 @@ final class StartBatches {
   }
 
   /** Estimates the bytes that a command takes in a call. */
-  static long bytes(StartOrder order) {
-    return BYTES_BESIDE
-        + (long) BYTES_OF_A_CHARACTER * order.child().length()
-        + order.spec().length;
+  static long bytes(StartOrder command) {
+    return OVERHEAD_BYTES
+        + (long) BYTES_PER_CHARACTER * command.child().length()
+        + command.spec().length;
   }
 
   void forEach(BiConsumer<String, List<Item>> action) {

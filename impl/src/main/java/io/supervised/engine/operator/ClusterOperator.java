@@ -150,7 +150,7 @@ public final class ClusterOperator {
       throw OperatorLog.LOG.noChild(child);
     }
     long end = System.nanoTime() + TargetChild.WAIT.toNanos();
-    long pause = RETRY_NANOS / 16; // most activations take only milliseconds
+    long backoff = RETRY_NANOS / 16; // most activations take only milliseconds
     do {
       int segment = registry.segmentOf(child);
       try {
@@ -164,8 +164,8 @@ public final class ClusterOperator {
       } catch (QuorumLostException lost) {
         throw OperatorLog.LOG.noQuorum(child);
       }
-      LockSupport.parkNanos(pause);
-      pause = Math.min(2 * pause, RETRY_NANOS);
+      LockSupport.parkNanos(backoff);
+      backoff = Math.min(2 * backoff, RETRY_NANOS);
     } while (System.nanoTime() - end < 0);
     throw OperatorLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
   }

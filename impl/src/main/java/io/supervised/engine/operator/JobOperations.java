@@ -48,7 +48,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
         .passivated()
         .load(child)
         .join()
-        .filter(entry -> entry.runs() || entry.isPassivated())
+        .filter(entry -> entry.shouldRun() || entry.isPassivated())
         .flatMap(entry -> owner(child, entry))
         .map(this::jobs)
         .orElse(List.of());

@@ -45,7 +45,7 @@ public record LocalOperator(
   public NodeActivity activity() {
     CallerCounts.Totals calls = callers.get().lastMinute();
     return new NodeActivity(
-        calls.calls(), calls.failed(), store.flatMap(Store::figures).orElse(null));
+        calls.calls(), calls.failed(), store.flatMap(Store::metrics).orElse(null));
   }
 
   @Override

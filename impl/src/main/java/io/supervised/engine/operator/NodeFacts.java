@@ -23,7 +23,7 @@ public record NodeFacts(
     return new NodeFacts(
         Objects.toString(NodeFacts.class.getPackage().getImplementationVersion(), ""),
         System.getProperty("java.version"),
-        Duration.between(host.since(), Instant.now()).toSeconds(),
+        Duration.between(host.startedAt(), Instant.now()).toSeconds(),
         jvm.totalMemory() - jvm.freeMemory(),
         jvm.maxMemory(),
         jvm.availableProcessors());

@@ -26,13 +26,13 @@ public record OperatorEndpoint(Callee registrar, LocalOperator operator)
   }
 
   @Override
-  public void take(Delivery call) {
+  public void enqueue(Delivery call) {
     if (call.method()
         .filter(method -> method.getDeclaringClass() == NodeOperator.class)
         .isPresent()) {
       operator.executor().execute(() -> call.perform(this));
     } else {
-      registrar.take(call);
+      registrar.enqueue(call);
     }
   }
 

@@ -143,9 +143,9 @@ final class StateEditor {
       held.fence(child.entry());
       Snapshot current = child.storedState();
       Edit edit = validated(document, current);
-      Snapshot next = edit.next().begunIn(current.begun());
+      Snapshot next = edit.next().withLineage(current.lineageRound());
       Optional<CompletionStage<WriteOutcome>> write = held.ask(
-              segment -> segment.write(child.entry(), child.life(), next))
+              segment -> segment.write(child.entry(), child.startId(), next))
           .flatMap(begun -> begun);
       if (write.isPresent() && node.host().problems().startFailure(child.name()).isPresent()) {
         var unused =

@@ -17,18 +17,18 @@ import java.util.concurrent.TimeoutException;
 /**
  * The existing child that a request refers to, as the request found it.
  *
- * @param life the operation that started the child, to which its state belongs
+ * @param startId the operation that started the child, to which its state belongs
  */
 record TargetChild(
-    HeldChild held, ChildEntry entry, UUID life, Optional<SupervisedBean> deployedBean) {
+    HeldChild held, ChildEntry entry, UUID startId, Optional<SupervisedBean> deployedBean) {
 
   /** How long a request waits for the child's turn, and again for its result. */
   static final Duration WAIT = Duration.ofSeconds(10);
 
   static TargetChild of(HeldChild held) {
     ChildEntry entry = held.entry().orElseThrow(() -> OperatorLog.LOG.noChild(held.name()));
-    UUID life = held.life(entry).orElseThrow(() -> OperatorLog.LOG.noBean(held.name()));
-    return new TargetChild(held, entry, life, held.bean(entry));
+    UUID startId = held.startId(entry).orElseThrow(() -> OperatorLog.LOG.noBean(held.name()));
+    return new TargetChild(held, entry, startId, held.bean(entry));
   }
 
   SupervisedBean bean() {
@@ -41,7 +41,7 @@ record TargetChild(
 
   /** The state that the next activation would start with. */
   Snapshot storedState() {
-    return held.readState(entry).map(stored -> stored.stateOf(life)).orElse(Snapshot.NONE);
+    return held.readState(entry).map(stored -> stored.stateOf(startId)).orElse(Snapshot.NONE);
   }
 
   /**

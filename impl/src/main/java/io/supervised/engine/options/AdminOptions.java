@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param address the address at which it listens
  * @param token required for write requests, and for read requests from another machine
  * @param readyWithQuorum whether a node counts as ready only while it has quorum
- * @param given all configured settings, for display
+ * @param configured all configured settings, for display
  * @param tls the endpoint's certificate; empty for plain HTTP
  * @param certificateWarning how long before its expiry a certificate counts as a problem
  */
@@ -21,7 +21,7 @@ public record AdminOptions(
     String address,
     Optional<String> token,
     boolean readyWithQuorum,
-    List<Setting> given,
+    List<Setting> configured,
     Optional<ServerCertificate> tls,
     Duration certificateWarning) {
 
@@ -37,7 +37,7 @@ public record AdminOptions(
   }
 
   public AdminOptions {
-    given = List.copyOf(given);
+    configured = List.copyOf(configured);
   }
 
   /** No endpoint. */
@@ -45,11 +45,11 @@ public record AdminOptions(
     return new AdminOptions(0, "127.0.0.1", Optional.empty(), false);
   }
 
-  public boolean isOpen() {
+  public boolean isEnabled() {
     return port > 0;
   }
 
-  public AdminOptions showing(List<Setting> settings) {
+  public AdminOptions withSettings(List<Setting> settings) {
     return new AdminOptions(
         port, address, token, readyWithQuorum, settings, tls, certificateWarning);
   }

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
  * @param trustsRefusals whether a refused connection proves that a node has died
  * @param available whether each side of a network partition runs all children, instead of only the side with quorum
  * @param tieBreaker decides between two equal halves
- * @param patience how long a new cluster waits for unresponsive listed hosts, which may hold data that it would lose
+ * @param waitForSilent how long a new cluster waits for unresponsive listed hosts, which may hold data that it would lose
  * @param formatLevel the highest {@linkplain FormatGate format level} that this node announces
  */
 public record OwnershipOptions(
@@ -23,10 +23,10 @@ public record OwnershipOptions(
     boolean trustsRefusals,
     boolean available,
     Optional<TieBreaker> tieBreaker,
-    Duration patience,
+    Duration waitForSilent,
     int formatLevel) {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration DEFAULT_WAIT_FOR_SILENT = Duration.ofSeconds(15);
 
   /** Creates options with the default wait for unresponsive hosts. */
   public OwnershipOptions(
@@ -35,7 +35,7 @@ public record OwnershipOptions(
       boolean trustsRefusals,
       boolean available,
       Optional<TieBreaker> tieBreaker) {
-    this(lease, quorum, trustsRefusals, available, tieBreaker, PATIENCE, FormatGate.CURRENT);
+    this(lease, quorum, trustsRefusals, available, tieBreaker, DEFAULT_WAIT_FOR_SILENT, FormatGate.CURRENT);
   }
 
   /** The options of a node without any configuration. */
@@ -46,6 +46,6 @@ public record OwnershipOptions(
 
   public OwnershipOptions withFormatLevel(int level) {
     return new OwnershipOptions(
-        lease, quorum, trustsRefusals, available, tieBreaker, patience, level);
+        lease, quorum, trustsRefusals, available, tieBreaker, waitForSilent, level);
   }
 }

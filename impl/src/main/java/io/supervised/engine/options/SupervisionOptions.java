@@ -11,7 +11,7 @@ import java.util.Optional;
  * Settings for running children, and for handling those that crash or hang.
  *
  * @param backoff the delay before a restart
- * @param patience how long a call may run
+ * @param stuckCallLimits how long a call may run
  * @param threads the kind of thread that runs their code, unless the server's executor does
  * @param serverExecutor the executor that runs their code if it can
  * @param maxState the maximum size of a child's state in bytes
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record SupervisionOptions(
     Backoff backoff,
-    StuckCallLimits patience,
+    StuckCallLimits stuckCallLimits,
     ThreadKind threads,
     Optional<ServerExecutor> serverExecutor,
     int maxState,
@@ -28,33 +28,33 @@ public record SupervisionOptions(
     int memoryLimit) {
 
   /** The default of {@link #memoryLimit}. */
-  public static final int USUAL_MEMORY_LIMIT = 85;
+  public static final int DEFAULT_MEMORY_LIMIT = 85;
 
   /** The {@link #memoryLimit} that switches the memory guard off. */
   public static final int NO_MEMORY_LIMIT = 0;
 
   /** The default maximum size of a child's state in bytes. */
-  public static final int USUAL_STATE = 1 << 20;
+  public static final int DEFAULT_MAX_STATE = 1 << 20;
 
   /** The default retention time for the names of ended children. */
-  public static final Duration USUAL_MEMORY = Duration.ofMinutes(10);
+  public static final Duration DEFAULT_REMEMBER_ENDED = Duration.ofMinutes(10);
 
   /** Creates options with the node's own threads and the default limits. */
-  public SupervisionOptions(Backoff backoff, StuckCallLimits patience, ThreadKind threads) {
+  public SupervisionOptions(Backoff backoff, StuckCallLimits stuckCallLimits, ThreadKind threads) {
     this(
         backoff,
-        patience,
+        stuckCallLimits,
         threads,
         Optional.empty(),
-        USUAL_STATE,
-        USUAL_MEMORY,
-        USUAL_MEMORY_LIMIT);
+        DEFAULT_MAX_STATE,
+        DEFAULT_REMEMBER_ENDED,
+        DEFAULT_MEMORY_LIMIT);
   }
 
   /** These options with another retention time for the names of ended children. */
-  public SupervisionOptions remembering(Duration ended) {
+  public SupervisionOptions withRememberEnded(Duration ended) {
     return new SupervisionOptions(
-        backoff, patience, threads, serverExecutor, maxState, ended, memoryLimit);
+        backoff, stuckCallLimits, threads, serverExecutor, maxState, ended, memoryLimit);
   }
 
   /** The defaults: a call that has been running for 30 s is reported, and continues. */

@@ -76,7 +76,7 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
 
   private Stream<Instant> nextTicks(SupervisedBean bean, ChildEntry entry) {
     return bean.crons().stream()
-        .flatMap(cron -> cron.dueTime(entry.history().ticks(), host.since()).stream());
+        .flatMap(cron -> cron.dueTime(entry.history().ticks(), host.startedAt()).stream());
   }
 
   @Override
@@ -94,7 +94,7 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
       return CompletableFuture.completedFuture(
           false); // the outcome is not known, so it is checked again
     }
-    return segment.wake(child).thenApply(reply -> !ChildOperations.isOpen(reply));
+    return segment.wake(child).thenApply(reply -> !ChildOperations.isUnsettled(reply));
   }
 
   /** Cron ticks follow the clock of the timers, even if a test has advanced that of the reminders. */

@@ -32,26 +32,26 @@ public record LegacyPassivation(
     ChildOperations operations,
     Codec codec) {
   /** The state of a passivated child, in either format. */
-  Optional<DesiredState.Kept> state(String child) {
+  Optional<DesiredState.SavedState> state(String child) {
     return registry.of(child).filter(ChildEntry::isPassivated).flatMap(entry -> {
       OptionalInt placed = registry.segmentOf(child);
       return registry
           .state(placed.isPresent() ? RegistryKey.placed(placed.getAsInt(), child) : child)
-          .filter(kept -> belongsTo(entry.desired(), kept.life()));
+          .filter(kept -> belongsTo(entry.desired(), kept.startId()));
     });
   }
 
-  private static boolean belongsTo(DesiredState passivated, UUID life) {
+  private static boolean belongsTo(DesiredState passivated, UUID startId) {
     return passivated instanceof DesiredState.Ended ended
-        ? ended.operation().equals(DesiredState.Passivated.marker(life))
-        : passivated.life().equals(life);
+        ? ended.operation().equals(DesiredState.Passivated.marker(startId))
+        : passivated.startId().equals(startId);
   }
 
   /** As {@link io.supervised.engine.segment.SegmentContext#identify}. */
   public Optional<DesiredState.Passivated> identify(String child, Optional<StoredSpec> wanted) {
     return state(child)
         .flatMap(kept -> spec(child, kept.state(), wanted)
-            .map(spec -> new DesiredState.Passivated(kept.life(), spec)));
+            .map(spec -> new DesiredState.Passivated(kept.startId(), spec)));
   }
 
   private Optional<StoredSpec> spec(String child, Snapshot state, Optional<StoredSpec> wanted) {
@@ -62,7 +62,7 @@ public record LegacyPassivation(
         .distinct()
         .filter(bean -> bean.state().isPresent())
         .collect(Collectors.groupingBy(
-            bean -> bean.state().orElseThrow().fit(state, codec),
+            bean -> bean.state().orElseThrow().matchScore(state, codec),
             TreeMap::new,
             Collectors.toList()));
     if (wanted.isPresent() && asked.isEmpty() && !byFit.containsKey(1.0)) {
@@ -74,7 +74,7 @@ public record LegacyPassivation(
       return wanted;
     }
     return best.size() == 1
-        ? Optional.of(operations.storedWhereItBelongs(
+        ? Optional.of(operations.storedForCurrentSegment(
             ChildSpec.of(best.get(0).type()).named(child).build()))
         : Optional.empty();
   }

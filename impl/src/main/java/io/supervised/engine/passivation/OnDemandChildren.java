@@ -43,16 +43,16 @@ public final class OnDemandChildren {
   private final ChildHost host;
   private final SegmentHost segments;
   private final LegacyPassivation legacy;
-  private final UnaryOperator<String> shown;
-  private final Executor waiting;
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final UnaryOperator<String> localName;
+  private final Executor blockingExecutor;
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
   private final Set<String> loading = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates the instance for the beans of a node.
    *
-   * @param shown maps a child's name to the one that users of its supervisor use
-   * @param waiting runs tasks that may block
+   * @param localName maps a child's name to the one that users of its supervisor use
+   * @param blockingExecutor runs tasks that may block
    */
   public OnDemandChildren(
       List<SupervisedBean> beans,
@@ -61,15 +61,15 @@ public final class OnDemandChildren {
       SegmentHost segments,
       ChildRegistry registry,
       Codec states,
-      UnaryOperator<String> shown,
-      Executor waiting) {
+      UnaryOperator<String> localName,
+      Executor blockingExecutor) {
     this.beans = beans;
     this.operations = operations;
     this.host = host;
     this.segments = segments;
     this.legacy = new LegacyPassivation(registry, beans, this::candidates, operations, states);
-    this.shown = shown;
-    this.waiting = waiting;
+    this.localName = localName;
+    this.blockingExecutor = blockingExecutor;
   }
 
   /**
@@ -86,14 +86,14 @@ public final class OnDemandChildren {
         var unused = segments
             .passivated()
             .change(child, segment -> segment.wake(child))
-            .thenRun(() -> underWay.remove(child));
+            .thenRun(() -> inFlight.remove(child));
       }
       return true;
     }
     List<SupervisedBean> fitting =
         candidates(child).filter(bean -> called.test(bean.type())).toList();
     if (fitting.size() == 1 && mayTry(child)) {
-      waiting.execute(() -> start(child, fitting.get(0)));
+      blockingExecutor.execute(() -> start(child, fitting.get(0)));
     }
     return fitting.size() == 1
         || segments.passivated().mayActivate(child); // another call may have activated it
@@ -116,7 +116,7 @@ public final class OnDemandChildren {
   }
 
   private boolean mayTry(String child) {
-    return !host.isStoreRefusing() && !host.problems().hasJustFailed(child) && underWay.add(child);
+    return !host.isStoreRefusing() && !host.problems().hasJustFailed(child) && inFlight.add(child);
   }
 
   private Optional<StoredSpec> passivatedSpec(String child) {
@@ -135,8 +135,8 @@ public final class OnDemandChildren {
   }
 
   private Stream<SupervisedBean> candidates(String child) {
-    String name = shown.apply(child);
-    return beans.stream().filter(bean -> mayHave(name, bean));
+    String name = localName.apply(child);
+    return beans.stream().filter(bean -> allowsName(name, bean));
   }
 
   public LegacyPassivation legacy() {
@@ -153,12 +153,12 @@ public final class OnDemandChildren {
   private void start(String child, SupervisedBean bean) {
     try {
       // A holder of release d8b219a finds the state only if the request names its start operation.
-      UUID life = legacy
+      UUID startId = legacy
           .state(child)
-          .map(DesiredState.Kept::life)
+          .map(DesiredState.SavedState::startId)
           .orElseGet(() -> StartCause.firstCall(UUID.randomUUID()));
       var unused = operations
-          .startWhereItBelongs(ChildSpec.of(bean.type()).named(child).build(), life)
+          .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), startId)
           .whenComplete((result, failure) -> {
             if (failure != null) {
               OperationLog.LOG.notStartedOnDemand(
@@ -171,15 +171,15 @@ public final class OnDemandChildren {
                         .isPresent())) {
               host.problems().startFailed(child, bean, rejected.why());
             }
-            underWay.remove(child);
+            inFlight.remove(child);
           });
     } catch (RuntimeException refused) {
-      underWay.remove(child);
+      inFlight.remove(child);
       OperationLog.LOG.notStartedOnDemand(child, String.valueOf(refused.getMessage()));
     }
   }
 
-  private static boolean mayHave(String name, SupervisedBean bean) {
+  private static boolean allowsName(String name, SupervisedBean bean) {
     return bean.policy()
         .onDemand()
         .filter(demand -> demand.names().matcher(name).matches())
@@ -190,29 +190,29 @@ public final class OnDemandChildren {
   public boolean mayEnd() {
     return beans.stream()
         .flatMap(bean -> bean.policy().onDemand().stream())
-        .anyMatch(demand -> demand.unused().isPresent() || demand.isLimited());
+        .anyMatch(demand -> demand.idleTimeout().isPresent() || demand.isLimited());
   }
 
   /** Ends children that have been idle for too long or exceed their bean's limit; to be called periodically. */
   public void endUnused() {
-    host.unused().forEach(child -> endIf(child, LiveChild::isUnused));
+    host.idleChildren().forEach(child -> endIf(child, LiveChild::isIdleTimeoutReached));
     for (SupervisedBean bean : beans) {
       bean.policy()
           .onDemand()
           .filter(OnDemand::isLimited)
-          .ifPresent(demand -> endSurplus(host.running(bean), demand.mostAwake()));
+          .ifPresent(demand -> endSurplus(host.running(bean), demand.maxActive()));
     }
   }
 
-  private void endSurplus(List<LiveChild> awake, int most) {
-    if (awake.size() <= most) {
+  private void endSurplus(List<LiveChild> active, int max) {
+    if (active.size() <= max) {
       return;
     }
     long now = System.nanoTime();
-    awake.stream()
+    active.stream()
         .flatMap(Unused::of)
         .sorted(Comparator.comparingLong(unused -> unused.since() - now))
-        .limit((long) awake.size() - most)
+        .limit((long) active.size() - max)
         .forEach(unused -> endIf(unused.child(), unused::isStill));
   }
 
@@ -220,38 +220,38 @@ public final class OnDemandChildren {
   private record Unused(LiveChild child, long since) {
 
     static Stream<Unused> of(LiveChild child) {
-      return child.unusedSince().stream().mapToObj(since -> new Unused(child, since));
+      return child.idleSince().stream().mapToObj(since -> new Unused(child, since));
     }
 
     boolean isStill(LiveChild same) {
-      return same.unusedSince().equals(OptionalLong.of(since));
+      return same.idleSince().equals(OptionalLong.of(since));
     }
   }
 
   /** Asynchronous, because many children may end at once. */
   private void endIf(LiveChild child, Predicate<LiveChild> unused) {
     String name = child.plan().name();
-    if (underWay.add(name)) {
+    if (inFlight.add(name)) {
       // later calls wait, and go to the next activation
       var unusedStage = child
-          .holdForEnd()
-          .thenComposeAsync(kept -> end(child, unused, kept), waiting)
+          .holdForStop()
+          .thenComposeAsync(saved -> end(child, unused, saved), blockingExecutor)
           .whenCompleteAsync(
               (ended, failure) -> {
                 if (failure != null) {
                   OperationLog.LOG.debugf(failure, "child '%s' is unused, and ends later", name);
                 }
-                underWay.remove(name);
-                child.goOnInstead();
+                inFlight.remove(name);
+                child.cancelStop();
               },
-              waiting);
+              blockingExecutor);
     }
   }
 
   private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
     String name = child.plan().name();
     boolean passivate =
-        child.bean().policy().onDemand().filter(OnDemand::sleeps).isPresent();
+        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent();
     return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
         ? segments
             .passivated()

@@ -20,8 +20,8 @@ final class AddressResolver {
   private final Address address;
   private final Address self;
   private final Dns dns;
-  private final AtomicReference<@Nullable InetAddress> visitor = new AtomicReference<>();
-  private volatile @Nullable InetAddress met;
+  private final AtomicReference<@Nullable InetAddress> lastInboundHost = new AtomicReference<>();
+  private volatile @Nullable InetAddress lastRespondingHost;
 
   AddressResolver(Address address, Address self, Dns dns) {
     this.address = address;
@@ -30,8 +30,8 @@ final class AddressResolver {
   }
 
   /** Records the host from which a node with this address has connected, so that the next search also tries it. */
-  void calledFrom(InetAddress machine) {
-    visitor.set(machine);
+  void recordInboundHost(InetAddress candidate) {
+    lastInboundHost.set(candidate);
   }
 
   /**
@@ -39,12 +39,12 @@ final class AddressResolver {
    * hosts refuse, because a refusal by another host proves nothing about the previous incarnation.
    */
   ConnectAttempt search(Function<InetAddress, ConnectAttempt> attempt) {
-    Set<InetAddress> machines = machines();
+    Set<InetAddress> hosts = candidateHosts();
     ConnectAttempt result = null;
-    for (InetAddress machine : machines) {
-      ConnectAttempt found = attempt.apply(machine);
+    for (InetAddress candidate : hosts) {
+      ConnectAttempt found = attempt.apply(candidate);
       if (found.isFrom(address)) {
-        return met(machine, found, result);
+        return recordSuccess(candidate, found, result);
       }
       if (result == null || result.outcome() == Outcome.REFUSED) {
         result = found;
@@ -52,38 +52,38 @@ final class AddressResolver {
         found.close();
       }
     }
-    InetAddress called = visitor.getAndSet(null);
-    if (called != null && !machines.contains(called)) {
-      ConnectAttempt found = attempt.apply(called);
+    InetAddress inboundHost = lastInboundHost.getAndSet(null);
+    if (inboundHost != null && !hosts.contains(inboundHost)) {
+      ConnectAttempt found = attempt.apply(inboundHost);
       if (found.isFrom(address)) {
-        return met(called, found, result);
+        return recordSuccess(inboundHost, found, result);
       }
       found.close(); // a proxy or NAT may have hidden its real address
     }
     return result == null ? ConnectAttempt.SILENT : result;
   }
 
-  private ConnectAttempt met(
-      InetAddress machine, ConnectAttempt found, @Nullable ConnectAttempt other) {
-    met = machine;
+  private ConnectAttempt recordSuccess(
+      InetAddress candidate, ConnectAttempt found, @Nullable ConnectAttempt other) {
+    lastRespondingHost = candidate;
     if (other != null) {
       other.close();
     }
     return found;
   }
 
-  private Set<InetAddress> machines() {
-    Set<InetAddress> machines = new LinkedHashSet<>();
-    InetAddress before = met;
+  private Set<InetAddress> candidateHosts() {
+    Set<InetAddress> hosts = new LinkedHashSet<>();
+    InetAddress before = lastRespondingHost;
     if (before != null) {
-      machines.add(before);
+      hosts.add(before);
     }
     try {
       Class<?> family = dns.find(self.host())[0].getClass(); // the same for all nodes
-      Stream.of(dns.find(address.host())).filter(family::isInstance).forEach(machines::add);
-    } catch (UnknownHostException notNow) {
+      Stream.of(dns.find(address.host())).filter(family::isInstance).forEach(hosts::add);
+    } catch (UnknownHostException unresolved) {
       PeerLog.LOG.tracef("the DNS does not know %s", address);
     }
-    return machines;
+    return hosts;
   }
 }

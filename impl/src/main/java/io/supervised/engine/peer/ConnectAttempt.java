@@ -2,7 +2,7 @@ package io.supervised.engine.peer;
 
 import io.supervised.engine.core.Address;
 import io.supervised.engine.tls.HandshakeFailure;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param socket open if a node answered
  * @param hello the node's hello
- * @param distrust why the two ends do not trust each other
+ * @param distrustReason why the two ends do not trust each other
  */
 record ConnectAttempt(
     Outcome outcome,
     @Nullable Socket socket,
     @Nullable Hello hello,
-    @Nullable String distrust) {
+    @Nullable String distrustReason) {
 
   static final ConnectAttempt SILENT = without(Outcome.SILENT);
 
@@ -50,13 +50,13 @@ record ConnectAttempt(
    * late: a node does that too if this process was delayed and did not send its hello in time.
    */
   static ConnectAttempt to(
-      InetSocketAddress place, Hello self, int patienceMillis, Sockets sockets) {
+      InetSocketAddress target, Hello self, int timeoutMillis, NodeSocketFactory sockets) {
     Socket socket = sockets.client();
     long begun = System.nanoTime();
     try {
       // shows the peer the address to connect back to
       socket.bind(new InetSocketAddress(self.address().host(), 0));
-      socket.connect(place, patienceMillis);
+      socket.connect(target, timeoutMillis);
     } catch (IOException failed) {
       close(socket);
       return without(isRefusal(failed, millisSince(begun)) ? Outcome.REFUSED : Outcome.SILENT);
@@ -64,28 +64,28 @@ record ConnectAttempt(
     long connected = System.nanoTime();
     try {
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(patienceMillis);
+      socket.setSoTimeout(timeoutMillis);
       self.writeTo(new DataOutputStream(socket.getOutputStream()));
       Hello hello =
           Hello.readFrom(new DataInputStream(new BufferedInputStream(socket.getInputStream())));
       return new ConnectAttempt(Outcome.ANSWERED, socket, hello, null);
-    } catch (Hello.Stranger stranger) {
+    } catch (Hello.ForeignProtocolException foreign) {
       close(socket);
       return without(Outcome.FOREIGN);
     } catch (IOException failed) {
       close(socket);
-      Optional<String> distrust = HandshakeFailure.reason(failed);
-      if (distrust.isPresent()) {
-        return distrusted(distrust.get());
+      Optional<String> distrustReason = HandshakeFailure.reason(failed);
+      if (distrustReason.isPresent()) {
+        return distrusted(distrustReason.get());
       }
-      boolean hangsUp =
-          HandshakeFailure.isEnd(failed) && millisSince(connected) < patienceMillis / 2;
-      return hangsUp ? hungUp(sockets) : SILENT;
+      boolean closedEarly =
+          HandshakeFailure.isClosedByPeer(failed) && millisSince(connected) < timeoutMillis / 2;
+      return closedEarly ? closedByPeer(sockets) : SILENT;
     }
   }
 
-  private static ConnectAttempt hungUp(Sockets sockets) {
-    return sockets.areSecure()
+  private static ConnectAttempt closedByPeer(NodeSocketFactory sockets) {
+    return sockets.isSecure()
         ? distrusted("it closed the connection, probably because it does not use TLS")
         : without(Outcome.FOREIGN);
   }

@@ -14,29 +14,29 @@ public record DatabaseDiscovery(NodePorts self, NodeTable table, Duration outage
     implements Discovery {
 
   @Override
-  public List<NodePorts> places() {
+  public List<NodePorts> endpoints() {
     return Stream.concat(Stream.of(self), table.addresses().stream().map(NodePorts::of))
         .distinct()
         .toList();
   }
 
   private HostsDiscovery registered() {
-    return new HostsDiscovery(self, places());
+    return new HostsDiscovery(self, endpoints());
   }
 
   @Override
-  public <V> V settle(Duration patience, Settling<V> settling) throws Exception {
-    return settling.at(self);
+  public <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception {
+    return action.at(self);
   }
 
   @Override
-  public boolean isAnybodyThere(NodePorts except) {
-    return registered().isAnybodyThere(except);
+  public boolean hasOtherListener(NodePorts except) {
+    return registered().hasOtherListener(except);
   }
 
   @Override
-  public String nameAt(NodePorts place) {
-    return registered().nameAt(place);
+  public String nameAt(NodePorts endpoint) {
+    return registered().nameAt(endpoint);
   }
 
   @Override
@@ -50,12 +50,12 @@ public record DatabaseDiscovery(NodePorts self, NodeTable table, Duration outage
   }
 
   @Override
-  public String trust() {
-    return registered().trust();
+  public String describeTrust() {
+    return registered().describeTrust();
   }
 
   @Override
-  public boolean changes() {
+  public boolean isDynamic() {
     return true;
   }
 }

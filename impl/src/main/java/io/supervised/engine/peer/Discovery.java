@@ -10,21 +10,21 @@ public sealed interface Discovery
     permits LocalDiscovery, HostsDiscovery, DnsDiscovery, DatabaseDiscovery {
 
   /** All addresses at which nodes can be, including this node's unless it is unlisted. */
-  List<NodePorts> places();
+  List<NodePorts> endpoints();
 
   /** An action that runs once this node has its address, while no other node on this machine selects one. */
-  interface Settling<V> {
-    V at(NodePorts place) throws Exception;
+  interface EndpointAction<V> {
+    V at(NodePorts endpoint) throws Exception;
   }
 
   /** Selects this node's address, and runs the action before other nodes select theirs. */
-  <V> V settle(Duration patience, Settling<V> settling) throws Exception;
+  <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception;
 
   /** Whether a process listens at any other address. */
-  boolean isAnybodyThere(NodePorts except);
+  boolean hasOtherListener(NodePorts except);
 
   /** The default name of a node at an address. */
-  String nameAt(NodePorts place);
+  String nameAt(NodePorts endpoint);
 
   /** The default number of addresses that a new cluster needs. */
   int defaultQuorum();
@@ -33,16 +33,16 @@ public sealed interface Discovery
   String describe();
 
   /** Describes for the log which clients are trusted. */
-  String trust();
+  String describeTrust();
 
   /** Whether the addresses change, so that they must be polled. */
-  default boolean changes() {
+  default boolean isDynamic() {
     return false;
   }
 
   /** The addresses of the life sockets. */
   default List<Address> addresses() {
-    return places().stream().map(NodePorts::life).toList();
+    return endpoints().stream().map(NodePorts::lifeAddress).toList();
   }
 
   /** Explains why no other node can be found, if the cause is known; may wait for the DNS. */

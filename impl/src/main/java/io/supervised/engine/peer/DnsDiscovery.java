@@ -19,20 +19,20 @@ public record DnsDiscovery(String service, NodePorts self, Dns dns) implements D
 
   /** The current addresses of the nodes; may block on the DNS. */
   @Override
-  public List<NodePorts> places() {
-    List<NodePorts> places = new ArrayList<>(List.of(self));
+  public List<NodePorts> endpoints() {
+    List<NodePorts> endpoints = new ArrayList<>(List.of(self));
     try {
       // nodes listen in one address family; the other one has the same nodes again
       boolean ipv6 = self.host().contains(":");
       Stream.of(dns.find(service))
           .filter(address -> (address instanceof Inet6Address) == ipv6)
           .map(address -> new NodePorts(address.getHostAddress(), self.port()))
-          .filter(place -> !place.equals(self))
-          .forEach(places::add);
+          .filter(endpoint -> !endpoint.equals(self))
+          .forEach(endpoints::add);
     } catch (UnknownHostException notYet) {
       PeerLog.LOG.debugf("the DNS does not know '%s'", service);
     }
-    return places;
+    return endpoints;
   }
 
   @Override
@@ -45,24 +45,24 @@ public record DnsDiscovery(String service, NodePorts self, Dns dns) implements D
     }
   }
 
-  private HostsDiscovery now() {
-    return new HostsDiscovery(self, places());
+  private HostsDiscovery currentHosts() {
+    return new HostsDiscovery(self, endpoints());
   }
 
   @Override
-  public <V> V settle(Duration patience, Settling<V> settling) throws Exception {
+  public <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception {
     diagnosis().ifPresent(PeerLog.LOG::warn);
-    return settling.at(self);
+    return action.at(self);
   }
 
   @Override
-  public boolean isAnybodyThere(NodePorts except) {
-    return now().isAnybodyThere(except);
+  public boolean hasOtherListener(NodePorts except) {
+    return currentHosts().hasOtherListener(except);
   }
 
   @Override
-  public String nameAt(NodePorts place) {
-    return now().nameAt(place);
+  public String nameAt(NodePorts endpoint) {
+    return currentHosts().nameAt(endpoint);
   }
 
   /** The smallest quorum that keeps two mutually unreachable nodes from bootstrapping two clusters. */
@@ -77,12 +77,12 @@ public record DnsDiscovery(String service, NodePorts self, Dns dns) implements D
   }
 
   @Override
-  public String trust() {
-    return now().trust();
+  public String describeTrust() {
+    return currentHosts().describeTrust();
   }
 
   @Override
-  public boolean changes() {
+  public boolean isDynamic() {
     return true;
   }
 }

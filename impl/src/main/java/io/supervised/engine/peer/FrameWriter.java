@@ -100,7 +100,7 @@ final class FrameWriter extends DataOutputStream {
   private void enrolled(Enrolled enrolled) throws IOException {
     member(enrolled.member());
     epoch(enrolled.since());
-    writeBoolean(enrolled.informed());
+    writeBoolean(enrolled.inSync());
   }
 
   void proposalOrNull(@Nullable Proposal proposal) throws IOException {

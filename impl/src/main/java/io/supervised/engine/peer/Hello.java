@@ -15,13 +15,13 @@ import java.io.IOException;
 record Hello(String cluster, int wire, NodeId node, Address address) {
 
   private static final int MAGIC = 0x53555056; // SUPV
-  private static final int LONGEST = 2_048;
+  private static final int MAX_BYTES = 2_048;
 
   /** The received bytes are not a hello. */
-  static final class Stranger extends IOException {
+  static final class ForeignProtocolException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    Stranger(String what) {
+    ForeignProtocolException(String what) {
       super(what);
     }
   }
@@ -39,10 +39,10 @@ record Hello(String cluster, int wire, NodeId node, Address address) {
   /** Reads a hello, and nothing of what comes after it. */
   static Hello readFrom(DataInputStream in) throws IOException {
     if (in.readInt() != MAGIC) {
-      throw new Stranger("it uses another protocol");
+      throw new ForeignProtocolException("it uses another protocol");
     }
     int wire = in.readInt();
-    FrameReader fields = new FrameReader(in, LONGEST);
+    FrameReader fields = new FrameReader(in, MAX_BYTES);
     return new Hello(fields.text(), wire, fields.node(), fields.address());
   }
 }

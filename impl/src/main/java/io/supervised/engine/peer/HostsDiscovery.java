@@ -12,55 +12,55 @@ import java.util.stream.Collectors;
  *
  * @param self the address of this node, which is not in the list if the node is unlisted
  */
-public record HostsDiscovery(NodePorts self, List<NodePorts> places) implements Discovery {
+public record HostsDiscovery(NodePorts self, List<NodePorts> endpoints) implements Discovery {
 
-  private static final int PATIENCE_MILLIS = 300;
+  private static final int TIMEOUT_MILLIS = 300;
 
   public HostsDiscovery {
-    places = List.copyOf(places);
+    endpoints = List.copyOf(endpoints);
   }
 
   public boolean isUnlisted() {
-    return !places.contains(self);
+    return !endpoints.contains(self);
   }
 
   @Override
-  public <V> V settle(Duration patience, Settling<V> settling) throws Exception {
-    return settling.at(self);
+  public <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception {
+    return action.at(self);
   }
 
   @Override
-  public boolean isAnybodyThere(NodePorts except) {
-    return places.stream().anyMatch(place -> !place.equals(except) && listens(place));
+  public boolean hasOtherListener(NodePorts except) {
+    return endpoints.stream().anyMatch(endpoint -> !endpoint.equals(except) && listens(endpoint));
   }
 
-  private static boolean listens(NodePorts place) {
+  private static boolean listens(NodePorts endpoint) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(place.host(), place.life().port()), PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.lifeAddress().port()), TIMEOUT_MILLIS);
       return true;
-    } catch (IOException nobody) {
+    } catch (IOException unreachable) {
       return false;
     }
   }
 
   @Override
-  public String nameAt(NodePorts place) {
-    return "node-" + place.host().replace(':', '-') + "-" + place.port();
+  public String nameAt(NodePorts endpoint) {
+    return "node-" + endpoint.host().replace(':', '-') + "-" + endpoint.port();
   }
 
   /** A majority, so that a cluster bootstraps and runs without the rest. */
   @Override
   public int defaultQuorum() {
-    return places.size() / 2 + 1;
+    return endpoints.size() / 2 + 1;
   }
 
   @Override
   public String describe() {
-    return places.stream().map(NodePorts::toString).sorted().collect(Collectors.joining(","));
+    return endpoints.stream().map(NodePorts::toString).sorted().collect(Collectors.joining(","));
   }
 
   @Override
-  public String trust() {
+  public String describeTrust() {
     return "Messages are neither encrypted nor authenticated: any client that can reach the"
         + " port is trusted";
   }

@@ -33,7 +33,7 @@ public final class Inquiry {
 
   /** Answers the inquiries of other nodes. May block. */
   public interface Responder {
-    Map<String, String> answer(NodeId asker, Map<String, String> question);
+    Map<String, String> answer(NodeId requester, Map<String, String> question);
   }
 
   /**
@@ -52,8 +52,8 @@ public final class Inquiry {
     ConnectAttempt attempt = new AddressResolver(address, options.self(), InetAddress::getAllByName)
         .search(host -> ConnectAttempt.to(
             new InetSocketAddress(host, address.port()),
-            inquiring(self),
-            options.patienceMillis(),
+            inquiryHello(self),
+            options.timeoutMillis(),
             options.sockets()));
     try {
       Hello other = attempt.hello();
@@ -80,14 +80,14 @@ public final class Inquiry {
   }
 
   static void answer(
-      Hello asker, Hello self, Socket socket, DataInputStream in, Responder responder)
+      Hello requester, Hello self, Socket socket, DataInputStream in, Responder responder)
       throws IOException {
     socket.setSoTimeout(TIMEOUT_MILLIS);
-    inquiring(self).writeTo(new DataOutputStream(socket.getOutputStream()));
-    write(socket, responder.answer(asker.node(), read(in)));
+    inquiryHello(self).writeTo(new DataOutputStream(socket.getOutputStream()));
+    write(socket, responder.answer(requester.node(), read(in)));
   }
 
-  private static Hello inquiring(Hello self) {
+  private static Hello inquiryHello(Hello self) {
     return new Hello(self.cluster(), WIRE, self.node(), self.address());
   }
 

@@ -32,38 +32,38 @@ final class LifeSocket {
   private static final int BACKLOG = 200;
 
   /** Room for two grants of each of the 65,536 segments that there can be. */
-  private static final int LONGEST_FRAME = 8 << 20;
+  private static final int MAX_FRAME_BYTES = 8 << 20;
 
   /** The limit on connections that have not sent a hello yet. Further ones are closed, and their nodes reconnect. */
-  static final int MOST_UNKNOWN = 500;
+  static final int MAX_UNIDENTIFIED = 500;
 
   private static final int CLOSE_MILLIS = 1_000;
-  private static final long ACCEPT_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long ACCEPT_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final PeerOptions options;
   private final Supplier<Hello> self;
-  private final Visitors visitors;
+  private final InboundListener listener;
   private final Executor serving;
   private final ServerSocket listening;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-  private final InboundConnections arrivals = new InboundConnections();
-  private final Set<Address> notUnderstood = ConcurrentHashMap.newKeySet();
-  private final RejectedConnectionLog strangers = new RejectedConnectionLog();
-  private final Semaphore unknown;
-  private final Thread door;
+  private final InboundConnections inbound = new InboundConnections();
+  private final Set<Address> malformedLogged = ConcurrentHashMap.newKeySet();
+  private final RejectedConnectionLog rejections = new RejectedConnectionLog();
+  private final Semaphore unidentifiedPermits;
+  private final Thread acceptor;
   private final CountDownLatch opened = new CountDownLatch(1);
   private volatile Inquiry.@Nullable Responder responder;
 
   /** Receives inbound connections and messages. */
-  interface Visitors {
+  interface InboundListener {
 
-    void said(Hello hello, Message message);
+    void onMessage(Hello hello, Message message);
 
     /** A connection was established, and its other end has sent its hello. */
-    void came(Hello hello, Socket socket);
+    void onConnected(Hello hello, Socket socket);
 
     /** The other end has closed its last connection, or died. */
-    void left(Hello hello);
+    void onDisconnected(Hello hello);
   }
 
   /**
@@ -71,17 +71,17 @@ final class LifeSocket {
    *
    * @param serving serves each connection, starting immediately and until the connection ends
    */
-  LifeSocket(PeerOptions options, Supplier<Hello> self, Visitors visitors, Executor serving)
+  LifeSocket(PeerOptions options, Supplier<Hello> self, InboundListener listener, Executor serving)
       throws IOException {
     this.options = options;
     this.self = self;
-    this.visitors = visitors;
+    this.listener = listener;
     this.serving = serving;
     this.listening = options.sockets().server();
-    boolean mayHangUp = // otherwise closing would signal that no node is here
-        options.sockets().areSecure() && !options.isOneMachine();
-    this.unknown = new Semaphore(mayHangUp ? MOST_UNKNOWN : Integer.MAX_VALUE);
-    this.door = DaemonThreads.create(this::acceptAll, options.threadPrefix() + "door");
+    boolean mayClose = // otherwise closing would signal that no node is here
+        options.sockets().isSecure() && !options.isOneMachine();
+    this.unidentifiedPermits = new Semaphore(mayClose ? MAX_UNIDENTIFIED : Integer.MAX_VALUE);
+    this.acceptor = DaemonThreads.create(this::acceptAll, options.threadPrefix() + "door");
     InetSocketAddress address = new InetSocketAddress(
         InetAddress.getByName(options.self().host()), options.self().port());
     try {
@@ -104,8 +104,8 @@ final class LifeSocket {
   }
 
   private synchronized void startAccepting() {
-    if (door.getState() == Thread.State.NEW) {
-      door.start();
+    if (acceptor.getState() == Thread.State.NEW) {
+      acceptor.start();
     }
   }
 
@@ -120,7 +120,7 @@ final class LifeSocket {
           PeerLog.LOG.notAccepted(failed);
         }
         failing = true;
-        LockSupport.parkNanos(ACCEPT_AGAIN_NANOS);
+        LockSupport.parkNanos(ACCEPT_BACKOFF_NANOS);
       }
     }
   }
@@ -128,7 +128,7 @@ final class LifeSocket {
   /** If no thread can be started, the connection stays open until the next incarnation; see {@link #serve} for the reason. */
   private void accept() throws IOException {
     Socket socket = listening.accept();
-    if (!unknown.tryAcquire()) {
+    if (!unidentifiedPermits.tryAcquire()) {
       ConnectAttempt.close(socket);
       return;
     }
@@ -136,7 +136,7 @@ final class LifeSocket {
     try {
       serving.execute(() -> serve(socket));
     } catch (RuntimeException | Error noThread) {
-      unknown.release();
+      unidentifiedPermits.release();
       throw noThread;
     }
   }
@@ -147,118 +147,118 @@ final class LifeSocket {
    */
   private void serve(Socket socket) {
     try {
-      attend(socket);
-      end(socket);
-    } catch (IOException strangerOrBroken) {
-      PeerLog.LOG.trace("connection from " + socket.getRemoteSocketAddress(), strangerOrBroken);
-      HandshakeFailure.reason(strangerOrBroken)
-          .ifPresent(reason -> strangers.refused(socket.getInetAddress(), reason));
-      end(socket);
+      readHello(socket);
+      closeConnection(socket);
+    } catch (IOException foreignOrBroken) {
+      PeerLog.LOG.trace("connection from " + socket.getRemoteSocketAddress(), foreignOrBroken);
+      HandshakeFailure.reason(foreignOrBroken)
+          .ifPresent(reason -> rejections.refused(socket.getInetAddress(), reason));
+      closeConnection(socket);
     } catch (RuntimeException | Error failed) {
-      outwait();
-      end(socket);
+      awaitPeerTimeout();
+      closeConnection(socket);
       PeerLog.LOG.notServed(socket.getRemoteSocketAddress(), failed);
     }
   }
 
-  private void attend(Socket socket) throws IOException {
+  private void readHello(Socket socket) throws IOException {
     DataInputStream in;
-    Hello visitor;
+    Hello remote;
     try {
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(options.patienceMillis());
+      socket.setSoTimeout(options.timeoutMillis());
       in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-      visitor = Hello.readFrom(in);
+      remote = Hello.readFrom(in);
     } finally {
-      unknown.release();
+      unidentifiedPermits.release();
     }
     Inquiry.Responder answering = responder;
     if (answering != null
-        && visitor.wire() == Inquiry.WIRE
-        && visitor.cluster().equals(options.cluster())) {
-      Inquiry.answer(visitor, self.get(), socket, in, answering);
+        && remote.wire() == Inquiry.WIRE
+        && remote.cluster().equals(options.cluster())) {
+      Inquiry.answer(remote, self.get(), socket, in, answering);
     } else if (awaitOpening()) {
-      greet(visitor, socket, in);
+      answerHello(remote, socket, in);
     }
   }
 
   /** Waits as long as the peer does, so that the peer regards this node as unresponsive and not as gone. */
   private boolean awaitOpening() {
     try {
-      return opened.await(options.patienceMillis(), TimeUnit.MILLISECONDS);
+      return opened.await(options.timeoutMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  private void greet(Hello visitor, Socket socket, DataInputStream in) throws IOException {
+  private void answerHello(Hello remote, Socket socket, DataInputStream in) throws IOException {
     Hello ours = self.get();
-    if (visitor.cluster().equals(ours.cluster()) && visitor.wire() == ours.wire()) {
-      receive(visitor, ours, socket, in);
+    if (remote.cluster().equals(ours.cluster()) && remote.wire() == ours.wire()) {
+      receive(remote, ours, socket, in);
     } else {
       ours.writeTo(new DataOutputStream(socket.getOutputStream()));
     }
   }
 
   /** Waits until the peer has timed out; both nodes use the same timeout. */
-  private void outwait() {
+  private void awaitPeerTimeout() {
     try {
-      TimeUnit.MILLISECONDS.sleep(options.patienceMillis());
+      TimeUnit.MILLISECONDS.sleep(options.timeoutMillis());
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void end(Socket socket) {
+  private void closeConnection(Socket socket) {
     open.remove(socket);
     ConnectAttempt.close(socket);
   }
 
   /** Registers the connection before answering, because the peer may then close its previous one. */
-  private void receive(Hello visitor, Hello ours, Socket socket, DataInputStream in)
+  private void receive(Hello remote, Hello ours, Socket socket, DataInputStream in)
       throws IOException {
-    arrivals.add(visitor.node(), socket);
+    inbound.add(remote.node(), socket);
     try {
       ours.writeTo(new DataOutputStream(socket.getOutputStream()));
-      converse(visitor, socket, in);
+      serveEstablished(remote, socket, in);
     } finally {
-      if (arrivals.removeLast(visitor.node(), socket)) {
-        visitors.left(visitor);
+      if (inbound.removeLast(remote.node(), socket)) {
+        listener.onDisconnected(remote);
       }
     }
   }
 
   /** Serves a peer that has been answered. From this point, an error closes the connection, and the peer reconnects. */
-  private void converse(Hello visitor, Socket socket, DataInputStream in) throws IOException {
+  private void serveEstablished(Hello remote, Socket socket, DataInputStream in) throws IOException {
     try {
       socket.setSoTimeout(0);
-      visitors.came(visitor, socket);
-      listen(visitor, socket, in);
+      listener.onConnected(remote, socket);
+      readMessages(remote, socket, in);
     } catch (RuntimeException | Error failed) {
       PeerLog.LOG.notServed(socket.getRemoteSocketAddress(), failed);
     }
   }
 
-  private void listen(Hello visitor, Socket socket, DataInputStream in) throws IOException {
+  private void readMessages(Hello remote, Socket socket, DataInputStream in) throws IOException {
     while (true) {
-      byte[] frame = frame(in, visitor);
-      arrivals.before(visitor.node(), socket).forEach(ConnectAttempt::close);
+      byte[] frame = readFrame(in, remote);
+      inbound.before(remote.node(), socket).forEach(ConnectAttempt::close);
       try {
-        MessageCodec.decode(frame).ifPresent(message -> visitors.said(visitor, message));
+        MessageCodec.decode(frame).ifPresent(message -> listener.onMessage(remote, message));
       } catch (IOException unreadable) {
-        throw notUnderstood(visitor, unreadable);
+        throw logMalformed(remote, unreadable);
       }
     }
   }
 
-  private byte[] frame(DataInputStream in, Hello visitor) throws IOException {
+  private byte[] readFrame(DataInputStream in, Hello remote) throws IOException {
     int length = in.readInt();
-    if (length < 0 || length > LONGEST_FRAME) {
-      throw notUnderstood(
-          visitor,
+    if (length < 0 || length > MAX_FRAME_BYTES) {
+      throw logMalformed(
+          remote,
           new IOException(
-              "a frame of " + length + " bytes, where " + LONGEST_FRAME + " are allowed"));
+              "a frame of " + length + " bytes, where " + MAX_FRAME_BYTES + " are allowed"));
     }
     byte[] frame = in.readNBytes(length); // allocates as bytes arrive, not as announced
     if (frame.length < length) {
@@ -268,16 +268,16 @@ final class LifeSocket {
   }
 
   /** Logs once for each node, because the cause is persistent. */
-  private IOException notUnderstood(Hello visitor, IOException reason) {
-    Address address = visitor.address();
-    if (options.addresses().contains(address) && notUnderstood.add(address)) {
+  private IOException logMalformed(Hello remote, IOException reason) {
+    Address address = remote.address();
+    if (options.addresses().contains(address) && malformedLogged.add(address)) {
       PeerLog.LOG.unreadable(address, String.valueOf(reason.getMessage()));
     }
     return reason;
   }
 
   /** Closes the connections to this node's previous incarnation, and keeps listening. */
-  void dismissAll() {
+  void closeConnections() {
     open.forEach(ConnectAttempt::close);
   }
 
@@ -287,17 +287,17 @@ final class LifeSocket {
     } catch (IOException unclean) {
       PeerLog.LOG.debug("life socket", unclean);
     }
-    dismissAll();
-    awaitDoor();
+    closeConnections();
+    awaitAcceptor();
   }
 
   /** Waits for the accepting thread, because the port is free only once that thread has noticed the close. */
-  private void awaitDoor() {
+  private void awaitAcceptor() {
     try {
-      door.join(CLOSE_MILLIS);
+      acceptor.join(CLOSE_MILLIS);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
-    dismissAll();
+    closeConnections();
   }
 }

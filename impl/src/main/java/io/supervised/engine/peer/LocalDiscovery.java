@@ -15,15 +15,15 @@ public record LocalDiscovery(int port, int range) implements Discovery {
   private static final String HOST = "127.0.0.1";
 
   @Override
-  public List<NodePorts> places() {
+  public List<NodePorts> endpoints() {
     return IntStream.range(port, port + range)
         .mapToObj(each -> new NodePorts(HOST, each))
         .toList();
   }
 
   @Override
-  public <V> V settle(Duration patience, Settling<V> settling) throws Exception {
-    return StartGate.passing(gatePort(), patience, () -> settling.at(firstFree()));
+  public <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception {
+    return StartGate.runExclusively(gatePort(), timeout, () -> action.at(firstFree()));
   }
 
   /** The port that a starting node holds while it looks for the others. */
@@ -32,7 +32,7 @@ public record LocalDiscovery(int port, int range) implements Discovery {
   }
 
   private NodePorts firstFree() {
-    return places().stream()
+    return endpoints().stream()
         .filter(Loopback::isFree)
         .findFirst()
         .orElseThrow(() -> PeerLog.LOG.noFreePort(
@@ -40,14 +40,14 @@ public record LocalDiscovery(int port, int range) implements Discovery {
   }
 
   @Override
-  public boolean isAnybodyThere(NodePorts except) {
-    return places().stream()
-        .anyMatch(place -> !place.equals(except) && !Loopback.isFree(place.port()));
+  public boolean hasOtherListener(NodePorts except) {
+    return endpoints().stream()
+        .anyMatch(endpoint -> !endpoint.equals(except) && !Loopback.isFree(endpoint.port()));
   }
 
   @Override
-  public String nameAt(NodePorts place) {
-    return "node-" + place.port();
+  public String nameAt(NodePorts endpoint) {
+    return "node-" + endpoint.port();
   }
 
   /** All addresses, because on one machine every address without a node refuses connections. */
@@ -62,7 +62,7 @@ public record LocalDiscovery(int port, int range) implements Discovery {
   }
 
   @Override
-  public String trust() {
+  public String describeTrust() {
     return "Loopback only: every process of this machine is trusted";
   }
 }

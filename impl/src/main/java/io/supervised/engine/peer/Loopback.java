@@ -11,10 +11,10 @@ final class Loopback {
   private Loopback() {}
 
   /** Whether a node could listen there. */
-  static boolean isFree(NodePorts place) {
-    return isFree(place.port())
-        && isFree(place.port() + NodePorts.DETECTOR_OFFSET)
-        && isFree(place.port() + NodePorts.LIFE_OFFSET);
+  static boolean isFree(NodePorts endpoint) {
+    return isFree(endpoint.port())
+        && isFree(endpoint.port() + NodePorts.DETECTOR_OFFSET)
+        && isFree(endpoint.port() + NodePorts.LIFE_OFFSET);
   }
 
   static boolean isFree(int port) {

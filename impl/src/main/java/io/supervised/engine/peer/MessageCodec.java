@@ -140,7 +140,7 @@ public final class MessageCodec {
       out.writeLong(renew.number());
       out.writeBoolean(renew.lapsed());
       out.writeLong(renew.table());
-      out.writeBoolean(renew.informed());
+      out.writeBoolean(renew.inSync());
     } else if (message instanceof Renewed renewed) {
       out.writeByte(RENEWED);
       out.epoch(renewed.epoch());
@@ -154,11 +154,11 @@ public final class MessageCodec {
       out.epoch(links.epoch());
       out.list(links.missing(), out::node);
       out.list(links.candidates(), out::node);
-    } else if (message instanceof Message.Exclude order) {
+    } else if (message instanceof Message.Exclude command) {
       out.writeByte(EXCLUDE);
-      out.epoch(order.epoch());
-      out.node(order.node());
-      out.list(order.unreachable(), out::member);
+      out.epoch(command.epoch());
+      out.node(command.node());
+      out.list(command.unreachable(), out::member);
     } else if (message instanceof Seek seek) {
       out.writeByte(SEEK);
       out.member(seek.member());
@@ -182,11 +182,11 @@ public final class MessageCodec {
     } else if (message instanceof Rebalance) {
       out.writeByte(REBALANCE);
     } else {
-      writeOfBallot(out, message);
+      writeBallotMessage(out, message);
     }
   }
 
-  private static void writeOfBallot(FrameWriter out, Message message) throws IOException {
+  private static void writeBallotMessage(FrameWriter out, Message message) throws IOException {
     if (message instanceof Prepare prepare) {
       out.writeByte(PREPARE);
       out.epoch(prepare.base());
@@ -199,7 +199,7 @@ public final class MessageCodec {
       out.proposalOrNull(promise.accepted());
       out.byNode(promise.waits(), out::writeLong);
       out.writeLong(promise.age());
-      out.writeBoolean(promise.informed());
+      out.writeBoolean(promise.inSync());
     } else if (message instanceof Accept accept) {
       out.writeByte(ACCEPT);
       out.epoch(accept.base());
@@ -217,16 +217,16 @@ public final class MessageCodec {
       out.writeByte(COMMIT);
       out.record(commit.epoch());
     } else {
-      writeOfSegments(out, message);
+      writeSegmentMessage(out, message);
     }
   }
 
-  private static void writeOfSegments(FrameWriter out, Message message) throws IOException {
+  private static void writeSegmentMessage(FrameWriter out, Message message) throws IOException {
     if (message instanceof Report report) {
       out.writeByte(REPORT);
       out.epoch(report.epoch());
       out.bySegment(report.claims(), out::grant);
-      out.writeBoolean(report.informed());
+      out.writeBoolean(report.inSync());
     } else if (message instanceof Grant grant) {
       out.writeByte(GRANT);
       out.epoch(grant.epoch());
@@ -239,10 +239,10 @@ public final class MessageCodec {
       out.writeByte(MOVE);
       out.epoch(move.epoch());
       out.bySegment(move.segments(), out::grant);
-    } else if (message instanceof Yield order) {
+    } else if (message instanceof Yield command) {
       out.writeByte(YIELD);
-      out.epoch(order.epoch());
-      out.bySegment(order.segments(), out::rival);
+      out.epoch(command.epoch());
+      out.bySegment(command.segments(), out::rival);
     } else if (message instanceof Release release) {
       out.writeByte(RELEASE);
       out.epoch(release.epoch());

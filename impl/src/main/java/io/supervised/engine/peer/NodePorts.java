@@ -16,12 +16,12 @@ public record NodePorts(String host, int port) {
   public static final int LIFE_OFFSET = Address.LIFE_OFFSET;
 
   /** The ports of the node with this life socket. */
-  public static NodePorts of(Address life) {
-    return new NodePorts(life.host(), life.port() - LIFE_OFFSET);
+  public static NodePorts of(Address lifeAddress) {
+    return new NodePorts(lifeAddress.host(), lifeAddress.port() - LIFE_OFFSET);
   }
 
   /** The address of the life socket, by which nodes know each other. */
-  public Address life() {
+  public Address lifeAddress() {
     return new Address(host, port + LIFE_OFFSET);
   }
 

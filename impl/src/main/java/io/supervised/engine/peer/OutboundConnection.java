@@ -15,11 +15,11 @@ import java.util.concurrent.BlockingQueue;
  */
 final class OutboundConnection {
 
-  private static final int ROOM = 1_024;
+  private static final int QUEUE_CAPACITY = 1_024;
 
   private final NodeId node;
   private final Socket socket;
-  private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(ROOM);
+  private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Runnable onBreak;
   private final Thread writer;
   private volatile boolean closed;

@@ -17,27 +17,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class Peer {
 
-  private static final int TOLD_DISTRUSTED = 3;
+  private static final int DISTRUSTED_WARNING_THRESHOLD = 3;
   private static final long LOST_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final long DISTRUSTED_MILLIS = 1_000;
+  private static final long DISTRUSTED_BACKOFF_MILLIS = 1_000;
 
   private final Address address;
   private final PeerOptions options;
   private final PeerEvents events;
   private final Supplier<Hello> self;
   private final Executor dialling;
-  private volatile @Nullable OutboundConnection line; // written under the lock
-  private ConnectAttempt.Outcome last = ConnectAttempt.Outcome.SILENT;
+  private volatile @Nullable OutboundConnection connection; // written under the lock
+  private ConnectAttempt.Outcome lastOutcome = ConnectAttempt.Outcome.SILENT;
   private boolean busy;
-  private boolean again;
+  private boolean dialRequested;
   private boolean closed;
   private boolean warned;
   private boolean everConnected;
   private int distrusted;
   private long lastAttempt = System.nanoTime();
   private long lastConnected = System.nanoTime();
-  private final StaleConnectionDetector doubt;
-  private final AddressResolver whereabouts;
+  private final StaleConnectionDetector staleDetector;
+  private final AddressResolver resolver;
 
   Peer(
       Address address,
@@ -50,9 +50,9 @@ final class Peer {
     this.events = events;
     this.self = self;
     this.dialling = dialling;
-    this.whereabouts = new AddressResolver(address, options.self(), InetAddress::getAllByName);
-    this.doubt = new StaleConnectionDetector(
-        TimeUnit.MILLISECONDS.toNanos(options.patienceMillis()), System.nanoTime());
+    this.resolver = new AddressResolver(address, options.self(), InetAddress::getAllByName);
+    this.staleDetector = new StaleConnectionDetector(
+        TimeUnit.MILLISECONDS.toNanos(options.timeoutMillis()), System.nanoTime());
   }
 
   /** Starts a connection attempt, or schedules another if one is in progress. */
@@ -61,31 +61,31 @@ final class Peer {
       if (closed) {
         return;
       }
-      again = true;
+      dialRequested = true;
       if (busy) {
         return;
       }
       busy = true;
     }
     try {
-      dialling.execute(this::dialWhileAsked);
+      dialling.execute(this::dialWhileRequested);
     } catch (RuntimeException | Error failed) {
-      givenUp(failed);
+      onDialFailure(failed);
     }
   }
 
-  private void dialWhileAsked() {
+  private void dialWhileRequested() {
     try {
-      while (isAskedAgain()) {
+      while (takeDialRequest()) {
         attempt();
       }
     } catch (RuntimeException | Error failed) {
-      givenUp(failed);
+      onDialFailure(failed);
     }
   }
 
   /** Handles a failure such as being unable to start a thread. The next periodic check retries. */
-  private void givenUp(Throwable failed) {
+  private void onDialFailure(Throwable failed) {
     PeerLog.LOG.dialFailed(address, failed);
     synchronized (this) {
       busy = false;
@@ -101,76 +101,76 @@ final class Peer {
       // a terminating process briefly looks like a foreign one
       found = connect(hello);
     }
-    conclude(found, hello, begun);
+    handleOutcome(found, hello, begun);
   }
 
   private ConnectAttempt connect(Hello hello) {
-    return whereabouts.search(machine -> ConnectAttempt.to(
-        new InetSocketAddress(machine, address.port()),
+    return resolver.search(host -> ConnectAttempt.to(
+        new InetSocketAddress(host, address.port()),
         hello,
-        options.patienceMillis(),
+        options.timeoutMillis(),
         options.sockets()));
   }
 
-  private synchronized boolean isAskedAgain() {
-    busy = again && !closed;
-    again = false;
+  private synchronized boolean takeDialRequest() {
+    busy = dialRequested && !closed;
+    dialRequested = false;
     if (busy) {
       lastAttempt = System.nanoTime();
     }
     return busy;
   }
 
-  private void conclude(ConnectAttempt found, Hello asHello, Time begun) {
+  private void handleOutcome(ConnectAttempt found, Hello ownHello, Time begun) {
     synchronized (this) {
-      last = found.outcome();
+      lastOutcome = found.outcome();
     }
     switch (found.outcome()) {
-      case ANSWERED -> answered(found, asHello, begun);
+      case ANSWERED -> onAnswered(found, ownHello, begun);
       case REFUSED -> {
-        hangUp();
+        disconnect();
         if (options.trustsRefusals()) {
           events.refused(address, begun);
         }
       }
-      case FOREIGN -> foreign(begun);
-      case DISTRUSTED -> distrusted(Objects.requireNonNull(found.distrust()), begun);
+      case FOREIGN -> onForeign(begun);
+      case DISTRUSTED -> onDistrusted(Objects.requireNonNull(found.distrustReason()), begun);
       case SILENT -> PeerLog.LOG.tracef("no answer from %s", address);
     }
   }
 
-  private void answered(ConnectAttempt found, Hello asHello, Time begun) {
+  private void onAnswered(ConnectAttempt found, Hello ownHello, Time begun) {
     Hello hello = Objects.requireNonNull(found.hello());
     if (!hello.cluster().equals(options.cluster())) {
       ConnectAttempt.close(Objects.requireNonNull(found.socket()));
-      foreign(begun);
+      onForeign(begun);
     } else if (hello.wire() != MessageCodec.VERSION) {
       ConnectAttempt.close(Objects.requireNonNull(found.socket()));
       warn(() -> PeerLog.LOG.otherVersion(address, hello.wire(), MessageCodec.VERSION));
     } else if (!hello.address().equals(address)) {
       ConnectAttempt.close(Objects.requireNonNull(found.socket()));
       warn(() -> PeerLog.LOG.answersForAnother(address, hello.address()));
-    } else if (connect(found, hello, asHello)) {
-      events.met(address, hello.node());
+    } else if (connect(found, hello, ownHello)) {
+      events.connected(address, hello.node());
     }
   }
 
   /** Replaces the old connection, unless this node has begun another incarnation since it sent its hello. */
-  private synchronized boolean connect(ConnectAttempt found, Hello hello, Hello asHello) {
-    if (closed || !asHello.node().equals(self.get().node())) {
+  private synchronized boolean connect(ConnectAttempt found, Hello hello, Hello ownHello) {
+    if (closed || !ownHello.node().equals(self.get().node())) {
       ConnectAttempt.close(Objects.requireNonNull(found.socket()));
       return false;
     }
-    OutboundConnection before = line;
+    OutboundConnection before = connection;
     OutboundConnection now = new OutboundConnection(
         hello.node(),
         Objects.requireNonNull(found.socket()),
         options.threadPrefix() + "to-" + address,
         this::dial);
-    line = now;
+    connection = now;
     everConnected = true;
     lastConnected = System.nanoTime();
-    doubt.made(System.nanoTime());
+    staleDetector.onConnected(System.nanoTime());
     now.open();
     if (before != null) {
       before.close();
@@ -179,20 +179,20 @@ final class Peer {
   }
 
   /** Reports a foreign listener, unless an intermediary may be answering in place of a node. */
-  private void foreign(Time begun) {
-    hangUp();
+  private void onForeign(Time begun) {
+    disconnect();
     if (options.trustsRefusals()) {
       events.foreign(address, begun);
     }
   }
 
   /** Warns only after several failures, because a terminating process may abort in the middle of an answer. */
-  private void distrusted(String reason, Time begun) {
+  private void onDistrusted(String reason, Time begun) {
     if (options.isOneMachine()) {
-      foreign(begun);
+      onForeign(begun);
     }
     distrusted++;
-    if (distrusted >= TOLD_DISTRUSTED) {
+    if (distrusted >= DISTRUSTED_WARNING_THRESHOLD) {
       warn(() -> PeerLog.LOG.distrusted(address, reason));
     }
   }
@@ -205,17 +205,17 @@ final class Peer {
     }
   }
 
-  private synchronized void hangUp() {
-    OutboundConnection open = line;
+  private synchronized void disconnect() {
+    OutboundConnection open = connection;
     if (open != null) {
       open.close();
-      line = null;
+      connection = null;
     }
   }
 
   /** Sends if this incarnation is the connected one. Takes no lock, because leases must not wait for a connecting thread. */
   boolean send(NodeId to, byte[] frame) {
-    OutboundConnection open = line;
+    OutboundConnection open = connection;
     if (open == null || !open.node().equals(to)) {
       return false;
     }
@@ -224,10 +224,10 @@ final class Peer {
   }
 
   /** Handles a message from this address, on a connection of the incarnation {@code from}. */
-  void heard(NodeId from) {
+  void onMessage(NodeId from) {
     boolean known;
     synchronized (this) {
-      doubt.heard(System.nanoTime());
+      staleDetector.onMessage(System.nanoTime());
       known = isConnectedTo(from);
     }
     if (!known) {
@@ -235,31 +235,31 @@ final class Peer {
     }
   }
 
-  /** Handles a connection from the incarnation {@code from}, whose address currently belongs to {@code machine}. */
-  void called(NodeId from, InetAddress machine) {
-    boolean content;
+  /** Handles a connection from the incarnation {@code from}, whose address currently belongs to {@code host}. */
+  void onInboundConnection(NodeId from, InetAddress host) {
+    boolean healthy;
     synchronized (this) {
-      doubt.called(System.nanoTime());
-      content = isConnectedTo(from) && !doubt.isJustified(System.nanoTime());
+      staleDetector.onInboundConnection(System.nanoTime());
+      healthy = isConnectedTo(from) && !staleDetector.isStale(System.nanoTime());
     }
-    if (!content) {
-      whereabouts.calledFrom(machine);
+    if (!healthy) {
+      resolver.recordInboundHost(host);
       dial();
     }
   }
 
   private boolean isConnectedTo(NodeId node) {
-    OutboundConnection open = line;
+    OutboundConnection open = connection;
     return open != null && open.node().equals(node);
   }
 
   /** Starts a connection attempt if one is due. */
-  void lookAround(boolean searching, boolean idle) {
+  void dialIfDue(boolean searching, boolean idle) {
     long now = System.nanoTime();
     boolean due;
     synchronized (this) {
-      due = TimeUnit.NANOSECONDS.toMillis(now - lastAttempt) >= pauseMillis(searching)
-          && (line == null || ((searching || !idle) && doubt.isJustified(now)));
+      due = TimeUnit.NANOSECONDS.toMillis(now - lastAttempt) >= backoffMillis(searching)
+          && (connection == null || ((searching || !idle) && staleDetector.isStale(now)));
     }
     if (due) {
       dial();
@@ -267,21 +267,21 @@ final class Peer {
   }
 
   /** A member rarely tries a vacant address, because a node that starts there connects by itself. */
-  private long pauseMillis(boolean searching) {
-    if (last == ConnectAttempt.Outcome.DISTRUSTED) {
-      return Math.max(DISTRUSTED_MILLIS, options.patienceMillis());
+  private long backoffMillis(boolean searching) {
+    if (lastOutcome == ConnectAttempt.Outcome.DISTRUSTED) {
+      return Math.max(DISTRUSTED_BACKOFF_MILLIS, options.timeoutMillis());
     }
     if (searching) {
       return options.searchMillis();
     }
     boolean vacant =
-        last == ConnectAttempt.Outcome.REFUSED || last == ConnectAttempt.Outcome.FOREIGN;
-    return vacant ? 10L * options.patienceMillis() : options.patienceMillis();
+        lastOutcome == ConnectAttempt.Outcome.REFUSED || lastOutcome == ConnectAttempt.Outcome.FOREIGN;
+    return vacant ? 10L * options.timeoutMillis() : options.timeoutMillis();
   }
 
   /** Reconnects, to send a new hello. */
   void restart() {
-    hangUp();
+    disconnect();
     dial();
   }
 
@@ -292,8 +292,8 @@ final class Peer {
    */
   boolean closeIfLost(boolean delisted) {
     synchronized (this) {
-      boolean answers = line != null
-          && (last != ConnectAttempt.Outcome.SILENT || !doubt.isJustified(System.nanoTime()));
+      boolean answers = connection != null
+          && (lastOutcome != ConnectAttempt.Outcome.SILENT || !staleDetector.isStale(System.nanoTime()));
       boolean awaited =
           (everConnected || !delisted) && System.nanoTime() - lastConnected < LOST_NANOS;
       if (answers || awaited) {
@@ -308,6 +308,6 @@ final class Peer {
     synchronized (this) {
       closed = true;
     }
-    hangUp();
+    disconnect();
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 public interface PeerEvents {
 
   /** A connection to the address was established, and this incarnation answered. */
-  void met(Address address, NodeId node);
+  void connected(Address address, NodeId node);
 
   /** The connection attempt that started at {@code begun} was refused: nothing listens there. */
   void refused(Address address, Time begun);
@@ -19,7 +19,7 @@ public interface PeerEvents {
   void foreign(Address address, Time begun);
 
   /** The addresses at which nodes may be have changed. */
-  default void found(List<Address> addresses) {}
+  default void addressesChanged(List<Address> addresses) {}
 
   /** The network has stopped dialling an address. */
   default void forgotten(Address address) {}

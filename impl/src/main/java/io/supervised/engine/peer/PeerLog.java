@@ -27,7 +27,7 @@ interface PeerLog extends BasicLogger {
       value = "Port %d, which starting nodes use as a lock, has been in use for %s; this node"
           + " starts without the lock. If another program listens there, change"
           + " supervised.transport.port")
-  void gateShut(int port, @FormatWith(DurationText.class) Duration patience);
+  void gateOccupied(int port, @FormatWith(DurationText.class) Duration timeout);
 
   @Message(
       id = 274,
@@ -78,7 +78,7 @@ interface PeerLog extends BasicLogger {
       value = "The node reached at %s reports its address as %s. A proxy or NAT forwards the"
           + " connection, so it is unusable for failure detection. List each node's own address"
           + " in supervised.transport.hosts")
-  void answersForAnother(Address address, Address said);
+  void answersForAnother(Address address, Address reported);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -92,18 +92,18 @@ interface PeerLog extends BasicLogger {
       id = 280,
       value = "A connection from %s was refused: %s. If it came from a node, check that the node"
           + " has the same supervised.transport.secret, or a certificate that this node trusts")
-  void strangerRefused(String host, String reason);
+  void connectionRejected(String host, String reason);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 281,
       value = "Further refused connections are not logged. Check which hosts can reach the ports of"
           + " this node")
-  void moreStrangersRefused();
+  void moreConnectionsRejected();
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 282, value = "The node at %s authenticated with a certificate for '%s'")
-  void proved(Address address, String name);
+  void authenticated(Address address, String name);
 
   @Message(
       id = 1150,

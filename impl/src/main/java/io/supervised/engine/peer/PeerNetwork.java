@@ -4,7 +4,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.thread.DaemonThreads;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -35,14 +35,14 @@ public final class PeerNetwork implements AutoCloseable {
   /** The JDK itself caches DNS answers for 30 s. */
   private static final long LOOK_UP_MILLIS = 1_000;
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long QUIET_NANOS =
       TimeUnit.MILLISECONDS.toNanos(1_200); // covers one DNS lookup
-  private static final long LONGEST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(6);
+  private static final long MAX_DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(6);
 
   private final PeerOptions options;
   private final PeerEvents events;
-  private final LifeSocket life;
+  private final LifeSocket lifeSocket;
   private final Map<Address, Peer> peers = new ConcurrentHashMap<>();
   private final Map<NodeId, String> certificates = new ConcurrentHashMap<>();
   private final Set<Address> everListed = ConcurrentHashMap.newKeySet();
@@ -50,7 +50,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final AtomicBoolean lookingUp = new AtomicBoolean();
   private final ExecutorService serving;
   private final ExecutorService dialling;
-  private final ScheduledExecutorService pace;
+  private final ScheduledExecutorService scheduler;
   private volatile NodeId self;
   private volatile boolean searching = true;
   private volatile boolean silent;
@@ -67,9 +67,9 @@ public final class PeerNetwork implements AutoCloseable {
     this.self = self;
     this.events = events;
     this.serving = Executors.newCachedThreadPool(threads("from-"));
-    this.life = new LifeSocket(options, this::hello, new Told(), serving);
+    this.lifeSocket = new LifeSocket(options, this::hello, new InboundHandler(), serving);
     this.dialling = Executors.newCachedThreadPool(threads("dial-"));
-    this.pace = Executors.newSingleThreadScheduledExecutor(threads("pace-"));
+    this.scheduler = Executors.newSingleThreadScheduledExecutor(threads("pace-"));
     options.addresses().forEach(this::add);
   }
 
@@ -105,9 +105,9 @@ public final class PeerNetwork implements AutoCloseable {
     if (!open.compareAndSet(false, true)) {
       return;
     }
-    life.open();
+    lifeSocket.open();
     peers.values().forEach(Peer::dial);
-    every(options.searchMillis(), this::lookAround);
+    every(options.searchMillis(), this::dialDuePeers);
     if (options.learnsAddresses()) {
       dial(this::lookUp);
       every(LOOK_UP_MILLIS, () -> dial(this::lookUp));
@@ -116,7 +116,7 @@ public final class PeerNetwork implements AutoCloseable {
 
   /** Starts to answer inquiries, even before {@link #open}. */
   public void answerInquiries(Inquiry.Responder responder) {
-    life.answerInquiries(responder);
+    lifeSocket.answerInquiries(responder);
   }
 
   /** Asks the node at an address, and waits for its answer. Works before {@link #open}. */
@@ -130,15 +130,15 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   private void every(long millis, Runnable task) {
-    Future<?> unused = pace.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+    Future<?> unused = scheduler.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Adds addresses at which nodes may be. */
-  public void reach(Collection<Address> addresses) {
+  public void addAddresses(Collection<Address> addresses) {
     List<Peer> found =
         addresses.stream().map(this::add).flatMap(Optional::stream).toList();
     if (!found.isEmpty() && !closed) {
-      tellWhere();
+      reportAddresses();
       found.forEach(Peer::dial);
     }
   }
@@ -147,19 +147,19 @@ public final class PeerNetwork implements AutoCloseable {
    * Opens this network, and returns the known addresses once no new one has appeared for a while. They come from the DNS or from
    * inbound connections.
    */
-  public List<Address> lookAbout() {
+  public List<Address> discoverAddresses() {
     open();
     long begun = System.nanoTime();
     long since = begun;
     for (int known = -1;
-        System.nanoTime() - since < QUIET_NANOS && System.nanoTime() - begun < LONGEST_LOOK_NANOS;
-        LockSupport.parkNanos(LOOK_NANOS)) {
+        System.nanoTime() - since < QUIET_NANOS && System.nanoTime() - begun < MAX_DISCOVERY_NANOS;
+        LockSupport.parkNanos(POLL_NANOS)) {
       if (peers.size() != known) {
         known = peers.size();
         since = System.nanoTime();
       }
     }
-    return whereNodesAre();
+    return knownAddresses();
   }
 
   /** Runs one lookup at a time, because the DNS may be slow. */
@@ -168,11 +168,11 @@ public final class PeerNetwork implements AutoCloseable {
       try {
         List<Address> present = options.lookup().map(Supplier::get).orElse(options.addresses());
         everListed.addAll(present);
-        reach(present);
+        addAddresses(present);
         // without quorum, a silent address may be the only way back to the cluster
         if (!searching
             && peers.entrySet().removeIf(each -> isGone(each.getKey(), each.getValue(), present))) {
-          tellWhere();
+          reportAddresses();
         }
       } finally {
         lookingUp.set(false);
@@ -196,22 +196,22 @@ public final class PeerNetwork implements AutoCloseable {
     return gone;
   }
 
-  private List<Address> whereNodesAre() {
+  private List<Address> knownAddresses() {
     List<Address> known = new ArrayList<>(peers.keySet());
     known.add(options.self());
     return known;
   }
 
   /** Synchronized, so that an older list never follows a newer one. */
-  private synchronized void tellWhere() {
-    events.found(whereNodesAre());
+  private synchronized void reportAddresses() {
+    events.addressesChanged(knownAddresses());
   }
 
   /** Never throws: a task that has thrown would not be run again. */
-  private void lookAround() {
+  private void dialDuePeers() {
     for (Map.Entry<Address, Peer> each : peers.entrySet()) {
       try {
-        each.getValue().lookAround(searching, idle.contains(each.getKey()));
+        each.getValue().dialIfDue(searching, idle.contains(each.getKey()));
       } catch (RuntimeException | Error failed) {
         PeerLog.LOG.dialFailed(each.getKey(), failed);
       }
@@ -224,7 +224,7 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /** Sets whether to try vacant addresses often, as a node does while it looks for a cluster. */
-  public void search(boolean often) {
+  public void setSearching(boolean often) {
     searching = often;
   }
 
@@ -234,9 +234,9 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   /** Switches to a new incarnation, and re-establishes all connections so that every peer learns of it. */
-  public void become(NodeId next) {
+  public void switchIncarnation(NodeId next) {
     self = next;
-    life.dismissAll();
+    lifeSocket.closeConnections();
     peers.values().forEach(Peer::restart);
   }
 
@@ -262,56 +262,56 @@ public final class PeerNetwork implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    pace.shutdownNow();
+    scheduler.shutdownNow();
     dialling.shutdownNow();
     peers.values().forEach(Peer::close);
-    life.close();
+    lifeSocket.close();
     serving.shutdownNow();
   }
 
-  private final class Told implements LifeSocket.Visitors {
+  private final class InboundHandler implements LifeSocket.InboundListener {
 
     @Override
-    public void came(Hello visitor, Socket socket) {
-      options.sockets().peer(socket).ifPresent(name -> proved(visitor, name));
+    public void onConnected(Hello remote, Socket socket) {
+      options.sockets().peerName(socket).ifPresent(name -> recordCertificate(remote, name));
       if (options.learnsAddresses()) {
-        reach(List.of(visitor.address()));
+        addAddresses(List.of(remote.address()));
       }
-      Peer peer = peers.get(visitor.address());
+      Peer peer = peers.get(remote.address());
       if (peer != null) {
-        peer.called(visitor.node(), socket.getInetAddress());
+        peer.onInboundConnection(remote.node(), socket.getInetAddress());
       }
     }
 
-    private void proved(Hello visitor, String name) {
-      if (!name.equals(certificates.put(visitor.node(), name))) {
-        PeerLog.LOG.proved(visitor.address(), name);
+    private void recordCertificate(Hello remote, String name) {
+      if (!name.equals(certificates.put(remote.node(), name))) {
+        PeerLog.LOG.authenticated(remote.address(), name);
       }
     }
 
     @Override
-    public void said(Hello visitor, Message message) {
+    public void onMessage(Hello remote, Message message) {
       if (silent) {
         return;
       }
-      Peer peer = peers.get(visitor.address());
+      Peer peer = peers.get(remote.address());
       if (peer != null) {
-        peer.heard(visitor.node());
+        peer.onMessage(remote.node());
       }
-      events.received(visitor.node(), message);
+      events.received(remote.node(), message);
     }
 
     @Override
-    public void left(Hello visitor) {
-      certificates.remove(visitor.node());
-      Peer peer = peers.get(visitor.address());
+    public void onDisconnected(Hello remote) {
+      certificates.remove(remote.node());
+      Peer peer = peers.get(remote.address());
       if (peer != null && !closed) {
         peer.dial();
       }
     }
   }
 
-  public Sockets sockets() {
+  public NodeSocketFactory sockets() {
     return options.sockets();
   }
 }

@@ -2,7 +2,7 @@ package io.supervised.engine.peer;
 
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record PeerOptions(
     boolean trustsRefusals,
     Supplier<Time> clock,
     String threadPrefix,
-    Sockets sockets,
+    NodeSocketFactory sockets,
     Optional<Supplier<List<Address>>> lookup,
     boolean admitsUnlisted) {
 
@@ -53,7 +53,7 @@ public record PeerOptions(
   }
 
   /** How long to wait for a connection and for its first answer. */
-  int patienceMillis() {
+  int timeoutMillis() {
     return (int) lease.toMillis() / 6;
   }
 

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Logs rejected connections once per host and reason, up to a limit. Thread-safe. */
 final class RejectedConnectionLog {
 
-  private static final int MOST = 20;
+  private static final int MAX_LOGGED = 20;
 
-  private final Set<String> told = ConcurrentHashMap.newKeySet();
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
   /**
    * Logs a rejected connection.
@@ -19,13 +19,13 @@ final class RejectedConnectionLog {
    */
   void refused(@Nullable InetAddress host, String reason) {
     String from = host == null ? "a disconnected host" : host.getHostAddress();
-    if (told.size() > MOST || !told.add(from + reason)) {
+    if (logged.size() > MAX_LOGGED || !logged.add(from + reason)) {
       return;
     }
-    if (told.size() > MOST) {
-      PeerLog.LOG.moreStrangersRefused();
+    if (logged.size() > MAX_LOGGED) {
+      PeerLog.LOG.moreConnectionsRejected();
     } else {
-      PeerLog.LOG.strangerRefused(from, reason);
+      PeerLog.LOG.connectionRejected(from, reason);
     }
   }
 }

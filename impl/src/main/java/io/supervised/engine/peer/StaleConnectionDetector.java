@@ -9,39 +9,39 @@ package io.supervised.engine.peer;
  */
 final class StaleConnectionDetector {
 
-  private final long patience;
-  private long made;
-  private long heard;
-  private long called;
+  private final long timeout;
+  private long connectedAt;
+  private long lastSeen;
+  private long lastInboundAt;
 
-  StaleConnectionDetector(long patience, long now) {
-    this.patience = patience;
-    made(now);
+  StaleConnectionDetector(long timeout, long now) {
+    this.timeout = timeout;
+    onConnected(now);
   }
 
   /** This node has established its connection. */
-  void made(long now) {
-    made = now;
-    heard = now;
-    called = now;
+  void onConnected(long now) {
+    connectedAt = now;
+    lastSeen = now;
+    lastInboundAt = now;
   }
 
   /** A message has arrived from the other node. */
-  void heard(long now) {
-    heard = now;
+  void onMessage(long now) {
+    lastSeen = now;
   }
 
   /** The other node has established a connection. */
-  void called(long now) {
-    heard = now;
-    called = now;
+  void onInboundConnection(long now) {
+    lastSeen = now;
+    lastInboundAt = now;
   }
 
   /**
    * Whether to reconnect. On first contact, both nodes connect at about the same time, which does not indicate a stale
    * connection.
    */
-  boolean isJustified(long now) {
-    return now - heard > patience * 3 / 2 || called - made > patience * 3;
+  boolean isStale(long now) {
+    return now - lastSeen > timeout * 3 / 2 || lastInboundAt - connectedAt > timeout * 3;
   }
 }

@@ -19,27 +19,27 @@ final class StartGate {
   private StartGate() {}
 
   /** The action that runs while the gate is held. */
-  interface Passage<V> {
+  interface GatedAction<V> {
     V run() throws Exception;
   }
 
-  static <V> V passing(int port, Duration patience, Passage<V> passage) throws Exception {
-    ServerSocket held = enter(port, patience);
+  static <V> V runExclusively(int port, Duration timeout, GatedAction<V> action) throws Exception {
+    ServerSocket held = enter(port, timeout);
     try {
-      return passage.run();
+      return action.run();
     } finally {
       held.close();
     }
   }
 
-  private static ServerSocket enter(int port, Duration patience) throws IOException {
-    long deadline = System.nanoTime() + patience.toNanos();
+  private static ServerSocket enter(int port, Duration timeout) throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
         return new ServerSocket(port, 1, Loopback.address());
-      } catch (IOException shut) {
+      } catch (IOException occupied) {
         if (System.nanoTime() - deadline > 0) {
-          PeerLog.LOG.gateShut(port, patience);
+          PeerLog.LOG.gateOccupied(port, timeout);
           return new ServerSocket();
         }
         LockSupport.parkNanos(RETRY.toNanos());

@@ -16,21 +16,21 @@ import java.util.stream.Collectors;
  */
 public final class ConstraintText {
 
-  private static final char IS = '=';
+  private static final char EQUALS = '=';
   private static final String COMMA = ",";
-  private static final char AND_SO = '\n'; // occurs in no name
+  private static final char INHERITED_SEPARATOR = '\n'; // occurs in no name
 
   private ConstraintText() {}
 
   public static String of(Constraint constraint) {
     if (constraint instanceof OnNode on) {
-      return "on" + IS + on.node();
+      return "on" + EQUALS + on.node();
     } else if (constraint instanceof OnlyOn only) {
-      return "only" + IS + only.node();
+      return "only" + EQUALS + only.node();
     } else if (constraint instanceof WithLabels with) {
-      return "labels" + IS + String.join(COMMA, new TreeSet<>(with.labels()));
+      return "labels" + EQUALS + String.join(COMMA, new TreeSet<>(with.labels()));
     }
-    return "near" + IS + ((NearTo) constraint).child();
+    return "near" + EQUALS + ((NearTo) constraint).child();
   }
 
   /**
@@ -39,20 +39,20 @@ public final class ConstraintText {
    * @param inherited the constraint of the other one, as text; empty if it has none
    */
   public static String near(NearTo near, String inherited) {
-    return inherited.isEmpty() ? of(near) : of(near) + AND_SO + inherited;
+    return inherited.isEmpty() ? of(near) : of(near) + INHERITED_SEPARATOR + inherited;
   }
 
   /** The constraint that selects the nodes: that of the text, or the one that it has inherited. */
-  public static Optional<Constraint> ruling(String text) {
-    int at = text.indexOf(AND_SO);
-    return at < 0 ? read(text) : ruling(text.substring(at + 1));
+  public static Optional<Constraint> effective(String text) {
+    int at = text.indexOf(INHERITED_SEPARATOR);
+    return at < 0 ? read(text) : effective(text.substring(at + 1));
   }
 
   /** Parses a constraint; empty if it is of a kind that only a newer version knows. */
   public static Optional<Constraint> read(String text) {
-    int end = text.indexOf(AND_SO);
+    int end = text.indexOf(INHERITED_SEPARATOR);
     String own = end < 0 ? text : text.substring(0, end);
-    int at = own.indexOf(IS);
+    int at = own.indexOf(EQUALS);
     String kind = own.substring(0, Math.max(at, 0));
     String value = own.substring(at + 1);
     return switch (kind) {

@@ -24,7 +24,7 @@ public final class PlacementFeed {
   private Placement hash = Placement.UNKNOWN;
   private @Nullable GridView grid;
   private List<String> groups = List.of();
-  private Placement told = Placement.UNKNOWN;
+  private Placement published = Placement.UNKNOWN;
   private final Map<String, Integer> settled = new HashMap<>();
 
   public PlacementFeed(int hashed, PlacementOptions options, Consumer<GridChanged> core) {
@@ -36,20 +36,20 @@ public final class PlacementFeed {
   public synchronized void gridChanged(Placement placement, GridView view) {
     hash = placement;
     grid = view;
-    tell();
+    publish();
   }
 
   /** Sets the groups, as read from the registry. */
   public synchronized void groups(List<String> constraints) {
     if (!constraints.equals(groups)) {
       groups = constraints;
-      tell();
+      publish();
     }
   }
 
   /** Whether the core has processed the latest placement. */
   public synchronized boolean isNewest(Placement known) {
-    return known == told;
+    return known == published;
   }
 
   /** The number of a constraint's group, if a registrar has reported it to this node. */
@@ -63,12 +63,12 @@ public final class PlacementFeed {
     settled.put(constraint, number);
   }
 
-  private void tell() {
+  private void publish() {
     if (grid != null) {
       List<@Nullable Constraint> constraints = new ArrayList<>();
       groups.forEach(text -> constraints.add(ConstraintText.read(text).orElse(null)));
-      told = new PlacementGroups(hash, hashed, constraints, options::isEligible);
-      core.accept(new GridChanged(told, grid));
+      published = new PlacementGroups(hash, hashed, constraints, options::isEligible);
+      core.accept(new GridChanged(published, grid));
     }
   }
 }

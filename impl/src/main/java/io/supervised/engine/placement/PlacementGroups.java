@@ -35,11 +35,11 @@ public record PlacementGroups(
   static final int SEGMENTS_IN_GROUP = 8;
 
   /** The maximum number of distinct constraints. */
-  public static final int MOST = 128;
+  public static final int MAX_GROUPS = 128;
 
   /** The total number of segments. */
   public static int segments(int hashed) {
-    return hashed + MOST * SEGMENTS_IN_GROUP;
+    return hashed + MAX_GROUPS * SEGMENTS_IN_GROUP;
   }
 
   /** The segment of a name in a group. */
@@ -59,15 +59,15 @@ public record PlacementGroups(
 
   @Override
   public Map<Integer, NodeId> among(List<Member> members, List<Member> spared) {
-    List<Member> able = members.stream().filter(eligible).toList();
+    List<Member> candidates = members.stream().filter(eligible).toList();
     List<Member> last = spared.stream().filter(eligible).toList();
-    Map<Integer, NodeId> owners = onAble(hash.among(members), able);
+    Map<Integer, NodeId> owners = reassignIneligible(hash.among(members), candidates);
     for (int group = 0; group < constraints.size(); group++) {
       Constraint constraint = constraints.get(group);
       for (int i = 0; i < SEGMENTS_IN_GROUP && constraint != null; i++) {
         int segment = hashed + group * SEGMENTS_IN_GROUP + i;
-        if (isForAny(constraint, able) || !isForAny(constraint, last)) {
-          owner(constraint, segment, able, owners).ifPresent(node -> owners.put(segment, node));
+        if (matchesAny(constraint, candidates) || !matchesAny(constraint, last)) {
+          owner(constraint, segment, candidates, owners).ifPresent(node -> owners.put(segment, node));
         }
       }
     }
@@ -78,14 +78,14 @@ public record PlacementGroups(
    * Reassigns the segments of ineligible nodes one by one. A hash computed without those nodes would be a different one
    * each time that a node joins or leaves.
    */
-  private static Map<Integer, NodeId> onAble(Map<Integer, NodeId> hashed, List<Member> able) {
-    Set<NodeId> ids = able.stream().map(Member::id).collect(Collectors.toSet());
+  private static Map<Integer, NodeId> reassignIneligible(Map<Integer, NodeId> hashed, List<Member> candidates) {
+    Set<NodeId> ids = candidates.stream().map(Member::id).collect(Collectors.toSet());
     Map<Integer, NodeId> owners = new TreeMap<>();
     hashed.forEach((segment, node) -> {
       if (ids.contains(node)) {
         owners.put(segment, node);
       } else {
-        preferred(segment, able.stream()).ifPresent(other -> owners.put(segment, other));
+        preferred(segment, candidates.stream()).ifPresent(other -> owners.put(segment, other));
       }
     });
     return owners;
@@ -96,23 +96,23 @@ public record PlacementGroups(
    * its children.
    */
   private Optional<NodeId> owner(
-      Constraint constraint, int segment, List<Member> able, Map<Integer, NodeId> owners) {
-    return suiting(constraint, segment, able)
+      Constraint constraint, int segment, List<Member> candidates, Map<Integer, NodeId> owners) {
+    return matchingNode(constraint, segment, candidates)
         .or(() -> Optional.ofNullable(owners.get(segment % hashed)));
   }
 
-  private static Optional<NodeId> suiting(Constraint constraint, int segment, List<Member> able) {
+  private static Optional<NodeId> matchingNode(Constraint constraint, int segment, List<Member> candidates) {
     if (constraint instanceof OnlyOn only) {
-      return named(only.node(), able);
+      return named(only.node(), candidates);
     } else if (constraint instanceof OnNode on) {
-      return named(on.node(), able);
+      return named(on.node(), candidates);
     }
     return preferred(
-        segment, able.stream().filter(member -> suits(constraint, member.name(), member.labels())));
+        segment, candidates.stream().filter(member -> suits(constraint, member.name(), member.labels())));
   }
 
-  private static Optional<NodeId> preferred(int segment, Stream<Member> able) {
-    return able.max(Comparator.comparingInt((Member member) -> weight(segment, member))
+  private static Optional<NodeId> preferred(int segment, Stream<Member> candidates) {
+    return candidates.max(Comparator.comparingInt((Member member) -> weight(segment, member))
             .thenComparing(Member::id))
         .map(Member::id);
   }
@@ -125,12 +125,12 @@ public record PlacementGroups(
     return !(constraint instanceof WithLabels with) || labels.containsAll(with.labels());
   }
 
-  private static boolean isForAny(Constraint constraint, List<Member> members) {
+  private static boolean matchesAny(Constraint constraint, List<Member> members) {
     return members.stream().anyMatch(member -> suits(constraint, member.name(), member.labels()));
   }
 
-  private static Optional<NodeId> named(String node, List<Member> able) {
-    return able.stream()
+  private static Optional<NodeId> named(String node, List<Member> candidates) {
+    return candidates.stream()
         .filter(member -> member.name().equals(node))
         .findFirst()
         .map(Member::id);

@@ -42,9 +42,9 @@ public record PlacementOptions(Set<String> labels, Set<String> eligible) {
   }
 
   /** Whether a child may run on the node that has these options, if its segment is there. */
-  public boolean suit(String node, StoredSpec spec) {
+  public boolean allows(String node, StoredSpec spec) {
     return spec.constraint().equals(StoredSpec.ANYWHERE)
-        || ConstraintText.ruling(spec.constraint())
+        || ConstraintText.effective(spec.constraint())
             .filter(where -> PlacementGroups.suits(BeanLabels.required(where), node, labels))
             .isPresent();
   }

@@ -18,82 +18,82 @@ public final class PartitionSnapshot {
 
   private static final long RETRY_MILLIS = 500;
 
-  private final Supplier<Map<String, byte[]>> known;
-  private final boolean knownToAll;
-  private final Consumer<Map<String, byte[]>> back;
+  private final Supplier<Map<String, byte[]>> stateReader;
+  private final boolean fullyReplicated;
+  private final Consumer<Map<String, byte[]>> onRejoin;
   private final BiConsumer<Long, Runnable> timer;
   private Set<NodeId> members = Set.of();
   private @Nullable Map<String, byte[]> states;
   private long losses;
-  private boolean withQuorum = true;
-  private boolean leftOut;
+  private boolean hasQuorum = true;
+  private boolean evicted;
 
   /**
    * Creates an instance for a node that has quorum.
    *
-   * @param known reads the states of children from the data grid; may block or fail
-   * @param knownToAll whether each member holds all states
-   * @param back receives the recorded states when the node rejoins members that may lack them; may block
+   * @param stateReader reads the states of children from the data grid; may block or fail
+   * @param fullyReplicated whether each member holds all states
+   * @param onRejoin receives the recorded states when the node rejoins members that may lack them; may block
    * @param timer runs a task after a delay in milliseconds, on a thread that may block
    */
   public PartitionSnapshot(
-      Supplier<Map<String, byte[]>> known,
-      boolean knownToAll,
-      Consumer<Map<String, byte[]>> back,
+      Supplier<Map<String, byte[]>> stateReader,
+      boolean fullyReplicated,
+      Consumer<Map<String, byte[]>> onRejoin,
       BiConsumer<Long, Runnable> timer) {
-    this.known = known;
-    this.knownToAll = knownToAll;
-    this.back = back;
+    this.stateReader = stateReader;
+    this.fullyReplicated = fullyReplicated;
+    this.onRejoin = onRejoin;
     this.timer = timer;
   }
 
   public synchronized void quorumLost(Set<NodeId> present) {
-    withQuorum = false;
-    leftOut = false;
+    hasQuorum = false;
+    evicted = false;
     members = present;
     states = null;
     long loss = ++losses;
-    timer.accept(0L, () -> remember(loss));
+    timer.accept(0L, () -> capture(loss));
   }
 
-  private void remember(long loss) {
-    if (!lasts(loss)) {
+  private void capture(long loss) {
+    if (!isCurrentLoss(loss)) {
       return;
     }
     try {
-      Map<String, byte[]> present = known.get();
+      Map<String, byte[]> present = stateReader.get();
       synchronized (this) {
-        if (lasts(loss)) {
+        if (isCurrentLoss(loss)) {
           states = present;
         }
       }
     } catch (RuntimeException unreadable) { // a splitting grid is soon readable again
       OperationLog.LOG.debug("states not read", unreadable);
-      timer.accept(RETRY_MILLIS, () -> remember(loss));
+      timer.accept(RETRY_MILLIS, () -> capture(loss));
     }
   }
 
-  private synchronized boolean lasts(long loss) {
-    return loss == losses && !withQuorum;
+  private synchronized boolean isCurrentLoss(long loss) {
+    return loss == losses && !hasQuorum;
   }
 
   /** Records that the other nodes have continued without this node. */
-  public synchronized void leftOut() {
-    leftOut = true;
+  public synchronized void evicted() {
+    evicted = true;
   }
 
   public synchronized void quorumRegained(Set<NodeId> present) {
-    withQuorum = true;
-    Map<String, byte[]> remembered = states;
+    hasQuorum = true;
+    Map<String, byte[]> captured = states;
     states = null;
-    boolean knownThere = knownToAll && !Collections.disjoint(members, present);
-    if (!leftOut || knownThere) {
+    boolean membersHaveStates = fullyReplicated && !Collections.disjoint(members, present);
+    if (!evicted || membersHaveStates) {
       return;
     }
-    if (remembered == null) {
+    if (captured == null) {
       OperationLog.LOG.statesNotRemembered();
-    } else if (!remembered.isEmpty()) {
-      timer.accept(0L, () -> back.accept(remembered));
+    } else if (!captured.isEmpty()) {
+      timer.accept(0L, () -> onRejoin.accept(captured));
     }
   }
 }

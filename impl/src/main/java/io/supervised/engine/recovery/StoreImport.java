@@ -2,7 +2,7 @@ package io.supervised.engine.recovery;
 
 import io.supervised.engine.log.JoinLog;
 import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.registry.Restoration;
+import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.SharedSignal;
 import io.supervised.engine.thread.DaemonThreads;
 import java.time.Duration;
@@ -24,23 +24,23 @@ final class StoreImport {
   private static final int MANY_ENTRIES = 10_000;
 
   /** How many times its own duration a node waits for the imports of others. */
-  private static final int PATIENCE = 3;
+  private static final int WAIT_FACTOR = 3;
 
   private final ReplicatedMap map;
   private final String node;
   private final Duration timeout;
-  private final long begun;
-  private final Restoration restoration;
+  private final long startNanos;
+  private final EntryRestorer restorer;
   private final SharedSignal importing;
   private long entries;
   private boolean yields = true;
 
-  StoreImport(ReplicatedMap map, String node, Duration timeout, long begun) {
+  StoreImport(ReplicatedMap map, String node, Duration timeout, long startNanos) {
     this.map = map;
     this.node = node;
     this.timeout = timeout;
-    this.begun = begun;
-    this.restoration = new Restoration(map);
+    this.startNanos = startNanos;
+    this.restorer = new EntryRestorer(map);
     this.importing = new SharedSignal(map, "importing", System::nanoTime);
   }
 
@@ -50,31 +50,31 @@ final class StoreImport {
     if (entries > MANY_ENTRIES) {
       // a node that receives state holds the key of every concurrent write in its heap
       yields = yields && awaitWhile(map::isTransferring);
-      missing.keySet().removeAll(writeAbsentTogether(batch));
+      missing.keySet().removeAll(writeAbsentAsBatch(batch));
     }
     long start = System.nanoTime();
-    missing = restoration.bring(missing);
+    missing = restorer.restore(missing);
     while (!missing.isEmpty()) {
       if (System.nanoTime() - start > timeout.toNanos()) {
         throw JoinLog.LOG.notRestored(node, missing.size(), timeout);
       }
       Thread.sleep(RETRY_MILLIS);
-      missing = restoration.bring(missing);
+      missing = restorer.restore(missing);
     }
   }
 
   /** Only while this node is alone: the multi-key writes of two importing nodes would wait for each other's locks. */
-  private Set<String> writeAbsentTogether(Map<String, byte[]> batch) {
+  private Set<String> writeAbsentAsBatch(Map<String, byte[]> batch) {
     if (map.view().members().size() != 1) {
       return Set.of();
     }
     Map<String, byte[]> absent = new HashMap<>(batch);
-    absent.keySet().removeIf(key -> map.getHere(key) != null);
-    return map.writeTogether(absent);
+    absent.keySet().removeIf(key -> map.getLocal(key) != null);
+    return map.writeBatch(absent);
   }
 
   Map<String, byte[]> discarded() {
-    return restoration.discarded();
+    return restorer.discarded();
   }
 
   /** Signals to the other nodes that this one is importing, until the returned executor is shut down. */
@@ -102,14 +102,14 @@ final class StoreImport {
 
   /** Long imports end at different times. The first node must neither bootstrap without the others, nor give up on them. */
   void awaitOthers() throws InterruptedException {
-    if (entries > MANY_ENTRIES && System.nanoTime() - begun > timeout.toNanos() / PATIENCE) {
+    if (entries > MANY_ENTRIES && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
       awaitWhile(() -> signal(false) || map.isTransferring());
     }
   }
 
   /** Returns false if it has given up. */
   private boolean awaitWhile(BooleanSupplier busy) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE * (System.nanoTime() - begun);
+    long deadline = System.nanoTime() + WAIT_FACTOR * (System.nanoTime() - startNanos);
     while (busy.getAsBoolean() && System.nanoTime() - deadline < 0) {
       Thread.sleep(RETRY_MILLIS);
     }

@@ -25,12 +25,12 @@ public record ChildEntry(
     Version decided,
     Version written,
     @Nullable ChildInfo report,
-    History history) {
+    SupervisionHistory history) {
 
   /** Creates an entry without a history. */
   public ChildEntry(
       DesiredState desired, Version decided, Version written, @Nullable ChildInfo report) {
-    this(desired, decided, written, report, History.NONE);
+    this(desired, decided, written, report, SupervisionHistory.NONE);
   }
 
   /** The entry of a child that its bean declares, and of which nothing else is known. */
@@ -44,17 +44,17 @@ public record ChildEntry(
   }
 
   /** The placeholder for an entry that a newer version has written in a format that this one cannot read. */
-  public static ChildEntry unread() {
+  public static ChildEntry unreadable() {
     Version latest = new Version(new Token(Long.MAX_VALUE, "", 0, 0), Long.MAX_VALUE);
-    return new ChildEntry(new DesiredState.Unread(), latest, latest, null);
+    return new ChildEntry(new DesiredState.Unreadable(), latest, latest, null);
   }
 
-  public boolean isUnread() {
-    return desired instanceof DesiredState.Unread;
+  public boolean isUnreadable() {
+    return desired instanceof DesiredState.Unreadable;
   }
 
   /** Whether the name is to run. */
-  public boolean runs() {
+  public boolean shouldRun() {
     return desired instanceof DesiredState.Started || desired instanceof DesiredState.AsDeclared;
   }
 
@@ -62,21 +62,21 @@ public record ChildEntry(
    * Whether the name is temporary: only an operation starts it, and it never starts automatically. Its entry can be purged some time after
    * it has ended.
    */
-  public boolean isPassing() {
+  public boolean isTemporary() {
     if (isPassivated()) {
       return true;
     }
     return desired instanceof DesiredState.Ended ended
-        ? ended.passing()
+        ? ended.temporary()
         : desired instanceof DesiredState.Started
-            && !desired.life().equals(DesiredState.NO_OPERATION);
+            && !desired.startId().equals(DesiredState.NO_OPERATION);
   }
 
   /** Whether the entry is the tombstone of a temporary name without a history, and can therefore be purged. */
-  public boolean isForgettable() {
+  public boolean isPurgeable() {
     return desired instanceof DesiredState.Ended ended
-        && ended.passing()
-        && history.equals(History.NONE);
+        && ended.temporary()
+        && history.equals(SupervisionHistory.NONE);
   }
 
   public boolean isPassivated() {
@@ -101,17 +101,17 @@ public record ChildEntry(
   }
 
   /** Returns a copy with a new write version. */
-  public ChildEntry writtenAgain(Version now) {
+  public ChildEntry withWriteVersion(Version now) {
     return new ChildEntry(desired, decided, now, report, history);
   }
 
   /** Whether the child has been given up after ending too often, and no user has restarted it. */
   public boolean isGivenUp() {
-    return runs() && report != null && report.state() == ChildState.GIVEN_UP;
+    return shouldRun() && report != null && report.state() == ChildState.GIVEN_UP;
   }
 
   /** Whether the entry belongs to an {@code everyNode} child, as far as a node without its bean can determine. */
-  public boolean isOfItsNode() {
+  public boolean isPerNode() {
     return report != null
         && desired instanceof DesiredState.AsDeclared
         && report.name().equals(report.bean() + '@' + report.node().name());
@@ -119,12 +119,12 @@ public record ChildEntry(
 
   /** The number of times that the name had moved when this entry was written. */
   public long moves() {
-    return history.course().moves();
+    return history.moveHistory().moves();
   }
 
   /** Whether the entry describes a child, rather than a placement. */
-  public boolean isOfChild() {
-    return runs() || isPassivated() || desired instanceof DesiredState.Ended;
+  public boolean describesChild() {
+    return shouldRun() || isPassivated() || desired instanceof DesiredState.Ended;
   }
 
   /** The child as its holder reported it; empty if it has ended or never started. */
@@ -133,9 +133,9 @@ public record ChildEntry(
   }
 
   /** The state in this entry if it belongs to the child that the given operation started; otherwise an empty one. */
-  public Snapshot stateOf(UUID life) {
-    if (desired instanceof DesiredState.Kept kept) {
-      return kept.life().equals(life) ? kept.state() : kept.state().emptied();
+  public Snapshot stateOf(UUID startId) {
+    if (desired instanceof DesiredState.SavedState kept) {
+      return kept.startId().equals(startId) ? kept.state() : kept.state().emptied();
     }
     return Snapshot.NONE;
   }

@@ -30,11 +30,11 @@ public final class ChildRegistry implements AutoCloseable {
   /**
    * Attaches the map that serves reads and writes.
    *
-   * @param hearing receives the outcome of each write
+   * @param listener receives the outcome of each write
    */
-  public void open(ReplicatedMap replicated, WriteListener hearing) {
+  public void open(ReplicatedMap replicated, WriteListener listener) {
     map = replicated;
-    writer.open(replicated, guard.guarding(hearing));
+    writer.open(replicated, guard.guarding(listener));
   }
 
   /** Guards all writes, and the reads from which children start. Listings stay unguarded. Must be called before {@link #open}. */
@@ -52,7 +52,7 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** Queues an entry for writing, unless a newer entry of the child is queued or the entry is a placeholder for an unreadable one. */
   public void put(String child, ChildEntry entry) {
-    if (!entry.isUnread()) {
+    if (!entry.isUnreadable()) {
       writer.put(child, entry);
     }
   }
@@ -65,8 +65,8 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /** As {@code entry}, but returns a placeholder for an entry in the format of a newer version. */
-  public Optional<ChildEntry> entryOrUnread(String key) {
-    return currentFrame(key).map(frame -> EntryCodec.readOrUnread(key, frame));
+  public Optional<ChildEntry> entryOrUnreadable(String key) {
+    return currentFrame(key).map(frame -> EntryCodec.readOrUnreadable(key, frame));
   }
 
   private Optional<byte[]> currentFrame(String key) {
@@ -80,14 +80,14 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** The entry of a name, in whichever segment it was placed. */
   public Optional<ChildEntry> of(String child) {
-    return new ChildLocator(this, child).end().flatMap(ChildLocator.End::entry);
+    return new ChildLocator(this, child).locate().flatMap(ChildLocator.Location::entry);
   }
 
   /** The segment in which a name was placed; empty if it never was. */
   public OptionalInt segmentOf(String child) {
     return new ChildLocator(this, child)
-        .end()
-        .map(ChildLocator.End::segment)
+        .locate()
+        .map(ChildLocator.Location::segment)
         .orElse(OptionalInt.empty());
   }
 
@@ -96,9 +96,9 @@ public final class ChildRegistry implements AutoCloseable {
    *
    * @throws NewerStateException if it is in the format of a newer version
    */
-  public Optional<DesiredState.Kept> state(String key) {
+  public Optional<DesiredState.SavedState> state(String key) {
     return stateEntry(key)
-        .map(entry -> entry.desired() instanceof DesiredState.Kept kept ? kept : null);
+        .map(entry -> entry.desired() instanceof DesiredState.SavedState kept ? kept : null);
   }
 
   /** As {@link #state}, with its version. */
@@ -122,11 +122,11 @@ public final class ChildRegistry implements AutoCloseable {
    * Removes names that a horizon hides, with their states. May block briefly. An entry that cannot be removed stays hidden, and is removed
    * later.
    */
-  public void forget(Collection<String> keys, TombstoneHorizon horizon)
+  public void purge(Collection<String> keys, TombstoneHorizon horizon)
       throws InterruptedException {
     ReplicatedMap replicated = map;
     if (replicated != null) {
-      new Removal(replicated, horizon).remove(keys);
+      new EntryPurger(replicated, horizon).remove(keys);
     }
   }
 
@@ -135,7 +135,7 @@ public final class ChildRegistry implements AutoCloseable {
     Map<String, byte[]> states = new HashMap<>();
     ReplicatedMap replicated = map;
     if (replicated != null && replicated.evicts()) {
-      return new StateSnapshot(replicated.snapshotHere());
+      return new StateSnapshot(replicated.localSnapshot());
     } else if (replicated != null) {
       replicated.forEach((key, frame) -> {
         if (RegistryKey.isState(key)) {
@@ -185,10 +185,10 @@ public final class ChildRegistry implements AutoCloseable {
   }
 
   /** Estimates the memory that this node's own copies of entries take, by scanning them. */
-  public long bytesHere() {
+  public long localBytes() {
     LongAdder bytes = new LongAdder();
     requireNonNull(map, "not open")
-        .forEachHere((key, frame) -> bytes.add(ENTRY_OVERHEAD + key.length() + frame.length));
+        .forEachLocal((key, frame) -> bytes.add(ENTRY_OVERHEAD + key.length() + frame.length));
     return bytes.sum();
   }
 
@@ -214,15 +214,15 @@ public final class ChildRegistry implements AutoCloseable {
   /**
    * Registers a watcher for subsequent changes to children on any node.
    *
-   * @param which selects the names to watch
+   * @param nameFilter selects the names to watch
    * @param watcher receives a name and its entry, on a thread of the data grid
    */
-  public void watch(Predicate<String> which, BiConsumer<String, ChildEntry> watcher) {
+  public void watch(Predicate<String> nameFilter, BiConsumer<String, ChildEntry> watcher) {
     requireNonNull(map, "not open").observe((key, frame) -> {
       String name = RegistryKey.name(key);
-      if (!RegistryKey.isState(key) && which.test(name)) {
+      if (!RegistryKey.isState(key) && nameFilter.test(name)) {
         EntryCodec.read(key, frame)
-            .filter(ChildEntry::isOfChild)
+            .filter(ChildEntry::describesChild)
             .ifPresent(entry -> watcher.accept(name, entry));
       }
     });

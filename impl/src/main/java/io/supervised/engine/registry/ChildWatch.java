@@ -54,14 +54,14 @@ public final class ChildWatch {
     }
     ChildInfo child = now.get();
     return switch (child.state()) {
-      case ACTIVE -> runs(before, child);
-      case RESTARTING, GIVEN_UP -> rests(before, child);
-      case STARTING -> begins(before, child);
-      case MOVING -> isHandedOver(before, child) ? rests(before, child) : begins(before, child);
+      case ACTIVE -> onActive(before, child);
+      case RESTARTING, GIVEN_UP -> onInactive(before, child);
+      case STARTING -> onStarting(before, child);
+      case MOVING -> isHandoff(before, child) ? onInactive(before, child) : onStarting(before, child);
     };
   }
 
-  private List<Change> runs(@Nullable Seen before, ChildInfo child) {
+  private List<Change> onActive(@Nullable Seen before, ChildInfo child) {
     if (before != null && !isLater(child, before.child())) {
       return List.of();
     }
@@ -74,7 +74,7 @@ public final class ChildWatch {
     return changes;
   }
 
-  private List<Change> rests(@Nullable Seen before, ChildInfo child) {
+  private List<Change> onInactive(@Nullable Seen before, ChildInfo child) {
     if (before != null && (isLater(before.child(), child) || isKnown(before, child))) {
       return List.of();
     }
@@ -88,7 +88,7 @@ public final class ChildWatch {
     return changes;
   }
 
-  private static boolean isHandedOver(@Nullable Seen before, ChildInfo child) {
+  private static boolean isHandoff(@Nullable Seen before, ChildInfo child) {
     return before != null && before.child().token().equals(child.token());
   }
 
@@ -99,7 +99,7 @@ public final class ChildWatch {
   }
 
   /** Handles a new start of the child by a user. */
-  private List<Change> begins(@Nullable Seen before, ChildInfo child) {
+  private List<Change> onStarting(@Nullable Seen before, ChildInfo child) {
     if (before != null && isLater(before.child(), child)) {
       return List.of();
     }
@@ -120,7 +120,7 @@ public final class ChildWatch {
   }
 
   /** Handles the end of a node's incarnation, which stops its children. */
-  public List<Change> gone(ClusterNode node) {
+  public List<Change> onNodeDown(ClusterNode node) {
     List<Change> changes = new ArrayList<>();
     children.replaceAll((name, seen) -> {
       if (!seen.running() || !seen.child().node().equals(node)) {

@@ -14,7 +14,7 @@ public sealed interface DesiredState {
   UUID NO_OPERATION = new UUID(0, 0);
 
   /** The operation that started the child; zero if its bean declares it, or if there is no child. */
-  default UUID life() {
+  default UUID startId() {
     return NO_OPERATION;
   }
 
@@ -29,7 +29,7 @@ public sealed interface DesiredState {
   record Started(UUID operation, StoredSpec spec) implements DesiredState {
 
     @Override
-    public UUID life() {
+    public UUID startId() {
       return operation;
     }
   }
@@ -38,9 +38,9 @@ public sealed interface DesiredState {
    * The tombstone of a child that has ended.
    *
    * @param operation the id of the terminate operation, which the requester knows
-   * @param passing whether the child never starts automatically, so that the name can be {@link TombstoneHorizon purged}
+   * @param temporary whether the child never starts automatically, so that the name can be {@link TombstoneHorizon purged}
    */
-  record Ended(UUID operation, boolean passing) implements DesiredState {
+  record Ended(UUID operation, boolean temporary) implements DesiredState {
 
     /** Creates a tombstone that is never purged. */
     public Ended(UUID operation) {
@@ -56,16 +56,16 @@ public sealed interface DesiredState {
   /**
    * The child exists but has no instance until it is needed.
    *
-   * @param life the operation that started it, to which its state belongs
+   * @param startId the operation that started it, to which its state belongs
    */
-  record Passivated(UUID life, StoredSpec spec, PendingWork work) implements DesiredState {
-    public Passivated(UUID life, StoredSpec spec) {
-      this(life, spec, PendingWork.NONE);
+  record Passivated(UUID startId, StoredSpec spec, PendingWork work) implements DesiredState {
+    public Passivated(UUID startId, StoredSpec spec) {
+      this(startId, spec, PendingWork.NONE);
     }
 
     /** Release d8b219a stores and requests a passivation as an {@link Ended} with this operation. */
-    public static UUID marker(UUID life) {
-      return UUID.nameUUIDFromBytes((life + " sleeps").getBytes(UTF_8));
+    public static UUID marker(UUID startId) {
+      return UUID.nameUUIDFromBytes((startId + " sleeps").getBytes(UTF_8));
     }
 
     public static boolean isMarker(UUID operation) {
@@ -83,23 +83,23 @@ public sealed interface DesiredState {
   /**
    * The child must continue in another segment and nowhere else, but the holder of that segment has not confirmed the move yet.
    *
-   * @param life the operation that started the child; zero if its bean declares it
+   * @param startId the operation that started the child; zero if its bean declares it
    * @param spec its specification in the target segment
    * @param segment the target segment
    */
-  record Moved(UUID life, StoredSpec spec, int segment) implements DesiredState {}
+  record Moved(UUID startId, StoredSpec spec, int segment) implements DesiredState {}
 
   /** The placeholder for an entry that only a newer version can read. A node that cannot read it leaves the name alone. Never written. */
-  record Unread() implements DesiredState {}
+  record Unreadable() implements DesiredState {}
 
   /**
    * The saved state of a child, rather than a desired state.
    *
-   * @param life the operation that started the child, or zero if its bean declares it; a later child of the same name does not inherit the
+   * @param startId the operation that started the child, or zero if its bean declares it; a later child of the same name does not inherit the
    *     state
    * @param state empty if the state was cleared
    */
-  record Kept(UUID life, Snapshot state) implements DesiredState {}
+  record SavedState(UUID startId, Snapshot state) implements DesiredState {}
 
   /**
    * The constraints of all placement groups, in order of creation. Belongs to no child.

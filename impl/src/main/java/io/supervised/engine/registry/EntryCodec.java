@@ -34,9 +34,9 @@ public final class EntryCodec {
   private static final int ENDED = 2;
   private static final int PLACED = 3;
   private static final int GROUPS = 4;
-  private static final int KEPT = 5;
+  private static final int SAVED_STATE = 5;
   private static final int MOVED = 6;
-  private static final int NEWNESS = 4 * 16 + 32;
+  private static final int VERSION_HEX_LENGTH = 4 * 16 + 32;
 
   private EntryCodec() {}
 
@@ -53,19 +53,19 @@ public final class EntryCodec {
       if (entry.report() != null) {
         write(entry.report(), out);
       }
-      DesiredState.Kept kept = entry.desired() instanceof DesiredState.Kept state ? state : null;
-      boolean passing = entry.desired() instanceof DesiredState.Ended ended && ended.passing();
+      DesiredState.SavedState kept = entry.desired() instanceof DesiredState.SavedState state ? state : null;
+      boolean temporary = entry.desired() instanceof DesiredState.Ended ended && ended.temporary();
       write(
           entry.history(),
-          kept != null || passing || entry.desired() instanceof DesiredState.Passivated,
+          kept != null || temporary || entry.desired() instanceof DesiredState.Passivated,
           out);
       if (kept != null) {
-        out.writeLong(kept.state().begun());
-      } else if (passing) {
+        out.writeLong(kept.state().lineageRound());
+      } else if (temporary) {
         out.writeBoolean(true);
       } else if (entry.desired() instanceof DesiredState.Passivated passivated) {
         out.writeBoolean(false);
-        write(passivated.life(), out);
+        write(passivated.startId(), out);
         passivated.spec().write(out);
         if (!passivated.work().isNone()) {
           passivated.work().write(out);
@@ -87,9 +87,9 @@ public final class EntryCodec {
       Version written = version(in);
       DesiredState desired = desired(in);
       ChildInfo report = in.readBoolean() ? report(RegistryKey.name(key), in) : null;
-      History history = history(in);
+      SupervisionHistory history = history(in);
       return Optional.of(
-          new ChildEntry(withTheRest(desired, in), decided, written, report, history));
+          new ChildEntry(withTrailingFields(desired, in), decided, written, report, history));
     } catch (NewerEntryException newer) {
       return Optional.empty();
     } catch (IOException malformed) {
@@ -97,9 +97,9 @@ public final class EntryCodec {
     }
   }
 
-  /** As {@code read}, but returns {@link ChildEntry#unread} instead of an empty result. */
-  static ChildEntry readOrUnread(String key, byte[] frame) {
-    return read(key, frame).orElseGet(ChildEntry::unread);
+  /** As {@code read}, but returns {@link ChildEntry#unreadable} instead of an empty result. */
+  static ChildEntry readOrUnreadable(String key, byte[] frame) {
+    return read(key, frame).orElseGet(ChildEntry::unreadable);
   }
 
   /**
@@ -125,11 +125,11 @@ public final class EntryCodec {
   public static Optional<Snapshot> discardedBy(byte[] newer, String key, byte[] older) {
     Optional<ChildEntry> before = read(key, older);
     return before
-        .flatMap(EntryCodec::kept)
+        .flatMap(EntryCodec::savedState)
         .filter(state -> !state.isNone())
         .filter(state -> read(key, newer)
-            .flatMap(EntryCodec::kept)
-            .filter(next -> before.get().written().grant().round() < next.begun())
+            .flatMap(EntryCodec::savedState)
+            .filter(next -> before.get().written().grant().round() < next.lineageRound())
             .isPresent());
   }
 
@@ -145,7 +145,7 @@ public final class EntryCodec {
   public static String newness(byte[] entry) {
     return EntryVersions.of(entry)
         .map(read -> newness(read.decided()) + newness(read.written()))
-        .orElse("f".repeat(2 * NEWNESS));
+        .orElse("f".repeat(2 * VERSION_HEX_LENGTH));
   }
 
   private static String newness(Version version) {
@@ -161,7 +161,7 @@ public final class EntryCodec {
   }
 
   /** Whether two entries of a key were written by one activation; false if one of them can't be read. */
-  public static boolean areOfOneGrant(String key, byte[] one, byte[] other) {
+  public static boolean haveSameGrant(String key, byte[] one, byte[] other) {
     Optional<Token> grant = grant(key, one);
     return grant.isPresent() && grant.equals(grant(key, other));
   }
@@ -170,8 +170,8 @@ public final class EntryCodec {
     return read(key, frame).map(entry -> entry.written().grant());
   }
 
-  private static Optional<Snapshot> kept(ChildEntry entry) {
-    return entry.desired() instanceof DesiredState.Kept kept
+  private static Optional<Snapshot> savedState(ChildEntry entry) {
+    return entry.desired() instanceof DesiredState.SavedState kept
         ? Optional.of(kept.state())
         : Optional.empty();
   }
@@ -191,13 +191,13 @@ public final class EntryCodec {
     } else if (desired instanceof DesiredState.Passivated passivated) {
       // Release d8b219a reads this much, and ignores the trailing operation and specification.
       out.writeByte(ENDED);
-      write(DesiredState.Passivated.marker(passivated.life()), out);
+      write(DesiredState.Passivated.marker(passivated.startId()), out);
     } else if (desired instanceof DesiredState.Placed placed) {
       out.writeByte(PLACED);
       out.writeInt(placed.segment());
     } else if (desired instanceof DesiredState.Moved moved) {
       out.writeByte(MOVED);
-      write(moved.life(), out);
+      write(moved.startId(), out);
       moved.spec().write(out);
       out.writeInt(moved.segment());
     } else if (desired instanceof DesiredState.Groups groups) {
@@ -206,9 +206,9 @@ public final class EntryCodec {
       for (String constraint : groups.constraints()) {
         out.writeUTF(constraint);
       }
-    } else if (desired instanceof DesiredState.Kept kept) {
-      out.writeByte(KEPT);
-      write(kept.life(), out);
+    } else if (desired instanceof DesiredState.SavedState kept) {
+      out.writeByte(SAVED_STATE);
+      write(kept.startId(), out);
       write(kept.state(), out);
     } else {
       out.writeByte(DECLARED);
@@ -223,7 +223,7 @@ public final class EntryCodec {
       case ENDED -> new DesiredState.Ended(uuid(in));
       case PLACED -> new DesiredState.Placed(in.readInt());
       case GROUPS -> new DesiredState.Groups(texts(in));
-      case KEPT -> new DesiredState.Kept(uuid(in), snapshot(in));
+      case SAVED_STATE -> new DesiredState.SavedState(uuid(in), snapshot(in));
       case MOVED -> new DesiredState.Moved(uuid(in), StoredSpec.read(in), in.readInt());
       default -> throw new NewerEntryException("desired " + kind);
     };
@@ -245,20 +245,20 @@ public final class EntryCodec {
   }
 
   /** Reads the trailing fields. Previous versions recorded neither the round in which a state originated, nor which names can be purged. */
-  private static DesiredState withTheRest(DesiredState desired, DataInputStream in)
+  private static DesiredState withTrailingFields(DesiredState desired, DataInputStream in)
       throws IOException {
     if (desired instanceof DesiredState.Ended ended) {
-      boolean passing = in.available() > 0 && in.readBoolean();
+      boolean temporary = in.available() > 0 && in.readBoolean();
       return ended.isLegacyPassivation() && in.available() > 0
           ? new DesiredState.Passivated(
               uuid(in),
               StoredSpec.read(in),
               in.available() > 0 ? PendingWork.read(in) : PendingWork.NONE)
-          : new DesiredState.Ended(ended.operation(), passing);
-    } else if (desired instanceof DesiredState.Kept kept) {
+          : new DesiredState.Ended(ended.operation(), temporary);
+    } else if (desired instanceof DesiredState.SavedState kept) {
       Snapshot state = kept.state();
-      return new DesiredState.Kept(
-          kept.life(), in.available() == 0 ? state.begunLongAgo() : state.begunIn(in.readLong()));
+      return new DesiredState.SavedState(
+          kept.startId(), in.available() == 0 ? state.withOldestLineage() : state.withLineage(in.readLong()));
     }
     return desired;
   }
@@ -283,45 +283,45 @@ public final class EntryCodec {
     out.writeUTF(report.reason().orElse(""));
   }
 
-  private static void write(History history, boolean moreFollows, DataOutputStream out)
+  private static void write(SupervisionHistory history, boolean moreFollows, DataOutputStream out)
       throws IOException {
-    write(history.lately(), out);
+    write(history.recentRestarts(), out);
     out.writeShort(history.ticks().size());
     for (Map.Entry<String, Instant> tick : history.ticks().entrySet()) {
       out.writeUTF(tick.getKey());
       out.writeLong(tick.getValue().toEpochMilli());
     }
-    GroupStatus standing = history.standing();
-    out.writeBoolean(!standing.equals(GroupStatus.NONE));
-    if (!standing.equals(GroupStatus.NONE)) {
-      write(standing.lastEnd(), out);
-      out.writeLong(standing.follows());
-      out.writeBoolean(standing.givenUpWithGroup());
+    GroupStatus groupStatus = history.groupStatus();
+    out.writeBoolean(!groupStatus.equals(GroupStatus.NONE));
+    if (!groupStatus.equals(GroupStatus.NONE)) {
+      write(groupStatus.lastEnd(), out);
+      out.writeLong(groupStatus.follows());
+      out.writeBoolean(groupStatus.givenUpWithGroup());
     }
-    if (moreFollows || !history.course().equals(MoveHistory.NONE)) {
-      write(history.course(), out);
+    if (moreFollows || !history.moveHistory().equals(MoveHistory.NONE)) {
+      write(history.moveHistory(), out);
     }
   }
 
-  private static void write(MoveHistory course, DataOutputStream out) throws IOException {
-    out.writeLong(course.moves());
-    write(course.by(), out);
-    write(course.next(), out);
+  private static void write(MoveHistory moveHistory, DataOutputStream out) throws IOException {
+    out.writeLong(moveHistory.moves());
+    write(moveHistory.lastOperation(), out);
+    write(moveHistory.minToken(), out);
   }
 
-  private static History history(DataInputStream in) throws IOException {
-    List<Instant> lately = times(in);
+  private static SupervisionHistory history(DataInputStream in) throws IOException {
+    List<Instant> recentRestarts = times(in);
     Map<String, Instant> ticks = new HashMap<>();
     for (int left = in.readUnsignedShort(); left > 0; left--) {
       ticks.put(in.readUTF(), Instant.ofEpochMilli(in.readLong()));
     }
-    GroupStatus standing = in.readBoolean()
+    GroupStatus groupStatus = in.readBoolean()
         ? new GroupStatus(token(in), in.readLong(), in.readBoolean())
         : GroupStatus.NONE;
-    MoveHistory course = in.available() == 0
+    MoveHistory moveHistory = in.available() == 0
         ? MoveHistory.NONE
         : new MoveHistory(in.readLong(), uuid(in), token(in));
-    return new History(lately, ticks, standing, course);
+    return new SupervisionHistory(recentRestarts, ticks, groupStatus, moveHistory);
   }
 
   private static void write(List<Instant> times, DataOutputStream out) throws IOException {
@@ -342,7 +342,7 @@ public final class EntryCodec {
 
   private static ChildInfo report(String name, DataInputStream in) throws IOException {
     String bean = in.readUTF();
-    ChildState state = Names.read(ChildState.class, in);
+    ChildState state = EnumNames.read(ChildState.class, in);
     ClusterNode node = new ClusterNode(in.readUTF(), uuid(in));
     Token token = token(in);
     long restarts = in.readLong();

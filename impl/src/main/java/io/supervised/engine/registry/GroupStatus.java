@@ -18,8 +18,8 @@ public record GroupStatus(Token lastEnd, long follows, boolean givenUpWithGroup)
   public static final GroupStatus NONE = new GroupStatus(NO_END, 0, false);
 
   /** The status after the activation with the given token has ended. */
-  public GroupStatus ended(Token life) {
-    return new GroupStatus(life, follows, givenUpWithGroup);
+  public GroupStatus ended(Token activation) {
+    return new GroupStatus(activation, follows, givenUpWithGroup);
   }
 
   /** The status at the start of an activation. */

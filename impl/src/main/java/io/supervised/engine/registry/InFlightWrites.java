@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class InFlightWrites {
   private final Map<String, ChildEntry> latest = new ConcurrentHashMap<>();
 
-  public void begun(String name, ChildEntry entry) {
+  public void add(String name, ChildEntry entry) {
     latest.put(name, entry);
   }
 
@@ -36,7 +36,7 @@ public final class InFlightWrites {
     latest.clear();
   }
 
-  public boolean areDone() {
+  public boolean isEmpty() {
     return latest.isEmpty();
   }
 }

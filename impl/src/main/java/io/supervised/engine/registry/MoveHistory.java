@@ -7,11 +7,11 @@ import java.util.UUID;
  * Records the moves of a name between segments.
  *
  * @param moves the number of moves; of two entries of a name in different segments, the one with more moves is the later one
- * @param by the operation of the last move
- * @param next the lowest token that the next activation in this segment may have: grants of different segments are not ordered in time, so
+ * @param lastOperation the operation of the last move
+ * @param minToken the lowest token that the next activation in this segment may have: grants of different segments are not ordered in time, so
  *     those of the source segment may be greater
  */
-public record MoveHistory(long moves, UUID by, Token next) {
+public record MoveHistory(long moves, UUID lastOperation, Token minToken) {
 
   /** The history of a name that was never moved. */
   public static final MoveHistory NONE =
@@ -19,22 +19,22 @@ public record MoveHistory(long moves, UUID by, Token next) {
 
   /** The history after one more move. */
   public MoveHistory moved(UUID operation) {
-    return new MoveHistory(moves + 1, operation, next);
+    return new MoveHistory(moves + 1, operation, minToken);
   }
 
   /** Returns a history that also excludes the tokens used in the other history. */
   public MoveHistory after(MoveHistory other) {
-    return other.next.compareTo(next) > 0 ? from(other.next) : this;
+    return other.minToken.compareTo(minToken) > 0 ? from(other.minToken) : this;
   }
 
   /** Returns a copy in which the given token is the lowest available one. */
   public MoveHistory from(Token token) {
-    return new MoveHistory(moves, by, token);
+    return new MoveHistory(moves, lastOperation, token);
   }
 
   /** The history after an activation has used the given token. */
   public MoveHistory used(Token token) {
-    boolean later = token.compareTo(next) < 0;
+    boolean later = token.compareTo(minToken) < 0;
     return later || moves == 0 ? this : from(successor(token));
   }
 

@@ -2,7 +2,7 @@ package io.supervised.engine.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.state.Snapshot;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,12 +23,12 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
     return segment == homeOf.applyAsInt(child) ? child : RegistryKey.placed(segment, child);
   }
 
-  public Optional<DesiredState.Kept> state(String child) {
+  public Optional<DesiredState.SavedState> state(String child) {
     return registry.state(key(segmentOf(child), child));
   }
 
   public TombstoneHorizon horizon(int segment) {
-    return segment == Holdings.LOCAL
+    return segment == HeldSegments.LOCAL
         ? TombstoneHorizon.NONE
         : registry.horizon(key(segment, TombstoneHorizon.NAME));
   }
@@ -41,7 +41,7 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   /** The name under which a page of a child's receipts is kept as a state. No child can have it. */
   public static String pageName(int segment, String child, String page) {
     // A child of one node is routed by its name; any other name may be too long for a suffix.
-    return segment == Holdings.LOCAL
+    return segment == HeldSegments.LOCAL
         ? child + "\u0005" + page
         : "\u0005page:" + UUID.nameUUIDFromBytes(child.getBytes(UTF_8)) + ":" + page;
   }
@@ -50,7 +50,7 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   public byte[] page(int segment, String child, String page) {
     return registry
         .state(key(segment, pageName(segment, child, page)))
-        .map(DesiredState.Kept::state)
+        .map(DesiredState.SavedState::state)
         .orElse(Snapshot.NONE)
         .bytes();
   }

@@ -34,22 +34,22 @@ import org.jspecify.annotations.Nullable;
 final class RegistryWriter implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 100;
-  private static final int MOST_UNDER_WAY = 256;
-  private static final int LEAST_TOGETHER = 5; // a smaller batch costs more than it saves
+  private static final int MAX_IN_FLIGHT = 256;
+  private static final int MIN_BATCH_SIZE = 5; // a smaller batch costs more than it saves
   private static final long BATCH_MILLIS = 1_000;
 
   private final Thread thread;
   private final ExecutorService batching;
-  private final Semaphore room = new Semaphore(MOST_UNDER_WAY);
+  private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
   private final Lock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Map<String, ChildEntry> pending = new LinkedHashMap<>();
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
-  private final Map<String, byte[]> inTheWay = new ConcurrentHashMap<>();
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+  private final Map<String, byte[]> conflicts = new ConcurrentHashMap<>();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable ReplicatedMap map;
   private volatile @Nullable WriteListener listener;
-  private CountDownLatch last = new CountDownLatch(0); // the last batch; writer thread only
+  private CountDownLatch lastBatch = new CountDownLatch(0); // the last batch; writer thread only
   private boolean closed;
 
   RegistryWriter(String threadName) {
@@ -60,8 +60,8 @@ final class RegistryWriter implements AutoCloseable {
   }
 
   /** Attaches the map to write to, and the listener that receives the outcomes. */
-  void open(ReplicatedMap replicated, WriteListener hearing) {
-    listener = hearing;
+  void open(ReplicatedMap replicated, WriteListener writeListener) {
+    listener = writeListener;
     map = replicated;
     lock.lock();
     try {
@@ -108,8 +108,8 @@ final class RegistryWriter implements AutoCloseable {
     try {
       while (true) {
         Map<String, ChildEntry> batch = take();
-        if (batch.size() < LEAST_TOGETHER || !beginTogether(batch)) {
-          writeOneByOne(batch);
+        if (batch.size() < MIN_BATCH_SIZE || !submitBatch(batch)) {
+          writeIndividually(batch);
         }
       }
     } catch (InterruptedException stop) {
@@ -124,7 +124,7 @@ final class RegistryWriter implements AutoCloseable {
       int unwritten = failures.getAndSet(0);
       if (unwritten > 0) {
         RegistryLog.LOG.notWritten(unwritten);
-        pause();
+        backOff();
       }
       while (!closed && (map == null || pending.keySet().stream().allMatch(this::mustWait))) {
         changed.await();
@@ -134,7 +134,7 @@ final class RegistryWriter implements AutoCloseable {
       }
       Map<String, ChildEntry> batch = new LinkedHashMap<>();
       Iterator<Map.Entry<String, ChildEntry>> waiting = pending.entrySet().iterator();
-      while (waiting.hasNext() && batch.size() < MOST_UNDER_WAY) {
+      while (waiting.hasNext() && batch.size() < MAX_IN_FLIGHT) {
         Map.Entry<String, ChildEntry> next = waiting.next();
         if (!mustWait(next.getKey())) {
           batch.put(next.getKey(), next.getValue());
@@ -149,14 +149,14 @@ final class RegistryWriter implements AutoCloseable {
 
   /** A second write of a state would only conflict with the one in flight. Meanwhile, newer states replace it. */
   private boolean mustWait(String key) {
-    return RegistryKey.isState(key) && underWay.contains(key);
+    return RegistryKey.isState(key) && inFlight.contains(key);
   }
 
   private void finished(Collection<String> keys) {
     lock.lock();
     try {
       for (String key : keys) {
-        underWay.remove(key);
+        inFlight.remove(key);
         if (pending.containsKey(key)) {
           changed.signalAll();
         }
@@ -166,7 +166,7 @@ final class RegistryWriter implements AutoCloseable {
     }
   }
 
-  private void pause() throws InterruptedException {
+  private void backOff() throws InterruptedException {
     long left = TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     while (!closed && left > 0) {
       left = changed.awaitNanos(left);
@@ -179,16 +179,16 @@ final class RegistryWriter implements AutoCloseable {
    * Submits a batch, and waits while the next one accumulates. The wait is bounded, because an unresponsive member can delay the batch.
    * Returns false, without submitting, while the previous batch is in flight.
    */
-  private boolean beginTogether(Map<String, ChildEntry> batch) throws InterruptedException {
-    if (last.getCount() > 0) {
+  private boolean submitBatch(Map<String, ChildEntry> batch) throws InterruptedException {
+    if (lastBatch.getCount() > 0) {
       return false;
     }
     CountDownLatch written = new CountDownLatch(1);
     try {
       batching.execute(() -> {
         try {
-          batch.keySet().removeAll(writeTogether(batch));
-          writeOneByOne(batch);
+          batch.keySet().removeAll(writeBatch(batch));
+          writeIndividually(batch);
         } catch (InterruptedException stop) {
           Thread.currentThread().interrupt();
         } finally {
@@ -198,13 +198,13 @@ final class RegistryWriter implements AutoCloseable {
     } catch (OutOfMemoryError noThread) {
       return false;
     }
-    last = written;
+    lastBatch = written;
     var unused = written.await(BATCH_MILLIS, TimeUnit.MILLISECONDS);
     return true;
   }
 
   /** Writes the entries that have no known conflict, and returns the keys of those that were written. */
-  private Set<String> writeTogether(Map<String, ChildEntry> batch) {
+  private Set<String> writeBatch(Map<String, ChildEntry> batch) {
     ReplicatedMap replicated = requireNonNull(map);
     GridView before = replicated.view();
     Map<String, byte[]> frames = new HashMap<>();
@@ -212,13 +212,13 @@ final class RegistryWriter implements AutoCloseable {
     try {
       batch.forEach((key, entry) -> {
         byte[] frame = EntryCodec.of(entry);
-        if (!inTheWay.containsKey(key)
+        if (!conflicts.containsKey(key)
             && laterHolder(replicated, key, entry).isEmpty()
-            && underWay.add(key)) {
+            && inFlight.add(key)) {
           frames.put(key, frame);
         }
       });
-      written = replicated.writeTogether(frames);
+      written = replicated.writeBatch(frames);
     } catch (RuntimeException | Error problem) { // including OutOfMemoryError
       RegistryLog.LOG.debugf(problem, "%d entries are written one by one", batch.size());
       return Set.of();
@@ -235,11 +235,11 @@ final class RegistryWriter implements AutoCloseable {
   /** Every successful write ends here, also a retry that found its entry in the grid, so none bypasses the store. */
   private void confirm(
       String key, ChildEntry entry, byte[] frame, GridView before, GridView after) {
-    WriteListener hearing = requireNonNull(listener);
+    WriteListener writeListener = requireNonNull(listener);
     Runnable written =
-        () -> orRetry(key, entry, () -> hearing.written(key, entry.written(), before, after));
+        () -> orRetry(key, entry, () -> writeListener.written(key, entry.written(), before, after));
     Runnable overdue =
-        () -> orRetry(key, entry, () -> hearing.notStored(key, entry.written(), before, after));
+        () -> orRetry(key, entry, () -> writeListener.notStored(key, entry.written(), before, after));
     orRetry(key, entry, () -> requireNonNull(map).confirm(key, frame, written, overdue));
   }
 
@@ -253,15 +253,15 @@ final class RegistryWriter implements AutoCloseable {
 
   // ---- single writes
 
-  private void writeOneByOne(Map<String, ChildEntry> entries) throws InterruptedException {
+  private void writeIndividually(Map<String, ChildEntry> entries) throws InterruptedException {
     for (Map.Entry<String, ChildEntry> each : entries.entrySet()) {
-      room.acquire();
+      permits.acquire();
       write(each.getKey(), each.getValue());
     }
   }
 
   private void write(String child, ChildEntry entry) {
-    underWay.add(child);
+    inFlight.add(child);
     CompletionStage<Runnable> attempt;
     try {
       attempt = attempt(child, entry);
@@ -270,7 +270,7 @@ final class RegistryWriter implements AutoCloseable {
     }
     var unused = attempt.thenAccept(Runnable::run).whenComplete((done, problem) -> {
       finished(List.of(child));
-      room.release();
+      permits.release();
       if (problem != null) {
         failed(child, entry, problem); // also if notifying the listener failed
       }
@@ -280,35 +280,35 @@ final class RegistryWriter implements AutoCloseable {
   /** Attempts to write an entry. The stage completes with the action that handles the outcome. */
   private CompletionStage<Runnable> attempt(String child, ChildEntry entry) {
     ReplicatedMap replicated = requireNonNull(map);
-    WriteListener hearing = requireNonNull(listener);
+    WriteListener writeListener = requireNonNull(listener);
     GridView before = replicated.view();
     byte[] frame = EntryCodec.of(entry);
-    byte[] found = inTheWay.remove(child);
+    byte[] found = conflicts.remove(child);
     byte[] present = found == null ? replicated.get(child) : found;
     if (present != null && EntryCodec.isNewer(present, frame)) {
       return CompletableFuture.completedStage(() ->
-          hearing.superseded(child, entry.written(), EntryCodec.readOrUnread(child, present)));
+          writeListener.superseded(child, entry.written(), EntryCodec.readOrUnreadable(child, present)));
     }
     Optional<ChildEntry> later = laterHolder(replicated, child, entry);
     if (later.isPresent()) {
       return CompletableFuture.completedStage(
-          () -> hearing.superseded(child, entry.written(), later.get()));
+          () -> writeListener.superseded(child, entry.written(), later.get()));
     }
     return replicated
         .replace(child, present, frame)
         .thenApply(other -> other.isEmpty()
             ? () -> confirm(child, entry, frame, before, replicated.view())
-            : () -> putOver(child, other.get(), entry));
+            : () -> retryAfterConflict(child, other.get(), entry));
   }
 
   /** Queues the entry again, to be compared with the conflicting entry, which this node's copy may lack. */
-  private void putOver(String child, byte[] found, ChildEntry entry) {
-    inTheWay.put(child, found);
+  private void retryAfterConflict(String child, byte[] found, ChildEntry entry) {
+    conflicts.put(child, found);
     put(child, entry);
   }
 
   /**
-   * For a state key, returns the child's entry if a later holder has written it. A late state write of a former holder must not intervene.
+   * For a state key, returns the child's entry if a later holder has written it. A late state write of a previous holder must not intervene.
    */
   private static Optional<ChildEntry> laterHolder(
       ReplicatedMap replicated, String key, ChildEntry entry) {
@@ -316,12 +316,12 @@ final class RegistryWriter implements AutoCloseable {
       return Optional.empty();
     }
     String child = RegistryKey.childOf(key);
-    byte[] told = replicated.get(child);
-    return told == null
+    byte[] childFrame = replicated.get(child);
+    return childFrame == null
         ? Optional.empty()
-        : EntryVersions.of(told)
+        : EntryVersions.of(childFrame)
             .filter(now -> now.written().grant().compareTo(entry.written().grant()) > 0)
-            .flatMap(later -> EntryCodec.read(child, told));
+            .flatMap(later -> EntryCodec.read(child, childFrame));
   }
 
   private void failed(String child, ChildEntry entry, Throwable problem) {

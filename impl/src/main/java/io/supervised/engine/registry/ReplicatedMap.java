@@ -28,7 +28,7 @@ public interface ReplicatedMap {
    *
    * @return the keys of the entries that the members have; the outcome for the others is unknown
    */
-  Set<String> writeTogether(Map<String, byte[]> entries);
+  Set<String> writeBatch(Map<String, byte[]> entries);
 
   /**
    * Asks whether the store allows an entry that the members have to be acknowledged. Returns at once; the callbacks must not block.
@@ -53,7 +53,7 @@ public interface ReplicatedMap {
   void forEach(BiConsumer<String, byte[]> action);
 
   /** Visits this node's own entries. */
-  void forEachHere(BiConsumer<String, byte[]> action);
+  void forEachLocal(BiConsumer<String, byte[]> action);
 
   /** Reads one segment. */
   void forEachIn(int segment, BiConsumer<String, byte[]> action);
@@ -85,19 +85,19 @@ public interface ReplicatedMap {
   }
 
   /** Reads this node's own copy. */
-  default byte @Nullable [] getHere(String key) {
+  default byte @Nullable [] getLocal(String key) {
     return get(key);
   }
 
   /** False if this node has a replica that lacks the key. Asks no other node. */
   default boolean mayContain(String key) {
-    return getHere(key) != null;
+    return getLocal(key) != null;
   }
 
   /** Copies this node's entries without loading evicted ones. The copies outlast the data grid, until the store closes. */
-  default List<Map<String, byte[]>> snapshotHere() {
+  default List<Map<String, byte[]>> localSnapshot() {
     Map<String, byte[]> copy = new HashMap<>();
-    forEachHere(copy::put);
+    forEachLocal(copy::put);
     return List.of(copy);
   }
 

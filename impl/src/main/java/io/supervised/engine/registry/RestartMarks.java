@@ -86,12 +86,12 @@ public final class RestartMarks {
   /**
    * Merges these marks into those of the cluster. Blocks until the members have them.
    *
-   * @param founding the round in which this node has founded the cluster, if it has
+   * @param bootstrapRound the round in which this node has bootstrapped the cluster, if it has
    */
-  public void publish(OptionalLong founding) {
+  public void publish(OptionalLong bootstrapRound) {
     Map<Integer, Version> restored = marks.remove(UPCOMING);
     if (restored != null && !restored.isEmpty()) {
-      founding.ifPresent(round -> marks.put(round, restored));
+      bootstrapRound.ifPresent(round -> marks.put(round, restored));
     }
     byte[] present = map.get(KEY);
     do {
@@ -133,17 +133,17 @@ public final class RestartMarks {
     return Optional.ofNullable(frame)
         .flatMap(present -> EntryCodec.read(key, present))
         .map(entry ->
-            entry.desired() instanceof DesiredState.Kept kept ? kept.state() : Snapshot.NONE)
+            entry.desired() instanceof DesiredState.SavedState kept ? kept.state() : Snapshot.NONE)
         .filter(state -> !state.isNone());
   }
 
   private byte[] successor(byte @Nullable [] present) {
     long sequence =
-        present == null ? 0 : EntryCodec.readOrUnread(KEY, present).written().sequence();
+        present == null ? 0 : EntryCodec.readOrUnreadable(KEY, present).written().sequence();
     Version next = new Version(new Token(marks.lastKey(), "", 0, 0), sequence + 1);
-    Snapshot content = new Snapshot(FORMAT, encode()).begunLongAgo();
+    Snapshot content = new Snapshot(FORMAT, encode()).withOldestLineage();
     return EntryCodec.of(new ChildEntry(
-        new DesiredState.Kept(DesiredState.NO_OPERATION, content), next, next, null));
+        new DesiredState.SavedState(DesiredState.NO_OPERATION, content), next, next, null));
   }
 
   private byte[] encode() {

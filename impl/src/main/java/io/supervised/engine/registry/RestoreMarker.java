@@ -21,15 +21,15 @@ public record RestoreMarker(UUID id, Instant time, boolean complete) {
     return registry.state(NAME).map(kept -> {
       ByteBuffer bytes = ByteBuffer.wrap(kept.state().bytes());
       return new RestoreMarker(
-          kept.life(), Instant.ofEpochMilli(bytes.getLong()), bytes.get() == 1);
+          kept.startId(), Instant.ofEpochMilli(bytes.getLong()), bytes.get() == 1);
     });
   }
 
-  public DesiredState.Kept asState() {
+  public DesiredState.SavedState asState() {
     byte[] bytes = ByteBuffer.allocate(Long.BYTES + 1)
         .putLong(time.toEpochMilli())
         .put((byte) (complete ? 1 : 0))
         .array();
-    return new DesiredState.Kept(id, new Snapshot(0, bytes).begunLongAgo());
+    return new DesiredState.SavedState(id, new Snapshot(0, bytes).withOldestLineage());
   }
 }

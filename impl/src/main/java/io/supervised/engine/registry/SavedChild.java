@@ -27,7 +27,7 @@ public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
   public DesiredState desired() {
     DesiredState desired = readEntry().desired();
     return desired instanceof DesiredState.Moved moved
-        ? new DesiredState.Started(moved.life(), moved.spec())
+        ? new DesiredState.Started(moved.startId(), moved.spec())
         : desired;
   }
 
@@ -37,10 +37,10 @@ public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
     return desired instanceof DesiredState.Started || desired instanceof DesiredState.AsDeclared;
   }
 
-  public Optional<DesiredState.Kept> readState() {
+  public Optional<DesiredState.SavedState> readState() {
     return state.length == 0
         ? Optional.empty()
-        : EntryCodec.read(name, state).map(read -> (DesiredState.Kept) read.desired());
+        : EntryCodec.read(name, state).map(read -> (DesiredState.SavedState) read.desired());
   }
 
   /** The reminders and messages in its state. */
@@ -56,7 +56,7 @@ public record SavedChild(String name, int segment, byte[] entry, byte[] state) {
         segment,
         read.desired() instanceof DesiredState.Passivated passivated
             ? EntryCodec.of(new ChildEntry(
-                new DesiredState.Passivated(passivated.life(), passivated.spec(), work()),
+                new DesiredState.Passivated(passivated.startId(), passivated.spec(), work()),
                 read.decided(),
                 read.written(),
                 null,

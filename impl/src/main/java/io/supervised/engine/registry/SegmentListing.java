@@ -19,7 +19,7 @@ public record SegmentListing(Map<String, byte[]> entries, int omitted) {
 
   public Map<String, ChildEntry> decoded() {
     Map<String, ChildEntry> decoded = new LinkedHashMap<>();
-    entries.forEach((key, frame) -> decoded.put(key, EntryCodec.readOrUnread(key, frame)));
+    entries.forEach((key, frame) -> decoded.put(key, EntryCodec.readOrUnreadable(key, frame)));
     return decoded;
   }
 

@@ -39,8 +39,8 @@ public final class SharedSignal {
       raised = clock.getAsLong();
       byte[] present = map.get(key);
       Version next = new Version(Version.NONE.grant(), sequence(present) + 1);
-      DesiredState content = new DesiredState.Kept(
-          DesiredState.NO_OPERATION, new Snapshot(1, text.getBytes(UTF_8)).begunLongAgo());
+      DesiredState content = new DesiredState.SavedState(
+          DesiredState.NO_OPERATION, new Snapshot(1, text.getBytes(UTF_8)).withOldestLineage());
       var unused =
           map.replace(key, present, EntryCodec.of(new ChildEntry(content, next, next, null)));
     }

@@ -22,7 +22,7 @@ public final class StoredSpec {
   /** Stands for no constraint. */
   public static final String ANYWHERE = "";
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] NO_ARGUMENTS = {};
 
   private final String bean;
   private final Restart restart;
@@ -87,7 +87,7 @@ public final class StoredSpec {
   }
 
   /** Whether both specifications are equal except for their arguments. */
-  public boolean agreesApartFromArguments(StoredSpec spec) {
+  public boolean equalsIgnoringArguments(StoredSpec spec) {
     return bean.equals(spec.bean)
         && restart == spec.restart
         && limit.equals(spec.limit)
@@ -128,7 +128,7 @@ public final class StoredSpec {
 
   static StoredSpec read(DataInputStream in) throws IOException {
     String bean = in.readUTF();
-    Restart restart = Names.read(Restart.class, in);
+    Restart restart = EnumNames.read(Restart.class, in);
     RestartLimit limit = limit(in);
     long stopMillis = in.readLong();
     String constraint = in.readUTF();
@@ -136,7 +136,7 @@ public final class StoredSpec {
     if (length < 0 || length > in.available()) {
       throw new IOException(length + " bytes of arguments");
     }
-    byte[] arguments = length == 0 ? NOTHING : in.readNBytes(length);
+    byte[] arguments = length == 0 ? NO_ARGUMENTS : in.readNBytes(length);
     return new StoredSpec(bean, restart, limit, stopMillis, constraint, arguments);
   }
 
@@ -154,7 +154,7 @@ public final class StoredSpec {
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof StoredSpec spec
-        && agreesApartFromArguments(spec)
+        && equalsIgnoringArguments(spec)
         && Arrays.equals(arguments, spec.arguments);
   }
 

@@ -39,7 +39,7 @@ public record TombstoneHorizon(Version until) {
     int segment = RegistryKey.segment(key).orElseGet(() -> hash.applyAsInt(key));
     String horizonKey = RegistryKey.stateOf(
         segment == hash.applyAsInt(NAME) ? NAME : RegistryKey.placed(segment, NAME));
-    return Optional.ofNullable(map.getHere(horizonKey))
+    return Optional.ofNullable(map.getLocal(horizonKey))
         .filter(frame -> EntryCodec.read(horizonKey, frame)
             .flatMap(horizon -> EntryCodec.read(key, stored).filter(of(horizon)::hides))
             .isPresent());
@@ -48,7 +48,7 @@ public record TombstoneHorizon(Version until) {
   /** The entry that stores this horizon. */
   public ChildEntry entry(Version now) {
     return new ChildEntry(
-        new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.NONE), until, now, null);
+        new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.NONE), until, now, null);
   }
 
   static TombstoneHorizon of(ChildEntry entry) {
@@ -57,11 +57,11 @@ public record TombstoneHorizon(Version until) {
 
   /** Whether an entry belongs to a purged name. */
   public boolean hides(ChildEntry entry) {
-    return entry.isPassing() && isBeyond(entry);
+    return entry.isTemporary() && isAfterWriteOf(entry);
   }
 
   /** Whether an entry was written before the horizon. */
-  boolean isBeyond(ChildEntry entry) {
+  boolean isAfterWriteOf(ChildEntry entry) {
     return entry.written().compareTo(until) < 0;
   }
 }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 
 /**
  * Orders writes by the grant of the child's segment, then by a sequence number within that grant. The later of two holders has the greater
- * grant, so a late write of a former holder has no effect.
+ * grant, so a late write of a previous holder has no effect.
  *
  * @param grant the first token of the grant
  */

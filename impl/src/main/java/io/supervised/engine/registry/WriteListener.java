@@ -23,7 +23,7 @@ public interface WriteListener {
    * The write was dropped, because the cluster has a newer entry or, equivalently, a later holder of its segment.
    *
    * @param version the version of the dropped write
-   * @param by the entry that a later holder, or this one, has written; {@link ChildEntry#unread} if it is in the format of a newer version
+   * @param by the entry that a later holder, or this one, has written; {@link ChildEntry#unreadable} if it is in the format of a newer version
    */
   void superseded(String key, Version version, ChildEntry by);
 }

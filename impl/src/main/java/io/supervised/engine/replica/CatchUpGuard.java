@@ -29,7 +29,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
    *
    * @param peers the other members; none while older versions are among them, which would not reply
    */
-  record Membership(NodeId incarnation, boolean hasQuorum, boolean informed, List<UUID> peers) {}
+  record Membership(NodeId incarnation, boolean hasQuorum, boolean isInSync, List<UUID> peers) {}
 
   private final Supplier<Membership> membership;
   private final ToIntFunction<String> segmentOf;
@@ -63,7 +63,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
             .filter(data -> !data.equals(state.self().data()))
             .toList()
         : List.of();
-    return new Membership(state.self().id(), state.hasQuorum(), state.informed(), peers);
+    return new Membership(state.self().id(), state.hasQuorum(), state.isInSync(), peers);
   }
 
   /** Sets the source of the cache's view, which is {@link GridView#NONE} until this node has received all entries. */
@@ -73,7 +73,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
 
   private Copy copy() {
     Membership now = membership.get();
-    return new Copy(now.informed() && now.incarnation().equals(current), readable.get());
+    return new Copy(now.isInSync() && now.incarnation().equals(current), readable.get());
   }
 
   @Override

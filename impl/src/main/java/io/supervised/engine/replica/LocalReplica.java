@@ -24,7 +24,7 @@ final class LocalReplica implements PartitionedCache.Observer {
   /** Reported while the cache changes its topology or stops. It matches no round. */
   private static final GridView UNSTABLE = new GridView(-2, Set.of());
 
-  private static final Duration HANDOFF_SILENCE = Duration.ofSeconds(5);
+  private static final Duration HANDOFF_IDLE_TIMEOUT = Duration.ofSeconds(5);
 
   private final ReplicaContext context;
   private final Map<Integer, RetainedCopy> copies = new HashMap<>();
@@ -78,19 +78,19 @@ final class LocalReplica implements PartitionedCache.Observer {
   synchronized Report prepare(long ballot) {
     boolean highest = ballot > state.promised();
     state = state.promising(ballot, context.self().id());
-    leavers.values().removeIf(heard -> System.nanoTime() - heard > HANDOFF_SILENCE.toNanos());
+    leavers.values().removeIf(lastSeen -> System.nanoTime() - lastSeen > HANDOFF_IDLE_TIMEOUT.toNanos());
     return new Report(highest, state, view(), !leavers.isEmpty());
   }
 
   synchronized boolean record(InSyncTable table) {
-    return become(state.recording(table));
+    return transitionTo(state.recording(table));
   }
 
   synchronized boolean activate(long ballot) {
-    return become(state.activating(ballot, view()));
+    return transitionTo(state.activating(ballot, view()));
   }
 
-  private synchronized boolean become(Optional<ReplicaState> next) {
+  private synchronized boolean transitionTo(Optional<ReplicaState> next) {
     state = next.orElse(state);
     copies.keySet().retainAll(state.retained().keySet());
     notifyAll();

@@ -33,7 +33,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
   private static final long POLL_MILLIS = 20;
 
   private final FrameChannel frames;
-  private final ExecutorService handling;
+  private final ExecutorService handlerPool;
   private final Map<Integer, BiFunction<UUID, byte[], byte[]>> handlers = new ConcurrentHashMap<>();
   private final Map<Long, CompletableFuture<byte[]>> pending = new ConcurrentHashMap<>();
 
@@ -42,18 +42,18 @@ final class ReplicaChannel implements FrameChannel.Receiver {
 
   ReplicaChannel(FrameChannel frames, String threadName) {
     this.frames = frames;
-    this.handling = Executors.newCachedThreadPool(DaemonThreads.factory(threadName));
+    this.handlerPool = Executors.newCachedThreadPool(DaemonThreads.factory(threadName));
   }
 
   <Q, R> void handle(ReplicaRequest<Q, R> request, BiFunction<UUID, Q, R> handler) {
     handlers.put(
         request.code(),
         (from, bytes) ->
-            request.reply().encode(handler.apply(from, request.question().decode(bytes))));
+            request.reply().encode(handler.apply(from, request.payload().decode(bytes))));
   }
 
-  static <Q> Map<UUID, Q> toAll(Collection<UUID> nodes, Q question) {
-    return nodes.stream().collect(Collectors.toMap(node -> node, node -> question));
+  static <Q> Map<UUID, Q> toAll(Collection<UUID> nodes, Q payload) {
+    return nodes.stream().collect(Collectors.toMap(node -> node, node -> payload));
   }
 
   /**
@@ -62,17 +62,17 @@ final class ReplicaChannel implements FrameChannel.Receiver {
    * @param awaited whether the reply of a node is still worth waiting for
    */
   <Q, R> Map<UUID, R> ask(
-      ReplicaRequest<Q, R> request, Map<UUID, Q> questions, Predicate<UUID> awaited) {
+      ReplicaRequest<Q, R> request, Map<UUID, Q> payloads, Predicate<UUID> awaited) {
     long deadline = System.nanoTime() + request.timeout().toNanos();
     Map<UUID, CompletableFuture<byte[]>> sent = new HashMap<>();
     try {
-      questions.forEach((node, question) -> {
+      payloads.forEach((node, payload) -> {
         long id = ids.incrementAndGet();
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         pending.put(id, reply);
         var unused = reply.whenComplete((bytes, failure) -> pending.remove(id));
         sent.put(node, reply);
-        if (!send(node, request.code(), id, request.question().encode(question))) {
+        if (!send(node, request.code(), id, request.payload().encode(payload))) {
           reply.completeExceptionally(new IOException("not connected"));
         }
       });
@@ -88,9 +88,9 @@ final class ReplicaChannel implements FrameChannel.Receiver {
 
   /** Whether all nodes reply with true. */
   <Q> boolean confirm(
-      ReplicaRequest<Q, Boolean> request, Map<UUID, Q> questions, Predicate<UUID> awaited) {
-    Map<UUID, Boolean> replies = ask(request, questions, awaited);
-    return replies.size() == questions.size() && !replies.containsValue(false);
+      ReplicaRequest<Q, Boolean> request, Map<UUID, Q> payloads, Predicate<UUID> awaited) {
+    Map<UUID, Boolean> replies = ask(request, payloads, awaited);
+    return replies.size() == payloads.size() && !replies.containsValue(false);
   }
 
   private static Optional<byte[]> await(CompletableFuture<byte[]> reply, BooleanSupplier awaited) {
@@ -119,7 +119,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
     CompletableFuture<byte[]> reply = pending.get(id);
     if (code > REPLY) {
       try {
-        handling.execute(() -> answer(from, code, id, body));
+        handlerPool.execute(() -> answer(from, code, id, body));
       } catch (RejectedExecutionException closed) {
         ReplicaLog.LOG.trace("request after shutdown", closed);
       }
@@ -151,6 +151,6 @@ final class ReplicaChannel implements FrameChannel.Receiver {
   }
 
   void close() {
-    handling.shutdownNow();
+    handlerPool.shutdownNow();
   }
 }

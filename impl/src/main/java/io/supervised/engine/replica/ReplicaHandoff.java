@@ -4,7 +4,7 @@ import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.InSyncTable.Status;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaState;
-import io.supervised.engine.replica.ReplicaRequest.Heir;
+import io.supervised.engine.replica.ReplicaRequest.Successor;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,14 +26,14 @@ final class ReplicaHandoff {
   private static final int PAGE_BYTES = 512 << 10;
 
   /** After this time the node sends all remaining copies, and no longer waits for redundancy or for silent nodes. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration REDUNDANCY_TIMEOUT = Duration.ofSeconds(10);
 
   private final ReplicaContext context;
   private final LocalReplica local;
   private final ReplicaChannel channel;
   private final Set<UUID> candidates = new HashSet<>();
   private final Set<Integer> remaining = new TreeSet<>();
-  private final long begun = System.nanoTime();
+  private final long startNanos = System.nanoTime();
 
   ReplicaHandoff(ReplicaContext context, LocalReplica local, ReplicaChannel channel) {
     this.context = context;
@@ -51,31 +51,31 @@ final class ReplicaHandoff {
     }
     local.cache().leave();
     remaining.addAll(local.state().retained().keySet());
-    while (!step() && !hasTaken(context.handoffTimeout())) {
+    while (!step() && !hasElapsed(context.handoffTimeout())) {
       Thread.sleep(POLL_MILLIS);
     }
     if (!remaining.isEmpty() && !candidates.isEmpty()) {
-      ReplicaLog.LOG.notHandedOver(context.node(), remaining.size());
+      ReplicaLog.LOG.handoffIncomplete(context.node(), remaining.size());
     }
   }
 
   /** Returns whether the node may stop. */
   private boolean step() {
-    Map<UUID, Heir> heirs = announce(!remaining.isEmpty());
-    if (heirs.isEmpty()) {
-      return candidates.isEmpty() || hasTaken(PATIENCE);
+    Map<UUID, Successor> successors = announce(!remaining.isEmpty());
+    if (successors.isEmpty()) {
+      return candidates.isEmpty() || hasElapsed(REDUNDANCY_TIMEOUT);
     }
     ReplicaState state = local.state();
-    InSyncTable table = heirs.values().stream()
-        .map(Heir::active)
+    InSyncTable table = successors.values().stream()
+        .map(Successor::active)
         .filter(active -> state.isSupersededBy(active, context.self().data()))
         .max(Comparator.comparingLong(InSyncTable::ballot))
         .orElse(InSyncTable.NONE);
-    boolean urgent = hasTaken(PATIENCE)
-        || hasTaken(context.handoffTimeout().dividedBy(2))
-        || heirs.values().stream().noneMatch(Heir::hasQuorum);
+    boolean urgent = hasElapsed(REDUNDANCY_TIMEOUT)
+        || hasElapsed(context.handoffTimeout().dividedBy(2))
+        || successors.values().stream().noneMatch(Successor::hasQuorum);
     remaining.removeIf(segment -> state.mayDrop(segment, table, context.self().data()));
-    List<UUID> nodes = List.copyOf(heirs.keySet());
+    List<UUID> nodes = List.copyOf(successors.keySet());
     remaining.stream()
         .filter(segment -> urgent
             || state.hasInherited(segment)
@@ -83,8 +83,8 @@ final class ReplicaHandoff {
             || table.is(segment, Status.LOST))
         .collect(Collectors.groupingBy(
             segment -> nodes.get(Math.floorMod(segment + state.id().hashCode(), nodes.size()))))
-        .forEach((heir, segments) -> {
-          if (send(heir, segments)) {
+        .forEach((successor, segments) -> {
+          if (send(successor, segments)) {
             segments.forEach(remaining::remove);
           }
         });
@@ -92,12 +92,12 @@ final class ReplicaHandoff {
   }
 
   /** Returns the replies of the nodes that stay. */
-  private Map<UUID, Heir> announce(boolean hasCopies) {
+  private Map<UUID, Successor> announce(boolean hasCopies) {
     candidates.removeIf(context.connected().negate());
-    Map<UUID, Heir> replies = channel.ask(
+    Map<UUID, Successor> replies = channel.ask(
         ReplicaRequest.LEAVING, ReplicaChannel.toAll(candidates, hasCopies), context.connected());
-    replies.forEach((node, heir) -> {
-      if (!heir.stays()) {
+    replies.forEach((node, successor) -> {
+      if (!successor.stays()) {
         candidates.remove(node);
       }
     });
@@ -113,7 +113,7 @@ final class ReplicaHandoff {
                 || (row.status() == Status.AVAILABLE && row.replicas().size() >= copies));
   }
 
-  private boolean send(UUID heir, List<Integer> segments) {
+  private boolean send(UUID successor, List<Integer> segments) {
     Map<Integer, Set<ReplicaId>> identities = new HashMap<>();
     Map<String, byte[]> page = new HashMap<>();
     long bytes = 0;
@@ -121,7 +121,7 @@ final class ReplicaHandoff {
       identities.put(segment, local.state().identities(segment));
       for (Map.Entry<String, byte[]> entry : local.retained(segment).entrySet()) {
         if (bytes >= PAGE_BYTES) {
-          if (!deliver(ReplicaRequest.ENTRIES, heir, page)) {
+          if (!deliver(ReplicaRequest.ENTRIES, successor, page)) {
             return false;
           }
           page.clear();
@@ -131,15 +131,15 @@ final class ReplicaHandoff {
         bytes += entry.getKey().length() + entry.getValue().length;
       }
     }
-    return deliver(ReplicaRequest.ENTRIES, heir, page)
-        && deliver(ReplicaRequest.INHERIT, heir, identities);
+    return deliver(ReplicaRequest.ENTRIES, successor, page)
+        && deliver(ReplicaRequest.INHERIT, successor, identities);
   }
 
-  private <Q> boolean deliver(ReplicaRequest<Q, Boolean> request, UUID heir, Q content) {
-    return channel.confirm(request, Map.of(heir, content), context.connected());
+  private <Q> boolean deliver(ReplicaRequest<Q, Boolean> request, UUID successor, Q content) {
+    return channel.confirm(request, Map.of(successor, content), context.connected());
   }
 
-  private boolean hasTaken(Duration time) {
-    return System.nanoTime() - begun > time.toNanos();
+  private boolean hasElapsed(Duration time) {
+    return System.nanoTime() - startNanos > time.toNanos();
   }
 }

@@ -49,7 +49,7 @@ public final class ReplicaJournal {
   }
 
   /**
-   * Makes this node the heir of the replicas whose journals it has read. Must be called before the cache starts.
+   * Makes this node the successor of the replicas whose journals it has read. Must be called before the cache starts.
    *
    * @param states the stored entries that {@linkplain #isKey belong to this class}
    * @param entries all others
@@ -65,12 +65,12 @@ public final class ReplicaJournal {
       if (EntryCodec.read(entry.getKey(), entry.getValue())
                   .map(ChildEntry::desired)
                   .orElse(null)
-              instanceof DesiredState.Kept kept
+              instanceof DesiredState.SavedState kept
           && kept.state().version() == FORMAT) {
-        ReplicaState former = ReplicaCodec.STATE.decode(kept.state().bytes());
-        latest = former.recorded().ballot() > latest.ballot() ? former.recorded() : latest;
-        if (!isRunning(kept.life())) {
-          addSegments(former, inherited);
+        ReplicaState previous = ReplicaCodec.STATE.decode(kept.state().bytes());
+        latest = previous.recorded().ballot() > latest.ballot() ? previous.recorded() : latest;
+        if (!isRunning(kept.startId())) {
+          addSegments(previous, inherited);
         }
       }
     }
@@ -85,12 +85,12 @@ public final class ReplicaJournal {
     return !address.equals(context.self().data()) && context.connected().test(address);
   }
 
-  private static void addSegments(ReplicaState former, Map<Integer, Set<ReplicaId>> inherited) {
-    for (int segment = 0; segment < former.recorded().rows().size(); segment++) {
-      if (former.retained().containsKey(segment) || former.isListedIn(former.recorded(), segment)) {
+  private static void addSegments(ReplicaState previous, Map<Integer, Set<ReplicaId>> inherited) {
+    for (int segment = 0; segment < previous.recorded().rows().size(); segment++) {
+      if (previous.retained().containsKey(segment) || previous.isListedIn(previous.recorded(), segment)) {
         inherited
             .computeIfAbsent(segment, none -> new HashSet<>())
-            .addAll(former.identities(segment));
+            .addAll(previous.identities(segment));
       }
     }
   }
@@ -132,6 +132,6 @@ public final class ReplicaJournal {
     Version version = new Version(Version.NONE.grant(), ++sequence);
     Snapshot content = new Snapshot(FORMAT, ReplicaCodec.STATE.encode(local.state()));
     return EntryCodec.of(new ChildEntry(
-        new DesiredState.Kept(context.self().data(), content), version, version, null));
+        new DesiredState.SavedState(context.self().data(), content), version, version, null));
   }
 }

@@ -58,7 +58,7 @@ interface ReplicaLog extends BasicLogger {
       id = 2406,
       value =
           "Node '%s' stops without having handed over its copies of %d segments. Check the problem list of the remaining nodes")
-  void notHandedOver(String node, int segments);
+  void handoffIncomplete(String node, int segments);
 
   @Message(
       id = 2407,

@@ -22,14 +22,14 @@ import java.util.Set;
 
 /** The requests between replicas, with their codes in the wire format. */
 record ReplicaRequest<Q, R>(
-    int code, ReplicaCodec<Q> question, ReplicaCodec<R> reply, Duration timeout) {
+    int code, ReplicaCodec<Q> payload, ReplicaCodec<R> reply, Duration timeout) {
 
   /**
    * A node's reply to one that is leaving.
    *
    * @param stays false if it is leaving too
    */
-  record Heir(boolean stays, boolean hasQuorum, InSyncTable active) {}
+  record Successor(boolean stays, boolean hasQuorum, InSyncTable active) {}
 
   /**
    * A node's copy of a replicated registry.
@@ -41,13 +41,13 @@ record ReplicaRequest<Q, R>(
   private static final Duration CONTROL = Duration.ofSeconds(3);
   private static final Duration PAGE = Duration.ofSeconds(10);
   private static final Duration BULK = Duration.ofMinutes(1);
-  private static final ReplicaCodec<Heir> HEIR = new ReplicaCodec<>(
-      (out, heir) -> {
-        out.writeBoolean(heir.stays());
-        out.writeBoolean(heir.hasQuorum());
-        TABLE.write(out, heir.active());
+  private static final ReplicaCodec<Successor> SUCCESSOR = new ReplicaCodec<>(
+      (out, successor) -> {
+        out.writeBoolean(successor.stays());
+        out.writeBoolean(successor.hasQuorum());
+        TABLE.write(out, successor.active());
       },
-      in -> new Heir(in.readBoolean(), in.readBoolean(), TABLE.read(in)));
+      in -> new Successor(in.readBoolean(), in.readBoolean(), TABLE.read(in)));
 
   static final ReplicaRequest<Long, Report> PREPARE =
       new ReplicaRequest<>(1, LONG, REPORT, CONTROL);
@@ -61,7 +61,7 @@ record ReplicaRequest<Q, R>(
       new ReplicaRequest<>(5, INT.set(), FLAG, BULK);
 
   /** The sender is leaving, and says whether it still has copies to hand over. */
-  static final ReplicaRequest<Boolean, Heir> LEAVING = new ReplicaRequest<>(6, FLAG, HEIR, CONTROL);
+  static final ReplicaRequest<Boolean, Successor> LEAVING = new ReplicaRequest<>(6, FLAG, SUCCESSOR, CONTROL);
 
   /** Entries of a leaving node. */
   static final ReplicaRequest<Map<String, byte[]>, Boolean> ENTRIES =
@@ -71,7 +71,7 @@ record ReplicaRequest<Q, R>(
   static final ReplicaRequest<Map<Integer, Set<ReplicaId>>, Boolean> INHERIT =
       new ReplicaRequest<>(8, REPLICA.set().by(INT), FLAG, PAGE);
 
-  /** The question is ignored. */
+  /** The payload is ignored. */
   static final ReplicaRequest<Boolean, Copy> COPY = new ReplicaRequest<>(
       9,
       FLAG,

@@ -68,7 +68,7 @@ final class RetainedCopy {
 
   /** The digest of a snapshot together with these entries. */
   synchronized long digestWith(Map<String, byte[]> served) {
-    // a former owner serves nothing, and its last layer has nearly everything
+    // a previous owner serves nothing, and its last layer has nearly everything
     Map<String, byte[]> base = served.isEmpty() && !layers.isEmpty() ? layers.getLast() : served;
     return EntryDigest.of(base)
         + newerThan(base).entrySet().stream()

@@ -1,7 +1,7 @@
 package io.supervised.engine.replica;
 
 import io.supervised.engine.core.ReplicaPeers.Digest;
-import io.supervised.engine.registry.Restoration;
+import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.spill.EntryBatches;
 import io.supervised.engine.spill.EntryDigest;
 import io.supervised.engine.store.Store;
@@ -36,12 +36,12 @@ record SegmentRepair(ReplicaContext context, LocalReplica local) {
 
   /** Returns whether all owners have the entries, or newer ones. */
   boolean write(Store.Entries entries) {
-    Restoration repair = Restoration.repairing(local.cache().map());
+    EntryRestorer repair = EntryRestorer.repairing(local.cache().map());
     AtomicBoolean complete = new AtomicBoolean(true);
     try {
       EntryBatches.forEach(
           entries::forEach,
-          batch -> complete.set(complete.get() && repair.bring(batch).isEmpty()));
+          batch -> complete.set(complete.get() && repair.restore(batch).isEmpty()));
       return complete.get();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();

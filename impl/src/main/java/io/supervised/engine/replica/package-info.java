@@ -1,5 +1,5 @@
 /**
- * Protects a partitioned registry against empty and stale replicas. {@link io.supervised.engine.replica.Replicas} is the entry point; {@link
+ * Protects a partitioned registry against empty and stale replicas. {@link io.supervised.engine.replica.ReplicaManager} is the entry point; {@link
  * io.supervised.engine.core.ReplicaRound} makes the decisions.
  */
 @NullMarked

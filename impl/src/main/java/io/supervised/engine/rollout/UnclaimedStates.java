@@ -85,7 +85,7 @@ public final class UnclaimedStates {
     return entry
         .storedSpec()
         .map(StoredSpec::bean)
-        .or(() -> entry.child().filter(child -> entry.runs()).map(ChildInfo::bean));
+        .or(() -> entry.child().filter(child -> entry.shouldRun()).map(ChildInfo::bean));
   }
 
   private Map<String, Unclaimed> scan(List<Member> members) {
@@ -110,7 +110,7 @@ public final class UnclaimedStates {
     return lookup
             .registry()
             .stateEntry(key)
-            .map(stored -> stored.stateOf(entry.desired().life()))
+            .map(stored -> stored.stateOf(entry.desired().startId()))
             .filter(record -> !(withLedger ? record : LedgerSection.strip(record)).isNone())
             .isPresent()
         && !lookup.horizon(lookup.segmentOf(RegistryKey.name(key))).hides(entry);

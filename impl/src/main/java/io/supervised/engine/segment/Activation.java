@@ -6,8 +6,8 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
 import io.supervised.Token;
-import io.supervised.engine.child.Ending;
-import io.supervised.engine.child.Exit;
+import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.ExitReason;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   |                  +-------+------+
  *   |                          |
  *   +---- over or given up ----+
- *   +---- PAUSED <---- ended --+
+ *   +---- BACKOFF <--- ended --+
  *   +---- STOPPING <--- stop --+
  * }</pre>
  */
@@ -46,7 +46,7 @@ final class Activation {
     ACTIVE,
     STOPPING,
     /** The child has ended by itself and waits for its restart. */
-    PAUSED
+    BACKOFF
   }
 
   private final String name;
@@ -59,9 +59,9 @@ final class Activation {
   private @Nullable Token token;
 
   /** The operation that started the child; a state of another start operation is not this child's. */
-  private UUID life = DesiredState.NO_OPERATION;
+  private UUID startId = DesiredState.NO_OPERATION;
 
-  private Instant begun = Instant.EPOCH;
+  private Instant startTime = Instant.EPOCH;
   private boolean outdated;
   private StartCause cause = StartCause.OTHER;
   private long starts;
@@ -104,19 +104,19 @@ final class Activation {
   }
 
   /** Marks a running instance as not matching the current decision, so that it stops first. */
-  void outdate() {
+  void markOutdated() {
     outdated = true;
   }
 
   /** Handles a user's restart: skips the backoff, and has a running instance stop first. */
-  void beginAnew() {
-    endPause();
+  void requestRestart() {
+    endBackoff();
     outdated |= !isIdle();
   }
 
   /** Whether another start operation has replaced the one under which this activation began. */
-  boolean isOfAnotherLife() {
-    return !life.equals(decision.life());
+  boolean isOfAnotherStart() {
+    return !startId.equals(decision.startId());
   }
 
   /** The event that describes this activation; empty unless it is active. */
@@ -127,14 +127,14 @@ final class Activation {
   /** The token of the last activation, or of the next one if there was none. */
   Token lastToken() {
     ChildInfo report = decision.entry().report();
-    Token told = report == null ? nextToken() : report.token();
-    return token == null ? told : token;
+    Token reported = report == null ? nextToken() : report.token();
+    return token == null ? reported : token;
   }
 
   Token nextToken() {
     Token own = grant.token(starts);
-    Token least = record.course().next();
-    return own.compareTo(least) > 0 ? own : least;
+    Token min = record.moveHistory().minToken();
+    return own.compareTo(min) > 0 ? own : min;
   }
 
   /** Number of the next start under the grant. */
@@ -149,33 +149,33 @@ final class Activation {
 
   // ---- begin and stop
 
-  void requested(StartCause why) {
+  void setStartCause(StartCause why) {
     cause = why;
   }
 
   void begin() {
     outdated = false;
-    record.group().begins();
+    record.group().onStart();
     Token next = nextToken();
     starts++;
-    record.course(record.course().used(next));
+    record.moveHistory(record.moveHistory().used(next));
     token = next;
-    life = decision.life();
-    begun = context.now();
+    startId = decision.startId();
+    startTime = context.now();
     phase = Phase.STARTING;
-    context.start(new StartRequest(name, index, record.spec(), next, life, record.ticks()));
+    context.start(new StartRequest(name, index, record.spec(), next, startId, record.ticks()));
   }
 
-  void started(Token which) {
-    if (which.equals(token) && !isOfAnotherLife()) {
+  void started(Token activation) {
+    if (activation.equals(token) && !isOfAnotherStart()) {
       cause = StartCause.OTHER; // it may have a state from now on
     }
-    if (phase == Phase.STARTING && which.equals(token)) {
+    if (phase == Phase.STARTING && activation.equals(token)) {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
       report(ChildState.ACTIVE);
-      record.events().started(which, begun, before);
-      begun = Instant.EPOCH; // not read again
+      record.events().started(activation, startTime, before);
+      startTime = Instant.EPOCH; // not read again
     }
   }
 
@@ -195,30 +195,30 @@ final class Activation {
    *
    * @return whether it may run, once all members know of the tick
    */
-  CompletionStage<Boolean> tick(Token which, String method, Instant time) {
-    if (phase != Phase.ACTIVE || !which.equals(token) || !record.addTick(method, time)) {
+  CompletionStage<Boolean> tick(Token activation, String method, Instant time) {
+    if (phase != Phase.ACTIVE || !activation.equals(token) || !record.addTick(method, time)) {
       return CompletableFuture.completedFuture(false);
     }
     decision.make(decision.desired(), decision.entry().report());
-    return decision.allKnow();
+    return decision.whenReplicated();
   }
 
   /** As {@link SegmentSupervisor#writeState}. */
   CompletionStage<WriteOutcome> writeState(
-      Token which, Snapshot state, @Nullable Version unchangedSince) {
-    if (hasEnded(which)) {
+      Token activation, Snapshot state, @Nullable Version unchangedSince) {
+    if (hasEnded(activation)) {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
       work = PendingWork.of(state);
       return withDueTime(context.writeState(name, stateEntry(state, unchangedSince)));
     }
-    boolean endedHere = grant.made(decision.entry().decided().grant());
+    boolean endedHere = grant.owns(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
-      decision.forgetState(); // again, for the receipt of a message that was in progress
+      decision.deleteState(); // again, for the receipt of a message that was in progress
     }
     return endedHere
         ? decision
-            .allKnow()
+            .whenReplicated()
             .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
         : WriteOutcome.SUPERSEDED.completed();
   }
@@ -229,9 +229,9 @@ final class Activation {
         || passivated.work().equals(work)) {
       return write;
     }
-    decision.passivate(life, work);
+    decision.passivate(startId, work);
     return write.thenCombine(
-        decision.allKnow(), (outcome, known) -> known ? outcome : WriteOutcome.LEASE_LOST);
+        decision.whenReplicated(), (outcome, known) -> known ? outcome : WriteOutcome.LEASE_LOST);
   }
 
   PendingWork work() {
@@ -239,52 +239,52 @@ final class Activation {
   }
 
   /** A child that terminates itself still commits its last transaction, with an empty state. */
-  Optional<ChildEntry> reserveState(Token which, Snapshot state) {
-    return hasEnded(which)
+  Optional<ChildEntry> reserveState(Token activation, Snapshot state) {
+    return hasEnded(activation)
         ? Optional.empty()
         : Optional.of(stateEntry(ownsState() ? state : Snapshot.DROPPED, null));
   }
 
   private boolean ownsState() {
-    return (decision.entry().runs() || decision.isMoving() || decision.entry().isPassivated())
-        && !isOfAnotherLife();
+    return (decision.entry().shouldRun() || decision.isMoving() || decision.entry().isPassivated())
+        && !isOfAnotherStart();
   }
 
   private ChildEntry stateEntry(Snapshot state, @Nullable Version unchangedSince) {
     Version now = grant.nextWrite();
-    Snapshot next = state.begun() == 0 ? state.begunIn(now.grant().round()) : state;
+    Snapshot next = state.lineageRound() == 0 ? state.withLineage(now.grant().round()) : state;
     return new ChildEntry(
-        new DesiredState.Kept(life, next),
+        new DesiredState.SavedState(startId, next),
         unchangedSince == null ? now : unchangedSince,
         now,
         null);
   }
 
-  private boolean hasEnded(Token which) {
-    return isIdle() || phase == Phase.PAUSED || !which.equals(token);
+  private boolean hasEnded(Token activation) {
+    return isIdle() || phase == Phase.BACKOFF || !activation.equals(token);
   }
 
   // ---- the end
 
-  void ended(Token which, Ending ending) {
-    if (hasEnded(which)) {
+  void ended(Token activation, ActivationOutcome ending) {
+    if (hasEnded(activation)) {
       return;
     }
-    boolean crashed = ending.exit().isCrash() && !context.isEnding();
-    boolean byItself = crashed || ending.exit() == Exit.NORMAL;
+    boolean crashed = ending.exit().isCrash() && !context.isShuttingDown();
+    boolean byItself = crashed || ending.exit() == ExitReason.NORMAL;
     if (phase == Phase.STARTING && ending.cause() != null && waitsForNextCall()) {
       work = ending.work();
-      startFailed(which, ending.cause(), crashed);
-    } else if (byItself && decision.entry().runs() && !isOfAnotherLife()) {
-      endedByItself(which, ending);
+      startFailed(activation, ending.cause(), crashed);
+    } else if (byItself && decision.entry().shouldRun() && !isOfAnotherStart()) {
+      endedByItself(activation, ending);
     } else if (phase == Phase.STOPPING) {
-      rest();
+      becomeIdle();
     } else {
-      record.restarts().notTried();
+      record.restarts().recordSkippedStart();
       if (ending.cause() != null) {
         record.reason(ending.cause());
       }
-      pause();
+      beginBackoff();
     }
   }
 
@@ -293,10 +293,10 @@ final class Activation {
    * needs the usual restarts.
    */
   private boolean waitsForNextCall() {
-    return decision.entry().runs()
-        && !isOfAnotherLife()
+    return decision.entry().shouldRun()
+        && !isOfAnotherStart()
         && (record.spec().limit().isUnlimited() || record.spec().restart() == Restart.TEMPORARY)
-        && !record.group().isTied()
+        && !record.group().isInGroup()
         && context
             .bean(record.spec())
             .filter(bean -> bean.policy().onDemand().isPresent())
@@ -304,42 +304,42 @@ final class Activation {
             .isPresent();
   }
 
-  private void startFailed(Token which, Throwable failure, boolean crashed) {
+  private void startFailed(Token activation, Throwable failure, boolean crashed) {
     record.reason(failure);
     if (cause == StartCause.FIRST_CALL) {
       decision.end(DesiredState.NO_OPERATION);
     } else {
-      decision.passivate(life, work);
+      decision.passivate(startId, work);
       if (work.isNone()) {
         context.expireLater(name, decision.entry());
       }
     }
-    rest();
+    becomeIdle();
     if (crashed) {
-      record.events().crashed(which, failure, Optional.empty());
+      record.events().crashed(activation, failure, Optional.empty());
     }
   }
 
-  private void endedByItself(Token which, Ending ending) {
+  private void endedByItself(Token activation, ActivationOutcome ending) {
     record.reason(ending.cause());
-    Optional<Duration> pause = follow(RestartDecision.of(ending, which, record, context));
+    Optional<Duration> delay = applyDecision(RestartDecision.of(ending, activation, record, context));
     if (ending.exit().isCrash()) {
-      record.events().crashed(which, ending.cause(), pause);
+      record.events().crashed(activation, ending.cause(), delay);
     }
     if (record.isGivenUp()) {
-      record.events().givenUp(which);
+      record.events().givenUp(activation);
     }
   }
 
   /** Applies a restart decision, and returns the delay of the restart, if one is scheduled. */
-  private Optional<Duration> follow(RestartDecision next) {
+  private Optional<Duration> applyDecision(RestartDecision next) {
     switch (next) {
-      case OVER -> {
+      case TERMINATE -> {
         decision.end(DesiredState.NO_OPERATION);
-        rest();
+        becomeIdle();
       }
-      case GIVEN_UP -> giveUp();
-      case AGAIN -> {
+      case GIVE_UP -> giveUp();
+      case RESTART -> {
         return startLater();
       }
     }
@@ -349,52 +349,52 @@ final class Activation {
   private void giveUp() {
     record.giveUp();
     report(ChildState.GIVEN_UP);
-    rest();
+    becomeIdle();
   }
 
   private Optional<Duration> startLater() {
     if (phase == Phase.STOPPING) {
       report(ChildState.RESTARTING);
-      rest(); // it continues at its destination, or restarts here at once
+      becomeIdle(); // it continues at its destination, or restarts here at once
       return Optional.empty();
     }
-    return Optional.of(pause());
+    return Optional.of(beginBackoff());
   }
 
-  private void rest() {
+  private void becomeIdle() {
     phase = Phase.IDLE;
-    context.rests(name);
-    decision.rests();
+    context.onChildStopped(name);
+    decision.onChildStopped();
   }
 
   // ---- the backoff before a restart
 
-  private Duration pause() {
-    Duration pause = record.restarts().pause(context.backoff(), context.chance());
-    phase = Phase.PAUSED;
+  private Duration beginBackoff() {
+    Duration pause = record.restarts().nextDelay(context.backoff(), context.random());
+    phase = Phase.BACKOFF;
     report(ChildState.RESTARTING);
     context.restartAfter(name, requireNonNull(token), pause);
     return pause;
   }
 
-  void restartDue(Token which) {
-    if (which.equals(token)) {
-      endPause();
+  void restartDue(Token activation) {
+    if (activation.equals(token)) {
+      endBackoff();
     }
   }
 
-  /** Ends the backoff without a restart, so that no call waits for an instance of the former bean. */
+  /** Ends the backoff without a restart, so that no call waits for an instance of the previous bean. */
   void cancelRestart() {
-    if (phase == Phase.PAUSED) {
-      rest();
+    if (phase == Phase.BACKOFF) {
+      becomeIdle();
     }
   }
 
   /** Ends the backoff, if the child is waiting in one. */
-  void endPause() {
-    if (phase == Phase.PAUSED) {
+  void endBackoff() {
+    if (phase == Phase.BACKOFF) {
       phase = Phase.IDLE;
-      decision.rests();
+      decision.onChildStopped();
     }
   }
 }

@@ -28,7 +28,7 @@ final class ChildController {
   private final ChildRecord record;
   private final GroupMembership group;
   private final ReplicatedDecision decision;
-  private final NameTransfer transfer;
+  private final ChildTransfer transfer;
   private final Activation activation;
   private @Nullable RecentOperations restartedBy; // created by the first restart
 
@@ -66,7 +66,7 @@ final class ChildController {
     this.record = new ChildRecord(name, spec, context);
     this.group = record.group();
     this.decision = new ReplicatedDecision(name, entry, grant, context, record);
-    this.transfer = new NameTransfer(name, context, decision, record);
+    this.transfer = new ChildTransfer(name, context, decision, record);
     this.activation = new Activation(name, index, grant, context, decision, record);
   }
 
@@ -76,7 +76,7 @@ final class ChildController {
 
   /** Whether the child runs or should run. */
   boolean isWanted() {
-    return entry().runs();
+    return entry().shouldRun();
   }
 
   StoredSpec spec() {
@@ -93,8 +93,8 @@ final class ChildController {
   }
 
   /** Whether nothing is left to do for this child. */
-  boolean isOver() {
-    return !isWanted() && activation.isIdle() && !decision.isAwaited() && !transfer.isUnderWay();
+  boolean isFinished() {
+    return !isWanted() && activation.isIdle() && !decision.isAwaited() && !transfer.isInProgress();
   }
 
   /** Whether the child was given up, alone or with its group. */
@@ -108,15 +108,15 @@ final class ChildController {
   void adopt(ChildEntry newer, StoredSpec spec) {
     boolean isOther = !newer.decided().equals(entry().decided()) && !spec.equals(record.spec());
     decision.adopt(newer);
-    activation.requested(StartCause.OTHER);
-    if (isOther || activation.isOfAnotherLife()) {
-      activation.outdate();
+    activation.setStartCause(StartCause.OTHER);
+    if (isOther || activation.isOfAnotherStart()) {
+      activation.markOutdated();
     }
     fresh = false;
     record.adopt(newer, spec);
     ChildInfo report = newer.report();
     if (isWanted() && report != null && mayRun(report) && !isFromHere(report)) {
-      lostItsNode(report);
+      onNodeFailure(report);
     }
   }
 
@@ -132,10 +132,10 @@ final class ChildController {
    * Handles a child that died with its node. Where the difference matters, a holder reports a handoff explicitly,
    * because the membership may show a node failure only later.
    */
-  private void lostItsNode(ChildInfo report) {
+  private void onNodeFailure(ChildInfo report) {
     if (spec().restart() == Restart.TEMPORARY) {
       decision.end(DesiredState.NO_OPERATION);
-    } else if (group.isTied()) {
+    } else if (group.isInGroup()) {
       group.ended(report.token());
       report(ChildState.RESTARTING, report.token(), "");
     }
@@ -145,33 +145,33 @@ final class ChildController {
 
   /** Starts the child for a user. */
   CompletionStage<Reply> start(UUID operation, StoredSpec spec) {
-    record.beginAnew(spec);
-    activation.requested(StartCause.of(operation));
+    record.resetForNewStart(spec);
+    activation.setStartCause(StartCause.of(operation));
     return run(operation, spec, Reply.of(Kind.DONE));
   }
 
   /** Activates a passivated child; replies once all members know. */
   CompletionStage<Reply> wake(Reply reply) {
     record.wake(spec());
-    activation.requested(StartCause.WAKE);
-    return run(decision.life(), spec(), reply);
+    activation.setStartCause(StartCause.WAKE);
+    return run(decision.startId(), spec(), reply);
   }
 
   /** Passivates the child; replies once all members know and it has stopped. */
   CompletionStage<Reply> passivate(DesiredState.Passivated identity) {
     fresh = false;
     record.wake(identity.spec());
-    decision.passivate(identity.life(), activation.work());
-    return promise(Reply.of(Kind.DONE), true);
+    decision.passivate(identity.startId(), activation.work());
+    return replyWhenReplicated(Reply.of(Kind.DONE), true);
   }
 
   private CompletionStage<Reply> run(UUID operation, StoredSpec spec, Reply reply) {
     fresh = true;
-    activation.outdate();
-    ChildState first = context.suits(spec) ? ChildState.STARTING : ChildState.MOVING;
+    activation.markOutdated();
+    ChildState first = context.canRunHere(spec) ? ChildState.STARTING : ChildState.MOVING;
     decision.make(
         new DesiredState.Started(operation, spec), record.report(first, activation.nextToken()));
-    return promise(reply, false);
+    return replyWhenReplicated(reply, false);
   }
 
   boolean wasStartedBy(UUID operation) {
@@ -183,25 +183,25 @@ final class ChildController {
   CompletionStage<Reply> terminate(UUID operation, boolean stopped) {
     fresh = false;
     decision.end(operation);
-    return promise(Reply.of(Kind.DONE), stopped);
+    return replyWhenReplicated(Reply.of(Kind.DONE), stopped);
   }
 
   /** Restarts the child for a user; if requested, replies only once the old instance has stopped. */
   CompletionStage<Reply> restart(UUID operation, boolean stopped) {
     RecentOperations known = restartedBy == null ? new RecentOperations() : restartedBy;
     restartedBy = known;
-    if (known.add(operation) && !takeBack()) {
-      activation.beginAnew();
+    if (known.add(operation) && !resetRestartBudget()) {
+      activation.requestRestart();
     }
-    return decision.promise(Reply.of(Kind.DONE), !stopped || !activation.isEnding());
+    return decision.replyWhenReplicated(Reply.of(Kind.DONE), !stopped || !activation.isEnding());
   }
 
   /** Resets the child's restart budget; returns whether it was given up. */
-  boolean takeBack() {
-    record.restarts().forgive();
+  boolean resetRestartBudget() {
+    record.restarts().resetBudget();
     boolean was = record.isGivenUp();
     if (was) {
-      record.takeBack();
+      record.clearGivenUp();
       decision.make( // the next holder must know, too
           decision.desired(), record.report(ChildState.RESTARTING, activation.lastToken()));
     }
@@ -209,14 +209,14 @@ final class ChildController {
   }
 
   /** Records a decision about a name that does not run; replies once all members know. */
-  CompletionStage<Reply> note(DesiredState desired, Reply reply) {
+  CompletionStage<Reply> recordDecision(DesiredState desired, Reply reply) {
     decision.make(desired);
-    return promise(reply, false);
+    return replyWhenReplicated(reply, false);
   }
 
   /** Replies once all members know of the current decision and, if requested, the child has stopped. */
-  CompletionStage<Reply> promise(Reply reply, boolean stopped) {
-    return decision.promise(reply, !stopped || activation.isIdle());
+  CompletionStage<Reply> replyWhenReplicated(Reply reply, boolean stopped) {
+    return decision.replyWhenReplicated(reply, !stopped || activation.isIdle());
   }
 
   // ---- moves between segments
@@ -225,54 +225,54 @@ final class ChildController {
   CompletionStage<Reply> move(UUID operation, int to, String constraint) {
     fresh = false;
     transfer.decide(operation, spec().constrained(constraint), to);
-    return promise(Reply.of(Kind.DONE), false);
+    return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
   /** Reports whether the handoff with this move count is known to have arrived. */
-  void handedOver(long moves, boolean arrived) {
-    transfer.ends(moves, arrived);
+  void onHandoffResult(long moves, boolean arrived) {
+    transfer.onHandoffResult(moves, arrived);
   }
 
   /** Receives the child from another segment; replies once all members know. */
-  CompletionStage<Reply> receive(ChildEntry handed) {
+  CompletionStage<Reply> receive(ChildEntry incoming) {
     fresh = true;
-    transfer.arrive(handed);
-    return promise(Reply.of(Kind.DONE), false);
+    transfer.arrive(incoming);
+    return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
   /** Records the segment that has the child after this many moves; replies once all members know. */
   CompletionStage<Reply> refer(int segment, long moves) {
     transfer.refer(segment, moves);
-    return promise(Reply.of(Kind.DONE), false);
+    return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
   // ---- outcomes of writes
 
   /** Called when a write has reached the members of the data grid. */
   void written(Version version, GridView before, GridView after) {
-    if (decision.written(version, before, after, fresh || transfer.isUnderWay())) {
+    if (decision.written(version, before, after, fresh || transfer.isInProgress())) {
       fresh = false;
     }
   }
 
   /** Retries an unacknowledged write, after a delay or when the segment reopens. */
-  void writeAgain() {
-    decision.writeAgain(fresh || transfer.isUnderWay());
+  void retryWrite() {
+    decision.retryWrite(fresh || transfer.isInProgress());
   }
 
   /** Repeats the last write if it may have missed a member. */
-  void completeWrite() {
-    decision.completeWrite();
+  void repeatPartialWrite() {
+    decision.repeatPartialWrite();
   }
 
   /** Rewrites the current entry. */
   void report() {
-    decision.reportAgain();
+    decision.rewrite();
   }
 
   /** Makes waiting callers ask the next holder. */
-  void unsettle() {
-    decision.unsettle();
+  void abortPendingReplies() {
+    decision.abortPendingReplies();
   }
 
   // ---- reconciliation
@@ -280,21 +280,21 @@ final class ChildController {
   /** Starts, stops or moves the child so that its actual state matches the desired one. */
   void reconcile(boolean open) {
     boolean due = open && isWanted() && !fresh && !record.isGivenUp();
-    boolean may = due && context.suits(spec());
+    boolean may = due && context.canRunHere(spec());
     if (!may || group.isGivenUp()) {
       activation.cancelRestart();
     }
     if (activation.isIdle() && may && group.mayBegin()) {
       activation.begin();
     } else if (activation.isIdle() && due) {
-      waitForOthers();
+      waitForGroup();
     } else if (activation.isIdle() && !open) {
-      tellOfHandOver();
+      reportHandoff();
     } else if (activation.isRunning() && (activation.isOutdated() || !may || group.mustStop())) {
       stop();
     }
-    if (open && activation.isIdle() && transfer.isUnderWay()) {
-      transfer.goOn(activation.nextToken());
+    if (open && activation.isIdle() && transfer.isInProgress()) {
+      transfer.advance(activation.nextToken());
     }
   }
 
@@ -302,25 +302,25 @@ final class ChildController {
    * Reports to the rest of its group that the child is not running, regardless of what its previous holder has reported
    * or is about to report.
    */
-  private void waitForOthers() {
+  private void waitForGroup() {
     ChildInfo report = entry().report();
-    ChildState told = report == null ? ChildState.RESTARTING : report.state();
-    Optional<String> why = group.givenUp();
+    ChildState reported = report == null ? ChildState.RESTARTING : report.state();
+    Optional<String> why = group.givenUpReason();
     ChildState state = why.isPresent() ? ChildState.GIVEN_UP : ChildState.RESTARTING;
-    if (group.isTied() && (told != state || !decision.isTold())) {
+    if (group.isInGroup() && (reported != state || !decision.isWrittenByThisHolder())) {
       Token last = activation.lastToken();
-      group.waits();
+      group.markWaiting();
       report(state, last, why.orElse(""));
-      if (told != state) {
+      if (reported != state) {
         why.ifPresent(text -> record.events().givenUpWithGroup(last, text));
       }
     }
   }
 
   /** Reports the handoff, so that the next holder knows that this child did not die with its node. */
-  private void tellOfHandOver() {
+  private void reportHandoff() {
     ChildInfo report = entry().report();
-    boolean matters = group.isTied() || spec().restart() == Restart.TEMPORARY;
+    boolean matters = group.isInGroup() || spec().restart() == Restart.TEMPORARY;
     if (isWanted() && matters && report != null && mayRun(report) && isFromHere(report)) {
       report(ChildState.MOVING, report.token(), "");
     }

@@ -7,7 +7,7 @@ import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.TickTime;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.History;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.event.ChildEvent;
@@ -22,49 +22,49 @@ final class ChildRecord {
   private static final String RETURNED = "its work loop returned";
 
   private final String name;
-  private final SegmentContext around;
+  private final SegmentContext context;
   private final GroupMembership group;
-  private final Restarts restarts = new Restarts();
+  private final RestartLimiter restarts = new RestartLimiter();
   private StoredSpec spec;
   private Map<String, Instant> ticks = Map.of();
-  private MoveHistory course = MoveHistory.NONE;
+  private MoveHistory moveHistory = MoveHistory.NONE;
 
   /** The reason for the last crash; empty if there was none. */
   private String reason = "";
 
   private boolean givenUp;
 
-  ChildRecord(String name, StoredSpec spec, SegmentContext around) {
+  ChildRecord(String name, StoredSpec spec, SegmentContext context) {
     this.name = name;
     this.spec = spec;
-    this.around = around;
-    this.group = GroupMembership.of(around.ties(name));
+    this.context = context;
+    this.group = GroupMembership.of(context.groupDependencies(name));
   }
 
   /** Continues from an entry that another holder has written. */
-  void adopt(ChildEntry told, StoredSpec what) {
-    spec = what;
-    restarts.adopt(told);
-    ticks = told.history().ticks();
-    group.adopt(told.history().standing());
-    course = told.history().course().after(course);
-    reason = told.report() == null ? reason : told.report().reason().orElse("");
-    givenUp = told.isGivenUp()
-        && !group.standing().givenUpWithGroup()
+  void adopt(ChildEntry entry, StoredSpec newSpec) {
+    spec = newSpec;
+    restarts.adopt(entry);
+    ticks = entry.history().ticks();
+    group.adopt(entry.history().groupStatus());
+    moveHistory = entry.history().moveHistory().after(moveHistory);
+    reason = entry.report() == null ? reason : entry.report().reason().orElse("");
+    givenUp = entry.isGivenUp()
+        && !group.status().givenUpWithGroup()
         && !spec.limit().isUnlimited(); // or the last holder had other limits
   }
 
   /** Resets the record for a user's new start; only what concerns other children or tokens is retained. */
-  void beginAnew(StoredSpec what) {
-    wake(what);
+  void resetForNewStart(StoredSpec newSpec) {
+    wake(newSpec);
     ticks = Map.of();
   }
 
   /** Resets the record of a passivated child, but retains its cron ticks. */
-  void wake(StoredSpec what) {
-    spec = what;
+  void wake(StoredSpec newSpec) {
+    spec = newSpec;
     givenUp = false;
-    restarts.begin();
+    restarts.reset();
     reason = "";
   }
 
@@ -72,7 +72,7 @@ final class ChildRecord {
     return spec;
   }
 
-  Restarts restarts() {
+  RestartLimiter restarts() {
     return restarts;
   }
 
@@ -90,7 +90,7 @@ final class ChildRecord {
   boolean addTick(String key, Instant time) {
     String method = CronMethod.nameIn(key);
     Instant last = ticks.get(method);
-    if (last != null && !time.isAfter(last) && TickTime.isCredible(last, time)) {
+    if (last != null && !time.isAfter(last) && TickTime.isPlausible(last, time)) {
       return false;
     }
     Map<String, Instant> next = new HashMap<>(ticks);
@@ -102,12 +102,12 @@ final class ChildRecord {
   }
 
   /** The history of the child's moves. */
-  MoveHistory course() {
-    return course;
+  MoveHistory moveHistory() {
+    return moveHistory;
   }
 
-  void course(MoveHistory next) {
-    course = next;
+  void moveHistory(MoveHistory next) {
+    moveHistory = next;
   }
 
   String reason() {
@@ -131,30 +131,30 @@ final class ChildRecord {
   }
 
   /** Clears the given-up state, when a user starts the child again. */
-  void takeBack() {
+  void clearGivenUp() {
     givenUp = false;
     reason = "";
   }
 
   /** The history that the next holder needs. */
-  History history() {
-    return new History(restarts.lately(), ticks, group.standing(), course);
+  SupervisionHistory history() {
+    return new SupervisionHistory(restarts.recent(), ticks, group.status(), moveHistory);
   }
 
   /** The reporter of the child's lifecycle events. */
-  ChildEvents events() {
-    return new ChildEvents(around, this);
+  ChildEventReporter events() {
+    return new ChildEventReporter(context, this);
   }
 
   /** The description of an activation in events. */
-  ChildEvent event(Token life) {
-    return new ChildEvent(name, spec.bean(), around.self(), life);
+  ChildEvent event(Token activation) {
+    return new ChildEvent(name, spec.bean(), context.self(), activation);
   }
 
   /** The status report for all members. */
-  ChildInfo report(ChildState state, Token life) {
+  ChildInfo report(ChildState state, Token activation) {
     return new ChildInfo(
-            name, spec.bean(), state, around.self(), life, restarts.all(), around.now())
+            name, spec.bean(), state, context.self(), activation, restarts.total(), context.now())
         .because(reason);
   }
 }

@@ -25,7 +25,7 @@ final class Compaction {
   private @Nullable Version mark;
 
   private Instant due = Instant.MAX;
-  private long looks = 1;
+  private long checks = 1;
 
   /** The next horizon, while names are being rewritten; {@code awaited} tracks those writes by name. */
   private @Nullable TombstoneHorizon next;
@@ -48,13 +48,13 @@ final class Compaction {
       return false;
     }
     TombstoneHorizon possible = new TombstoneHorizon(old);
-    long over = names.over(possible).size();
-    if (over > 0
-        && over * looks
-            >= names.passing(possible).size() + (long) names.evicted().estimate()) {
+    long purgeableCount = names.purgeable(possible).size();
+    if (purgeableCount > 0
+        && purgeableCount * checks
+            >= names.needingRewrite(possible).size() + (long) names.evicted().estimate()) {
       return true;
     }
-    looks++;
+    checks++;
     mark();
     return false;
   }
@@ -64,8 +64,8 @@ final class Compaction {
    */
   private void mark() {
     mark = grant.nextWrite();
-    long millis = context.remembersEnded().toMillis();
-    due = context.now().plusMillis(millis + (long) (millis * context.chance()));
+    long millis = context.tombstoneRetention().toMillis();
+    due = context.now().plusMillis(millis + (long) (millis * context.random()));
   }
 
   /** Begins a compaction, unless one has begun since it became due. The segment must know all its registry entries. */
@@ -73,10 +73,10 @@ final class Compaction {
     if (mark != null && next == null && !context.now().isBefore(due)) {
       TombstoneHorizon horizon = new TombstoneHorizon(mark);
       next = horizon;
-      looks = 1;
+      checks = 1;
       mark();
-      names.passing(horizon).forEach(name -> awaited.begun(name, names.writeAgain(name)));
-      goOn();
+      names.needingRewrite(horizon).forEach(name -> awaited.add(name, names.rewrite(name)));
+      writeHorizonIfReady();
     }
   }
 
@@ -86,33 +86,33 @@ final class Compaction {
       return;
     } else if (context.mayAcknowledge(before, after)) {
       awaited.done(child, version);
-      goOn();
+      writeHorizonIfReady();
     } else {
-      giveUp();
+      abort();
     }
   }
 
   /** Abandons this compaction, because another holder has written or the segment closes. It is retried later. */
-  void giveUp() {
+  void abort() {
     next = null;
     awaited.clear();
   }
 
-  private void goOn() {
+  private void writeHorizonIfReady() {
     TombstoneHorizon horizon = next;
-    if (horizon != null && awaited.areDone()) {
+    if (horizon != null && awaited.isEmpty()) {
       var unused = context
           .writeState(TombstoneHorizon.NAME, horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));
     }
   }
 
-  private void end(TombstoneHorizon horizon, boolean known) {
+  private void end(TombstoneHorizon horizon, boolean replicated) {
     next = null;
-    if (known) {
-      List<String> over = names.over(horizon);
-      names.forget(over);
-      context.forget(over, horizon);
+    if (replicated) {
+      List<String> purgeable = names.purgeable(horizon);
+      names.forget(purgeable);
+      context.purge(purgeable, horizon);
     }
   }
 }

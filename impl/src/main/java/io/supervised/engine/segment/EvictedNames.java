@@ -26,7 +26,7 @@ public final class EvictedNames {
 
   private final Set<String> absent = ConcurrentHashMap.newKeySet();
   private final Map<String, Integer> pins = new ConcurrentHashMap<>();
-  private volatile boolean any;
+  private volatile boolean inUse;
   private int estimate;
 
   EvictedNames(KnownNames names, SegmentContext context) {
@@ -38,13 +38,13 @@ public final class EvictedNames {
   public void omitted(int children) {
     estimate = children;
     if (children > 0) {
-      any = true;
+      inUse = true;
     }
   }
 
   /** Whether the segment has ever had an evicted child. */
   public boolean isInUse() {
-    return any;
+    return inUse;
   }
 
   /** The approximate number of evicted children. */
@@ -64,7 +64,7 @@ public final class EvictedNames {
 
   /** Whether a name without an entry may be that of an evicted child. For any thread. */
   boolean mayInclude(String name) {
-    return any && !absent.contains(name);
+    return inUse && !absent.contains(name);
   }
 
   /** For any thread. */
@@ -72,7 +72,7 @@ public final class EvictedNames {
     return names.entry(name) == null && mayInclude(name);
   }
 
-  void rests(String name, ChildEntry entry) {
+  void onInactive(String name, ChildEntry entry) {
     if (entry.isPassivated()) {
       context.nameSource().passivated(name, entry);
       if (context.nameSource().evicts()) {
@@ -127,7 +127,7 @@ public final class EvictedNames {
     absent.remove(name);
     ChildEntry entry = names.entry(name);
     if (entry != null && entry.isPassivated() && names.controller(name) == null) {
-      any = true; // first, for other threads
+      inUse = true; // first, for other threads
       estimate++;
       names.forget(List.of(name));
     }

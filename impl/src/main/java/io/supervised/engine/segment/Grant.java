@@ -14,7 +14,7 @@ final class Grant {
   }
 
   /** Whether the token belongs to this grant. */
-  boolean made(Token other) {
+  boolean owns(Token other) {
     return token.equals(new Grant(other).token);
   }
 

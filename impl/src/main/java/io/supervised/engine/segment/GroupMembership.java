@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.group.GroupTies;
+import io.supervised.engine.group.GroupDependencies;
 import io.supervised.engine.registry.GroupStatus;
 import java.time.Instant;
 import java.util.List;
@@ -14,77 +14,77 @@ final class GroupMembership {
   /** For children without a group. */
   static final GroupMembership NONE = new GroupMembership(null);
 
-  private final @Nullable GroupTies ties;
-  private GroupStatus standing = GroupStatus.NONE;
+  private final @Nullable GroupDependencies dependencies;
+  private GroupStatus status = GroupStatus.NONE;
 
-  private GroupMembership(@Nullable GroupTies ties) {
-    this.ties = ties;
+  private GroupMembership(@Nullable GroupDependencies dependencies) {
+    this.dependencies = dependencies;
   }
 
-  static GroupMembership of(Optional<GroupTies> ties) {
-    return ties.map(GroupMembership::new).orElse(NONE);
+  static GroupMembership of(Optional<GroupDependencies> dependencies) {
+    return dependencies.map(GroupMembership::new).orElse(NONE);
   }
 
-  boolean isTied() {
-    return ties != null;
+  boolean isInGroup() {
+    return dependencies != null;
   }
 
-  GroupStatus standing() {
-    return standing;
+  GroupStatus status() {
+    return status;
   }
 
   /** Continues from the status that the previous holder has written. */
-  void adopt(GroupStatus told) {
-    if (ties != null) {
-      standing = told;
+  void adopt(GroupStatus reported) {
+    if (dependencies != null) {
+      status = reported;
     }
   }
 
   /** Records that an activation has ended in a way that affects the other children. */
-  void ended(Token life) {
-    if (ties != null) {
-      standing = standing.ended(life);
+  void ended(Token activation) {
+    if (dependencies != null) {
+      status = status.ended(activation);
     }
   }
 
   /** Records the beginning of an activation. */
-  void begins() {
-    if (ties != null) {
-      standing = standing.following(ties.ends());
+  void onStart() {
+    if (dependencies != null) {
+      status = status.following(dependencies.endsDigest());
     }
   }
 
   /** Records that the child is not running and waits for the other children. */
-  void waits() {
-    if (ties != null) {
-      standing = standing.waiting(isGivenUp());
+  void markWaiting() {
+    if (dependencies != null) {
+      status = status.waiting(isGivenUp());
     }
   }
 
   boolean mayBegin() {
-    return ties == null || (!isGivenUp() && ties.mayBegin());
+    return dependencies == null || (!isGivenUp() && dependencies.mayBegin());
   }
 
   /** Whether other children have ended since this child's activation began. */
   boolean isOutdated() {
-    return ties != null && standing.follows() != ties.ends();
+    return dependencies != null && status.follows() != dependencies.endsDigest();
   }
 
   /** Whether the child has to stop at this point. */
   boolean mustStop() {
-    return ties != null && (isGivenUp() || (isOutdated() && ties.laterOnesHaveStopped()));
+    return dependencies != null && (isGivenUp() || (isOutdated() && dependencies.laterOnesHaveStopped()));
   }
 
   boolean isGivenUp() {
-    return givenUp().isPresent();
+    return givenUpReason().isPresent();
   }
 
   /** The reason why the child is given up with its group, if it is. */
-  Optional<String> givenUp() {
-    return ties == null ? Optional.empty() : ties.givenUp();
+  Optional<String> givenUpReason() {
+    return dependencies == null ? Optional.empty() : dependencies.givenUpReason();
   }
 
   List<Instant> restartsOfOthers() {
-    return ties == null ? List.of() : ties.restartsOfOthers();
+    return dependencies == null ? List.of() : dependencies.restartsOfOthers();
   }
 }

@@ -47,7 +47,7 @@ final class KnownNames {
    * The entries of names that do not run. For a name with a controller the entry is stale, but it stays for a
    * concurrent reader that missed the controller.
    */
-  private final Map<String, ChildEntry> resting = new ConcurrentHashMap<>();
+  private final Map<String, ChildEntry> inactive = new ConcurrentHashMap<>();
 
   private final EvictedNames evicted;
 
@@ -68,7 +68,7 @@ final class KnownNames {
 
   /** The names that are not evicted, possibly with duplicates. For any thread. */
   Stream<String> all() {
-    return Stream.concat(children.keySet().stream(), resting.keySet().stream());
+    return Stream.concat(children.keySet().stream(), inactive.keySet().stream());
   }
 
   /** A copy of the controllers of children that run, should run, or are still stopping. */
@@ -85,12 +85,12 @@ final class KnownNames {
   /** The entry of a name; null if there is none. For any thread. */
   @Nullable
   ChildEntry entry(String name) {
-    ChildController child = children.get(name); // first: a finished child moves to resting
-    return child == null ? resting.get(name) : child.entry();
+    ChildController child = children.get(name); // first: a finished child moves to inactive
+    return child == null ? inactive.get(name) : child.entry();
   }
 
   void forEachPassivated(BiConsumer<String, ChildEntry> action) {
-    resting.forEach((name, entry) -> {
+    inactive.forEach((name, entry) -> {
       if (entry.isPassivated() && !children.containsKey(name)) {
         action.accept(name, entry);
       }
@@ -98,34 +98,34 @@ final class KnownNames {
   }
 
   /** The names whose tombstones can be purged, because they were last written before the horizon. */
-  List<String> over(TombstoneHorizon horizon) {
-    return resting.entrySet().stream()
-        .filter(known -> known.getValue().isForgettable() && horizon.hides(known.getValue()))
+  List<String> purgeable(TombstoneHorizon horizon) {
+    return inactive.entrySet().stream()
+        .filter(known -> known.getValue().isPurgeable() && horizon.hides(known.getValue()))
         .map(Map.Entry::getKey)
         .filter(name -> !children.containsKey(name))
         .toList();
   }
 
   /** Other names that the horizon would hide. */
-  List<String> passing(TombstoneHorizon horizon) {
+  List<String> needingRewrite(TombstoneHorizon horizon) {
     return all()
         .distinct()
         .filter(name -> {
           ChildEntry entry = requireNonNull(entry(name));
-          return horizon.hides(entry) && (children.containsKey(name) || !entry.isForgettable());
+          return horizon.hides(entry) && (children.containsKey(name) || !entry.isPurgeable());
         })
         .toList();
   }
 
   /** Rewrites the entry of a name with a new version, and returns it. */
-  ChildEntry writeAgain(String name) {
+  ChildEntry rewrite(String name) {
     ChildController child = children.get(name);
     if (child != null) {
       child.report();
       return child.entry();
     }
-    ChildEntry entry = requireNonNull(resting.get(name)).writtenAgain(grant.nextWrite());
-    resting.put(name, entry);
+    ChildEntry entry = requireNonNull(inactive.get(name)).withWriteVersion(grant.nextWrite());
+    inactive.put(name, entry);
     context.put(name, entry);
     return entry;
   }
@@ -134,9 +134,9 @@ final class KnownNames {
     all().forEach(name -> context.put(name, requireNonNull(entry(name))));
   }
 
-  void forget(List<String> over) {
-    over.forEach(evicted::purged);
-    over.forEach(resting::remove);
+  void forget(List<String> names) {
+    names.forEach(evicted::purged);
+    names.forEach(inactive::remove);
   }
 
   /** Adds the children that beans declare, unless their names already have an entry. */
@@ -151,8 +151,8 @@ final class KnownNames {
   /** Adopts a registry entry if it is newer, or writes the local entry if that is newer. */
   void learn(String name, ChildEntry entry) {
     ChildEntry present = entry(name);
-    boolean unread = present != null && present.isUnread();
-    if (entry.isUnread() && !unread) {
+    boolean unread = present != null && present.isUnreadable();
+    if (entry.isUnreadable() && !unread) {
       SegmentLog.LOG.unread(name);
     }
     if (present == null || unread || entry.isNewerThan(present)) {
@@ -170,17 +170,17 @@ final class KnownNames {
     ChildController child = children.get(name);
     if (child != null) {
       child.adopt(entry, spec);
-    } else if (entry.runs() || entry.desired() instanceof DesiredState.Moved) {
+    } else if (entry.shouldRun() || entry.desired() instanceof DesiredState.Moved) {
       add(name, entry, spec);
     } else {
-      resting.put(name, entry);
-      evicted.rests(name, entry);
+      inactive.put(name, entry);
+      evicted.onInactive(name, entry);
     }
   }
 
   private @Nullable StoredSpec specOf(String name, ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Started started) {
-      return context.ruling(name, started);
+      return context.effectiveSpec(name, started);
     } else if (entry.storedSpec().isPresent()) {
       return entry.storedSpec().get();
     }
@@ -188,16 +188,16 @@ final class KnownNames {
     if (known != null) {
       return known.spec();
     }
-    return entry.runs() ? asTold(entry) : NO_SPEC;
+    return entry.shouldRun() ? specFromReport(entry) : NO_SPEC;
   }
 
   /**
    * The specification of a child that another node declares and whose bean this node lacks. It cannot run here, but can
    * move to a node with its bean. Null for a per-node child.
    */
-  private static @Nullable StoredSpec asTold(ChildEntry entry) {
+  private static @Nullable StoredSpec specFromReport(ChildEntry entry) {
     ChildInfo report = entry.report();
-    return report == null || entry.isOfItsNode()
+    return report == null || entry.isPerNode()
         ? null
         : new StoredSpec(
             report.bean(),
@@ -218,8 +218,8 @@ final class KnownNames {
     return child;
   }
 
-  /** The controller for a decision about a name; {@link #restIfOver} must be called afterwards. */
-  ChildController toDecide(String name) {
+  /** The controller for a decision about a name; {@link #dropIfFinished} must be called afterwards. */
+  ChildController controllerForDecision(String name) {
     ChildController present = children.get(name);
     if (present != null) {
       return present;
@@ -227,17 +227,17 @@ final class KnownNames {
     if (evicted.isUnresolved(name)) {
       throw new IllegalStateException("child '" + name + "' may be evicted, and was not looked up");
     }
-    ChildEntry known = resting.getOrDefault(name, NOTHING);
+    ChildEntry known = inactive.getOrDefault(name, NOTHING);
     return add(name, known, known.storedSpec().orElse(NO_SPEC));
   }
 
   /** Drops the controller of a child for which nothing is left to do, and retains only its entry. */
-  void restIfOver(ChildController child) {
-    if (child.isOver()) {
+  void dropIfFinished(ChildController child) {
+    if (child.isFinished()) {
       starts = Math.max(starts, child.activation().starts());
-      resting.put(child.name(), child.entry()); // first, so that a concurrent reader finds it
+      inactive.put(child.name(), child.entry()); // first, so that a concurrent reader finds it
       children.remove(child.name());
-      evicted.rests(child.name(), child.entry());
+      evicted.onInactive(child.name(), child.entry());
     }
   }
 }

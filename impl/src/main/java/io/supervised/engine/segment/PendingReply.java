@@ -12,16 +12,16 @@ final class PendingReply {
 
   private final Reply reply;
   private final CompletableFuture<Reply> future = new CompletableFuture<>();
-  private boolean atRest;
+  private boolean stopped;
 
   /**
    * Creates a pending reply.
    *
-   * @param atRest whether there is nothing to stop first
+   * @param stopped whether there is nothing to stop first
    */
-  PendingReply(Reply reply, boolean atRest) {
+  PendingReply(Reply reply, boolean stopped) {
     this.reply = reply;
-    this.atRest = atRest;
+    this.stopped = stopped;
   }
 
   CompletableFuture<Reply> future() {
@@ -29,17 +29,17 @@ final class PendingReply {
   }
 
   /** Records that the child has stopped, whether or not it starts again. */
-  void rests() {
-    atRest = true;
+  void onChildStopped() {
+    stopped = true;
   }
 
   /** Called when all members know; true if that has completed the reply. */
-  boolean keep() {
-    return atRest && future.complete(reply);
+  boolean tryComplete() {
+    return stopped && future.complete(reply);
   }
 
   /** Replies that this holder cannot settle the operation. */
-  void unsettled() {
+  void abort() {
     future.complete(Reply.of(Kind.UNSETTLED));
   }
 }

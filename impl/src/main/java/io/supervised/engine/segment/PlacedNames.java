@@ -20,8 +20,8 @@ public final class PlacedNames {
   }
 
   /** Records a hint, unless a newer one is known. */
-  public void learn(String child, SegmentHint heard) {
-    known.merge(child, heard, (there, next) -> next.moves() >= there.moves() ? next : there);
+  public void learn(String child, SegmentHint hint) {
+    known.merge(child, hint, (current, next) -> next.moves() >= current.moves() ? next : current);
   }
 
   /**
@@ -29,7 +29,7 @@ public final class PlacedNames {
    * it is announced.
    */
   public void forget(String child) {
-    known.computeIfPresent(child, (name, there) -> there.moves() == 0 ? null : there);
+    known.computeIfPresent(child, (name, current) -> current.moves() == 0 ? null : current);
   }
 
   public OptionalInt segmentOf(String child) {

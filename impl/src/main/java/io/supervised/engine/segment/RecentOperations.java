@@ -7,7 +7,7 @@ import java.util.UUID;
 /** The most recent operations of one kind on a child, so that a repeated one has no effect. Not thread-safe. */
 final class RecentOperations {
 
-  private static final int REMEMBERED = 16;
+  private static final int CAPACITY = 16;
 
   private final Deque<UUID> operations = new ArrayDeque<>();
 
@@ -16,7 +16,7 @@ final class RecentOperations {
     if (operations.contains(operation)) {
       return false;
     }
-    if (operations.size() == REMEMBERED) {
+    if (operations.size() == CAPACITY) {
       operations.remove();
     }
     operations.add(operation);

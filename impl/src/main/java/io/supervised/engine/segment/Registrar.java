@@ -46,10 +46,10 @@ public interface Registrar {
   /**
    * Looks up the placement group of a constraint, and creates one if there is none.
    *
-   * @param most the maximum number of groups
+   * @param maxGroups the maximum number of groups
    * @return a reply with the number of the group
    */
-  CompletionStage<Reply> group(String constraint, int most);
+  CompletionStage<Reply> group(String constraint, int maxGroups);
 
   /** Confirms that the segment is open. A move asks this before the child is stopped. */
   CompletionStage<Reply> ready();

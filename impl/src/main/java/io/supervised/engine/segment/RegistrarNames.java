@@ -20,7 +20,7 @@ public final class RegistrarNames {
     return "" + MARK + AT + node;
   }
 
-  public static boolean isOne(String name) {
+  public static boolean isRegistrar(String name) {
     return !name.isEmpty() && name.charAt(0) == MARK;
   }
 

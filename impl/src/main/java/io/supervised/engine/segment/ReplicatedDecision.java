@@ -4,7 +4,7 @@ import io.supervised.ChildInfo;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.History;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
@@ -23,27 +23,27 @@ final class ReplicatedDecision {
 
   private final String name;
   private final Grant grant;
-  private final SegmentContext around;
+  private final SegmentContext context;
   private final ChildRecord record;
-  private List<PendingReply> promises = List.of();
+  private List<PendingReply> pendingReplies = List.of();
   private volatile ChildEntry entry;
 
   /** The first write of the decision under this grant; once that is known to all members, so is the decision. */
   private @Nullable Version announced;
 
-  private boolean known;
+  private boolean replicated;
 
   /** Whether the last write may have missed a member. A merge of data grids does not always carry it over. */
   private boolean partial;
 
   ReplicatedDecision(
-      String name, ChildEntry entry, Grant grant, SegmentContext around, ChildRecord record) {
+      String name, ChildEntry entry, Grant grant, SegmentContext context, ChildRecord record) {
     this.name = name;
     this.entry = entry;
     this.grant = grant;
-    this.around = around;
+    this.context = context;
     this.record = record;
-    this.known = entry.decided().equals(Version.NONE); // no decision has been made
+    this.replicated = entry.decided().equals(Version.NONE); // no decision has been made
   }
 
   /** The current entry of the name; for any thread. */
@@ -56,8 +56,8 @@ final class ReplicatedDecision {
   }
 
   /** Operation by which the child was started, zero if its bean declares it. */
-  UUID life() {
-    return entry.desired().life();
+  UUID startId() {
+    return entry.desired().startId();
   }
 
   /** Whether the child is moving to another segment and is not known to have arrived there. */
@@ -66,24 +66,24 @@ final class ReplicatedDecision {
   }
 
   /** Whether this holder has written the entry yet. */
-  boolean isTold() {
-    return grant.made(entry.written().grant());
+  boolean isWrittenByThisHolder() {
+    return grant.owns(entry.written().grant());
   }
 
   /** Whether all members know. */
-  boolean isKnown() {
-    return known;
+  boolean isReplicated() {
+    return replicated;
   }
 
   /** Makes sure that the decision is replicated to all members. */
   void announce() {
-    if (!known && announced == null) {
-      reportAgain();
+    if (!replicated && announced == null) {
+      rewrite();
     }
   }
 
   boolean isAwaited() {
-    return !promises.isEmpty();
+    return !pendingReplies.isEmpty();
   }
 
   /**
@@ -91,35 +91,35 @@ final class ReplicatedDecision {
    */
   void adopt(ChildEntry newer) {
     entry = newer;
-    known = newer.decided().equals(Version.NONE);
+    replicated = newer.decided().equals(Version.NONE);
     announced = null;
-    unsettle();
+    abortPendingReplies();
   }
 
   /** Makes a new decision about a name that runs nowhere or in another segment. */
   void make(DesiredState desired) {
-    make(desired, null, entry.history().beyondTheEnd().on(record.course()));
+    make(desired, null, entry.history().afterTermination().withMoveHistory(record.moveHistory()));
   }
 
   /** Terminates the child and deletes its state. */
   void end(UUID operation) {
 
-    boolean passing = entry.isPassing() && around.declared(name).isEmpty();
-    make(new DesiredState.Ended(operation, passing));
-    forgetState();
+    boolean purgeable = entry.isTemporary() && context.declared(name).isEmpty();
+    make(new DesiredState.Ended(operation, purgeable));
+    deleteState();
   }
 
   /** The child keeps its identity and state, without an instance. */
-  void passivate(UUID life, PendingWork work) {
+  void passivate(UUID startId, PendingWork work) {
     make(
-        new DesiredState.Passivated(life, record.spec(), work),
+        new DesiredState.Passivated(startId, record.spec(), work),
         null,
         record.history().passivated());
   }
 
   /** Deletes the state, which no activation in this segment will need. */
-  void forgetState() {
-    around.forgetState(name, record.spec(), grant.nextWrite());
+  void deleteState() {
+    context.deleteState(name, record.spec(), grant.nextWrite());
   }
 
   /** Makes a new decision, together with a report of the child's upcoming status. */
@@ -127,10 +127,10 @@ final class ReplicatedDecision {
     make(desired, report, record.history());
   }
 
-  private void make(DesiredState desired, @Nullable ChildInfo report, History history) {
+  private void make(DesiredState desired, @Nullable ChildInfo report, SupervisionHistory history) {
     Version now = grant.nextWrite();
     announced = now;
-    known = false;
+    replicated = false;
     put(new ChildEntry(desired, now, now, report, history));
   }
 
@@ -139,37 +139,37 @@ final class ReplicatedDecision {
     report(report, record.history());
   }
 
-  private void report(@Nullable ChildInfo report, History history) {
+  private void report(@Nullable ChildInfo report, SupervisionHistory history) {
     Version now = grant.nextWrite();
     announced = announced == null ? now : announced;
     put(new ChildEntry(entry.desired(), entry.decided(), now, report, history));
   }
 
   /** Rewrites the current entry. */
-  void reportAgain() {
+  void rewrite() {
     report(entry.report(), entry.history());
   }
 
   private void put(ChildEntry next) {
     entry = next;
-    around.put(name, next);
+    context.put(name, next);
   }
 
   /** Replies once all members know of the decision and, if required, the child has stopped. */
-  CompletionStage<Reply> promise(Reply reply, boolean atRest) {
-    if (known && atRest) {
+  CompletionStage<Reply> replyWhenReplicated(Reply reply, boolean stopped) {
+    if (replicated && stopped) {
       return reply.now();
     }
     announce();
-    PendingReply promise = new PendingReply(reply, atRest);
-    promises = promises.isEmpty() ? new ArrayList<>(1) : promises;
-    promises.add(promise);
-    return promise.future();
+    PendingReply pending = new PendingReply(reply, stopped);
+    pendingReplies = pendingReplies.isEmpty() ? new ArrayList<>(1) : pendingReplies;
+    pendingReplies.add(pending);
+    return pending.future();
   }
 
   /** Completes with true once all members know of the decision, or with false if this holder cannot replicate it. */
-  CompletionStage<Boolean> allKnow() {
-    return promise(Reply.of(Kind.DONE), true).thenApply(reply -> reply.kind() == Kind.DONE);
+  CompletionStage<Boolean> whenReplicated() {
+    return replyWhenReplicated(Reply.of(Kind.DONE), true).thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   /**
@@ -179,55 +179,55 @@ final class ReplicatedDecision {
    * @return whether this write has made the decision known to all members
    */
   boolean written(Version version, GridView before, GridView after, boolean needed) {
-    boolean reachedAll = around.mayAcknowledge(before, after);
+    boolean reachedAll = context.mayAcknowledge(before, after);
     if (version.equals(entry.written())) {
       partial = !reachedAll;
     }
-    if (known || announced == null || version.compareTo(announced) < 0) {
+    if (replicated || announced == null || version.compareTo(announced) < 0) {
       return false;
     }
-    known = reachedAll;
-    if (known) {
-      keepPromises();
+    replicated = reachedAll;
+    if (replicated) {
+      completeReplies();
     } else {
       announced = null; // so that a later request rewrites it
       if (needed || isAwaited()) {
-        around.again(name);
+        context.retryLater(name);
       }
     }
-    return known;
+    return replicated;
   }
 
   /** Retries an unacknowledged write, after a delay or when the segment reopens. */
-  void writeAgain(boolean needed) {
-    if (!known && (needed || isAwaited())) {
-      reportAgain();
+  void retryWrite(boolean needed) {
+    if (!replicated && (needed || isAwaited())) {
+      rewrite();
     }
   }
 
   /** Repeats the last write if it may have missed a member. Called when the data grid grows. */
-  void completeWrite() {
-    if (partial && isTold() && around.mayWrite()) {
-      reportAgain();
+  void repeatPartialWrite() {
+    if (partial && isWrittenByThisHolder() && context.mayWrite()) {
+      rewrite();
     }
   }
 
   /** Records that the child has stopped, whether or not it starts again. */
-  void rests() {
-    promises.forEach(PendingReply::rests);
-    keepPromises();
+  void onChildStopped() {
+    pendingReplies.forEach(PendingReply::onChildStopped);
+    completeReplies();
   }
 
-  private void keepPromises() {
-    if (known && isAwaited()) {
-      promises.removeIf(PendingReply::keep);
-      promises = isAwaited() ? promises : List.of();
+  private void completeReplies() {
+    if (replicated && isAwaited()) {
+      pendingReplies.removeIf(PendingReply::tryComplete);
+      pendingReplies = isAwaited() ? pendingReplies : List.of();
     }
   }
 
   /** Makes waiting callers ask the next holder. */
-  void unsettle() {
-    promises.forEach(PendingReply::unsettled);
-    promises = List.of();
+  void abortPendingReplies() {
+    pendingReplies.forEach(PendingReply::abort);
+    pendingReplies = List.of();
   }
 }

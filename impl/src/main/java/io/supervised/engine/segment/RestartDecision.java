@@ -1,40 +1,40 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.child.Ending;
-import io.supervised.engine.child.Exit;
+import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.ExitReason;
 import io.supervised.engine.registry.StoredSpec;
 
 /** The decision that follows when a child has ended by itself. */
 enum RestartDecision {
   /** The child is terminated. */
-  OVER,
+  TERMINATE,
   /** The child has ended too often, and does not run until a user starts it again. */
-  GIVEN_UP,
+  GIVE_UP,
   /** The child is restarted, and the restart is counted. */
-  AGAIN;
+  RESTART;
 
   /** Counts the end of an activation, and decides what follows. */
-  static RestartDecision of(Ending ending, Token life, ChildRecord memory, SegmentContext around) {
-    if (isFinal(ending.exit(), memory.spec())) {
-      return OVER;
+  static RestartDecision of(ActivationOutcome ending, Token activation, ChildRecord record, SegmentContext context) {
+    if (isFinal(ending.exit(), record.spec())) {
+      return TERMINATE;
     }
-    memory.group().ended(life);
-    boolean again = memory
+    record.group().ended(activation);
+    boolean allowed = record
         .restarts()
-        .another(
-            memory.spec().limit(),
-            around.backoff(),
+        .tryRestart(
+            record.spec().limit(),
+            context.backoff(),
             ending,
-            around.now(),
-            memory.group().restartsOfOthers());
-    return again ? AGAIN : GIVEN_UP;
+            context.now(),
+            record.group().restartsOfOthers());
+    return allowed ? RESTART : GIVE_UP;
   }
 
-  private static boolean isFinal(Exit exit, StoredSpec spec) {
+  private static boolean isFinal(ExitReason exit, StoredSpec spec) {
     return switch (spec.restart()) {
       case PERMANENT -> false;
-      case TRANSIENT -> exit == Exit.NORMAL;
+      case TRANSIENT -> exit == ExitReason.NORMAL;
       case TEMPORARY -> true;
     };
   }

@@ -18,11 +18,11 @@ public record RestoreOrder(
 
   /** Whether the entry is that of a child which the application started. Declared children run in an empty cluster too. */
   public static boolean isOccupied(ChildEntry entry) {
-    return entry.isPassivated() || !entry.desired().life().equals(DesiredState.NO_OPERATION);
+    return entry.isPassivated() || !entry.desired().startId().equals(DesiredState.NO_OPERATION);
   }
 
   /** Whether the entry descends from one that the given restore wrote. */
   public static boolean isRestored(ChildEntry entry, UUID restore) {
-    return entry.history().course().by().equals(restore);
+    return entry.history().moveHistory().lastOperation().equals(restore);
   }
 }

@@ -5,7 +5,7 @@ import io.supervised.Token;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.group.GroupTies;
+import io.supervised.engine.group.GroupDependencies;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -36,22 +36,22 @@ public interface SegmentContext {
    * Answered by {@link SegmentSupervisor#started} if the start succeeds, and finally by
    * {@link SegmentSupervisor#ended}.
    */
-  void start(StartRequest beginning);
+  void start(StartRequest request);
 
   /** Answered by {@link SegmentSupervisor#ended}. */
   void stop(String child, Token token);
 
   /** Reports that the child has ended, and no call needs to wait here for its next start. */
-  void rests(String child);
+  void onChildStopped(String child);
 
   /** Answered by {@link SegmentSupervisor#restartDue}. */
-  void restartAfter(String child, Token token, Duration pause);
+  void restartAfter(String child, Token token, Duration delay);
 
   /** The backoff for restarts. */
   Backoff backoff();
 
   /** A random number from 0 to 1. */
-  double chance();
+  double random();
 
   /** The listener for the lifecycle events of children. */
   SegmentEvents events();
@@ -70,19 +70,19 @@ public interface SegmentContext {
   }
 
   /** Deletes the state of a child that has been terminated or has left the segment. */
-  void forgetState(String child, StoredSpec spec, Version version);
+  void deleteState(String child, StoredSpec spec, Version version);
 
   /** The minimum time for which a tombstone is retained. */
-  Duration remembersEnded();
+  Duration tombstoneRetention();
 
   /** Removes tombstones from the registry. */
-  void forget(List<String> children, TombstoneHorizon horizon);
+  void purge(List<String> children, TombstoneHorizon horizon);
 
   /** Reads the replicated state that a child has left in another segment; completed on the thread of the segments. */
-  CompletionStage<Optional<DesiredState.Kept>> stateIn(int segment, String child);
+  CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int segment, String child);
 
-  /** Hands off a child to another segment. Answered by {@link SegmentSupervisor#handedOver}. */
-  void handOver(String child, ChildEntry next, SegmentHint to);
+  /** Hands off a child to another segment. Answered by {@link SegmentSupervisor#onHandoffResult}. */
+  void handOff(String child, ChildEntry next, SegmentHint to);
 
   /** The declaration of a child by a bean of this node; empty if no bean declares it. */
   Optional<DeclaredChild> declared(String child);
@@ -91,7 +91,7 @@ public interface SegmentContext {
    * The effective specification of a child. For a declared child, this is its bean's current declaration with the
    * constraint that the child has been given since.
    */
-  default StoredSpec ruling(String child, DesiredState.Started started) {
+  default StoredSpec effectiveSpec(String child, DesiredState.Started started) {
     StoredSpec stored = started.spec();
     return started.operation().equals(DesiredState.NO_OPERATION)
         ? declared(child)
@@ -100,14 +100,14 @@ public interface SegmentContext {
         : stored;
   }
 
-  /** Answered by {@link SegmentSupervisor#unsettled}, after a short delay. */
-  void again(String child);
+  /** Answered by {@link SegmentSupervisor#retryWrite}, after a short delay. */
+  void retryLater(String child);
 
   /**
    * Compares two specifications by value, which may be slow. Yields the existing one as text if they differ, and empty
    * if they are equal. Completed on the thread of the segments.
    */
-  CompletionStage<Optional<String>> difference(StoredSpec there, StoredSpec wanted);
+  CompletionStage<Optional<String>> difference(StoredSpec existing, StoredSpec wanted);
 
   /** The bean of a child, if this node has it. */
   default Optional<SupervisedBean> bean(StoredSpec spec) {
@@ -129,18 +129,18 @@ public interface SegmentContext {
   }
 
   /** Whether a child with this specification may run on this node at all. */
-  boolean suits(StoredSpec spec);
+  boolean canRunHere(StoredSpec spec);
 
   /**
    * Returns an equal specification that this node already has, if any: a bean may have many children, most with the
    * same one.
    */
-  default StoredSpec shared(StoredSpec spec) {
+  default StoredSpec intern(StoredSpec spec) {
     return spec;
   }
 
   /** The child's ties to the rest of its group, if it belongs to one. */
-  Optional<GroupTies> ties(String child);
+  Optional<GroupDependencies> groupDependencies(String child);
 
   /** As {@link Registrar#calls}. */
   CompletionStage<CallReport> calls(List<String> named, int busiest);
@@ -151,7 +151,7 @@ public interface SegmentContext {
   }
 
   /** Whether this node is shutting down, so that resources that children need may be gone. */
-  boolean isEnding();
+  boolean isShuttingDown();
 
   boolean mayWrite();
 

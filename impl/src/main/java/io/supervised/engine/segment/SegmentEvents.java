@@ -24,10 +24,10 @@ public interface SegmentEvents {
    * This many children start with a segment; {@code again} if they have started before and this node has held the
    * segment since.
    */
-  void come(int segment, int children, boolean again);
+  void childrenStarting(int segment, int children, boolean again);
 
   /** This many children are about to stop with a segment. */
-  void go(int segment, int children);
+  void childrenStopping(int segment, int children);
 
   /** The segment is idle, as requested, and accepts no new work for a short time. */
   void idle(AwaitIdle asked);

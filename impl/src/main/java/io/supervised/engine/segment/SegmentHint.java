@@ -8,7 +8,7 @@ package io.supervised.engine.segment;
  */
 public record SegmentHint(int segment, long moves) {
 
-  private static final char AFTER = ' ';
+  private static final char SEPARATOR = ' ';
 
   /** Creates the hint for a name that was never moved. */
   public SegmentHint(int segment) {
@@ -17,12 +17,12 @@ public record SegmentHint(int segment, long moves) {
 
   /** The text form, which is the segment number alone for a name that was never moved. */
   public String text() {
-    return moves == 0 ? Integer.toString(segment) : segment + "" + AFTER + moves;
+    return moves == 0 ? Integer.toString(segment) : segment + "" + SEPARATOR + moves;
   }
 
   /** Parses the text form. */
   public static SegmentHint read(String text) {
-    int at = text.indexOf(AFTER);
+    int at = text.indexOf(SEPARATOR);
     return at < 0
         ? new SegmentHint(Integer.parseInt(text))
         : new SegmentHint(

@@ -15,22 +15,22 @@ record SegmentMoves(SegmentSupervisor segment) {
   CompletionStage<Reply> move(String child, UUID operation, int to, String constraint) {
     ChildController present = segment.controller(child);
     if (present == null || !present.isWanted()) {
-      return whatElse(child, operation);
+      return replyIfNotRunning(child, operation);
     } else if (present.spec().constraint().equals(constraint)) {
-      return segment.settled(child, Reply.of(Kind.DONE));
+      return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
     } else if (present.isGivenUp()) {
       return Reply.of(Kind.CONFLICT).now();
     }
     return segment.decide(child, name -> name.move(operation, to, constraint));
   }
 
-  private CompletionStage<Reply> whatElse(String child, UUID operation) {
+  private CompletionStage<Reply> replyIfNotRunning(String child, UUID operation) {
     ChildEntry known = segment.known(child);
     if (known != null && known.desired() instanceof DesiredState.Placed placed) {
       return Reply.elsewhere(placed.segment(), known.moves()).now();
     } else if (known != null && known.desired() instanceof DesiredState.Moved) {
-      return isBy(operation, known)
-          ? segment.settled(child, Reply.of(Kind.DONE))
+      return wasMovedBy(operation, known)
+          ? segment.replyWhenReplicated(child, Reply.of(Kind.DONE))
           : Reply.of(Kind.UNSETTLED).now();
     }
     return Reply.of(Kind.ABSENT).now();
@@ -43,32 +43,32 @@ record SegmentMoves(SegmentSupervisor segment) {
       return Reply.of(Kind.ABSENT).now();
     } else if (known.desired() instanceof DesiredState.Placed placed) {
       return Reply.elsewhere(placed.segment(), known.moves()).now();
-    } else if (known.desired() instanceof DesiredState.Moved && isBy(operation, known)) {
+    } else if (known.desired() instanceof DesiredState.Moved && wasMovedBy(operation, known)) {
       return Reply.of(Kind.UNSETTLED).now();
     }
-    return segment.settled(child, Reply.of(Kind.DONE));
+    return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
   }
 
-  private static boolean isBy(UUID operation, ChildEntry known) {
-    return known.history().course().by().equals(operation);
+  private static boolean wasMovedBy(UUID operation, ChildEntry known) {
+    return known.history().moveHistory().lastOperation().equals(operation);
   }
 
   /** Receives a child from another segment, after importing the state that it has left there. */
-  CompletionStage<Reply> receive(Handover order) {
-    Optional<ChildEntry> handed = order.read();
-    if (handed.isEmpty()) {
+  CompletionStage<Reply> receive(Handover handover) {
+    Optional<ChildEntry> incoming = handover.read();
+    if (incoming.isEmpty()) {
       return Reply.of(Kind.UNSETTLED).now();
-    } else if (knows(order.child(), handed.get().moves())) {
-      return segment.settled(order.child(), Reply.of(Kind.DONE));
+    } else if (hasSeenMove(handover.child(), incoming.get().moves())) {
+      return segment.replyWhenReplicated(handover.child(), Reply.of(Kind.DONE));
     }
-    confirmDeparture(order.child());
+    confirmDeparture(handover.child());
     return segment
         .context()
-        .stateIn(order.from(), order.child())
+        .readStateFrom(handover.from(), handover.child())
         .thenCompose(state -> state
-            .filter(kept -> kept.life().equals(handed.get().desired().life()))
-            .map(kept -> receive(order.child(), handed.get(), kept))
-            .orElseGet(() -> take(order.child(), handed.get())));
+            .filter(kept -> kept.startId().equals(incoming.get().desired().startId()))
+            .map(kept -> receive(handover.child(), incoming.get(), kept))
+            .orElseGet(() -> accept(handover.child(), incoming.get())));
   }
 
   /**
@@ -78,39 +78,39 @@ record SegmentMoves(SegmentSupervisor segment) {
   private void confirmDeparture(String child) {
     ChildEntry known = segment.known(child);
     if (known != null) {
-      segment.handedOver(child, known.moves(), true);
+      segment.onHandoffResult(child, known.moves(), true);
     }
   }
 
-  private CompletionStage<Reply> receive(String child, ChildEntry handed, DesiredState.Kept state) {
+  private CompletionStage<Reply> receive(String child, ChildEntry incoming, DesiredState.SavedState state) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
-    } else if (knows(child, handed.moves())) {
-      return segment.settled(child, Reply.of(Kind.DONE)); // the state in this segment is newer
+    } else if (hasSeenMove(child, incoming.moves())) {
+      return segment.replyWhenReplicated(child, Reply.of(Kind.DONE)); // the state in this segment is newer
     }
     return segment
         .importState(child, state)
         .thenCompose(outcome ->
-            outcome.isSafe() ? take(child, handed) : Reply.of(Kind.UNSETTLED).now());
+            outcome.isSafe() ? accept(child, incoming) : Reply.of(Kind.UNSETTLED).now());
   }
 
-  private CompletionStage<Reply> take(String child, ChildEntry handed) {
+  private CompletionStage<Reply> accept(String child, ChildEntry incoming) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
-    } else if (knows(child, handed.moves())) {
-      return segment.settled(child, Reply.of(Kind.DONE));
+    } else if (hasSeenMove(child, incoming.moves())) {
+      return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
     }
-    return segment.decide(child, name -> name.receive(handed));
+    return segment.decide(child, name -> name.receive(incoming));
   }
 
   /** Records the segment that has a name of this segment after this many moves. */
   CompletionStage<Reply> refer(String child, int where, long moves) {
-    return knows(child, moves)
-        ? segment.settled(child, Reply.of(Kind.DONE))
+    return hasSeenMove(child, moves)
+        ? segment.replyWhenReplicated(child, Reply.of(Kind.DONE))
         : segment.decide(child, name -> name.refer(where, moves));
   }
 
-  private boolean knows(String child, long moves) {
+  private boolean hasSeenMove(String child, long moves) {
     ChildEntry known = segment.known(child);
     return known != null && known.moves() >= moves;
   }

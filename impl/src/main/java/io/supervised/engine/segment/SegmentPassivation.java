@@ -43,7 +43,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     }
     return present == null || present.isWanted() || !segment.mayDecide()
         ? CompletableFuture.completedStage(false)
-        : present.promise(Reply.of(Kind.DONE), false).thenApply(reply -> reply.kind() == Kind.DONE);
+        : present.replyWhenReplicated(Reply.of(Kind.DONE), false).thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   private @Nullable ChildController running(String child, Token activation) {
@@ -52,7 +52,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
             && present != null
             && present.isWanted()
             && present.activation().isRunning()
-            && !present.activation().isOfAnotherLife()
+            && !present.activation().isOfAnotherStart()
             && present.activation().lastToken().equals(activation)
         ? present
         : null;
@@ -60,7 +60,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
 
   private CompletionStage<Reply> passivate(ChildController child) {
     DesiredState.Passivated identity =
-        new DesiredState.Passivated(child.entry().desired().life(), child.spec());
+        new DesiredState.Passivated(child.entry().desired().startId(), child.spec());
     return segment.decide(child.name(), name -> name.passivate(identity));
   }
 
@@ -73,7 +73,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     ChildController present = segment.controller(child);
     return present != null
             && present.isWanted()
-            && DesiredState.Passivated.marker(present.entry().desired().life()).equals(marker)
+            && DesiredState.Passivated.marker(present.entry().desired().startId()).equals(marker)
         ? passivate(present)
         : Reply.of(Kind.ABSENT).now();
   }
@@ -83,7 +83,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     var unused = segment.resolving(
         child,
         Reply.of(Kind.UNSETTLED),
-        () -> isStill(child, passivated)
+        () -> isUnchanged(child, passivated)
             ? terminate(child)
             : Reply.of(Kind.ABSENT).now());
   }
@@ -103,12 +103,12 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   }
 
   /** Runs an operation that needs a running child, after activating the child if it is passivated. */
-  CompletionStage<Reply> awake(String child, Supplier<CompletionStage<Reply>> operation) {
+  CompletionStage<Reply> withActiveChild(String child, Supplier<CompletionStage<Reply>> operation) {
     ChildEntry known = segment.known(child);
     if (known == null || !known.isPassivated()) {
       return operation.get();
     } else if (known.isLegacyPassivation()) {
-      return identified(child, known, Optional.empty(), () -> awake(child, operation));
+      return identifyThen(child, known, Optional.empty(), () -> withActiveChild(child, operation));
     }
     var unused = wake(child); // the operation's own reply waits for all members
     return operation.get();
@@ -118,13 +118,13 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   CompletionStage<Reply> start(String child, UUID operation, StoredSpec wanted) {
     ChildEntry known = requireNonNull(segment.known(child));
     if (!(known.desired() instanceof DesiredState.Passivated passivated)) {
-      return identified(child, known, Optional.of(wanted), () -> start(child, operation, wanted));
-    } else if (passivated.life().equals(operation)
+      return identifyThen(child, known, Optional.of(wanted), () -> start(child, operation, wanted));
+    } else if (passivated.startId().equals(operation)
         && passivated.spec().bean().equals(wanted.bean())) {
       return wake(child);
     }
     return segment.context().difference(passivated.spec(), wanted).thenCompose(difference -> {
-      if (!isStill(child, known)) {
+      if (!isUnchanged(child, known)) {
         return Reply.of(Kind.UNSETTLED).now();
       }
       return difference.isPresent()
@@ -134,13 +134,13 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   }
 
   /** Records the identity of a legacy passivation, then continues. */
-  private CompletionStage<Reply> identified(
+  private CompletionStage<Reply> identifyThen(
       String child,
       ChildEntry known,
       Optional<StoredSpec> wanted,
       Supplier<CompletionStage<Reply>> next) {
     return segment.context().identify(child, wanted).thenCompose(identity -> {
-      if (!isStill(child, known)) {
+      if (!isUnchanged(child, known)) {
         return Reply.of(Kind.UNSETTLED).now();
       } else if (identity.isEmpty()) {
         return new Reply(Kind.CONFLICT, UNIDENTIFIED).now();
@@ -150,7 +150,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     });
   }
 
-  private boolean isStill(String child, ChildEntry before) {
+  private boolean isUnchanged(String child, ChildEntry before) {
     ChildEntry now = segment.known(child);
     return segment.mayDecide() && now != null && now.decided().equals(before.decided());
   }

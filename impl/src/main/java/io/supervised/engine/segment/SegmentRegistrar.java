@@ -22,7 +22,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<List<Reply>> start(List<StartOrder> orders) {
-    return all(orders, order -> about(order.child(), () -> start(order)));
+    return all(orders, order -> withResolved(order.child(), () -> start(order)));
   }
 
   private static <O> CompletionStage<List<Reply>> all(
@@ -33,13 +33,13 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
         .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
   }
 
-  private CompletionStage<Reply> about(String name, Supplier<CompletionStage<Reply>> operation) {
+  private CompletionStage<Reply> withResolved(String name, Supplier<CompletionStage<Reply>> operation) {
     return segment.resolving(name, Reply.of(Kind.UNSETTLED), operation);
   }
 
   private CompletionStage<Reply> ifDecidable(
       String name, Supplier<CompletionStage<Reply>> operation) {
-    return about(
+    return withResolved(
         name, () -> mayDecide(name) ? operation.get() : Reply.of(Kind.UNSETTLED).now());
   }
 
@@ -47,10 +47,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     }
-    StoredSpec spec = segment.context().shared(StoredSpec.decoded(order.spec()));
+    StoredSpec spec = segment.context().intern(StoredSpec.decoded(order.spec()));
     ChildController present = segment.controller(order.child());
     if (present != null && present.isWanted()) {
-      return whatIsThere(present, order, spec);
+      return compareWithExisting(present, order, spec);
     }
     if (isElsewhere(order.child())) {
       return elsewhere(order.child());
@@ -66,32 +66,32 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return segment.decide(order.child(), name -> name.start(order.operation(), spec));
   }
 
-  private CompletionStage<Reply> whatIsThere(
+  private CompletionStage<Reply> compareWithExisting(
       ChildController present, StartOrder order, StoredSpec spec) {
-    StoredSpec there = present.spec();
+    StoredSpec existing = present.spec();
     if (present.wasStartedBy(order.operation())) {
-      return present.promise(Reply.of(Kind.DONE), false);
-    } else if (there.equals(spec)) {
-      return present.promise(Reply.present(segment.context().self()), false);
+      return present.replyWhenReplicated(Reply.of(Kind.DONE), false);
+    } else if (existing.equals(spec)) {
+      return present.replyWhenReplicated(Reply.present(segment.context().self()), false);
     }
-    return segment.context().difference(there, spec).thenCompose(difference -> {
+    return segment.context().difference(existing, spec).thenCompose(difference -> {
       boolean still = segment.mayDecide()
           && segment.controller(order.child()) == present
           && present.isWanted()
-          && present.spec().equals(there);
-      return still ? whatItIs(present, difference) : start(order);
+          && present.spec().equals(existing);
+      return still ? presentOrConflict(present, difference) : start(order);
     });
   }
 
-  private CompletionStage<Reply> whatItIs(ChildController present, Optional<String> difference) {
+  private CompletionStage<Reply> presentOrConflict(ChildController present, Optional<String> difference) {
     return difference.isEmpty()
-        ? present.promise(Reply.present(segment.context().self()), false)
+        ? present.replyWhenReplicated(Reply.present(segment.context().self()), false)
         : new Reply(Kind.CONFLICT, difference.get()).now();
   }
 
   @Override
   public CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped) {
-    return about(child, () -> terminateNow(child, operation, stopped));
+    return withResolved(child, () -> terminateNow(child, operation, stopped));
   }
 
   private CompletionStage<Reply> terminateNow(String child, UUID operation, boolean stopped) {
@@ -116,7 +116,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     boolean mine =
         known instanceof DesiredState.Ended ended && ended.operation().equals(operation);
     Reply reply = Reply.of(mine ? Kind.DONE : Kind.ABSENT);
-    return segment.decide(child, name -> name.promise(reply, stopped));
+    return segment.decide(child, name -> name.replyWhenReplicated(reply, stopped));
   }
 
   @Override
@@ -127,14 +127,14 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   /** Runs an operation that stops an instance, unless that would lose the child's state. */
   private CompletionStage<Reply> unlessUnsaved(
       String child, Supplier<CompletionStage<Reply>> stop) {
-    return about(
+    return withResolved(
         child,
         () -> segment
             .context()
             .whyUnsaved(child)
             .thenCompose(reason -> reason
                 .map(text -> new Reply(Kind.CONFLICT, text).now())
-                .orElseGet(() -> passivation().awake(child, stop))));
+                .orElseGet(() -> passivation().withActiveChild(child, stop))));
   }
 
   private CompletionStage<Reply> restartNow(String child, UUID operation, boolean stopped) {
@@ -150,7 +150,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> place(String child, int where) {
-    return about(child, () -> placeNow(child, where));
+    return withResolved(child, () -> placeNow(child, where));
   }
 
   private CompletionStage<Reply> placeNow(String child, int where) {
@@ -160,35 +160,35 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     DesiredState known = known(child);
     if (known == null) {
       return segment.decide(
-          child, name -> name.note(new DesiredState.Placed(where), Reply.of(Kind.DONE)));
+          child, name -> name.recordDecision(new DesiredState.Placed(where), Reply.of(Kind.DONE)));
     } else if (!isElsewhere(child)) {
       return new Reply(Kind.CONFLICT, "by the hash of its name").now();
     } else if (!(known instanceof DesiredState.Placed placed) || placed.segment() != where) {
       return elsewhere(child);
     }
-    return segment.settled(child, Reply.of(Kind.DONE));
+    return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
   }
 
   @Override
-  public CompletionStage<Reply> group(String constraint, int most) {
-    return ifDecidable(RegistryKey.GROUPS, () -> groupNow(constraint, most));
+  public CompletionStage<Reply> group(String constraint, int maxGroups) {
+    return ifDecidable(RegistryKey.GROUPS, () -> groupNow(constraint, maxGroups));
   }
 
-  private CompletionStage<Reply> groupNow(String constraint, int most) {
+  private CompletionStage<Reply> groupNow(String constraint, int maxGroups) {
     List<String> present = known(RegistryKey.GROUPS) instanceof DesiredState.Groups groups
         ? groups.constraints()
         : List.of();
     int number = present.indexOf(constraint);
     if (number >= 0) {
-      return segment.settled(RegistryKey.GROUPS, Reply.number(number));
-    } else if (present.size() >= most) {
+      return segment.replyWhenReplicated(RegistryKey.GROUPS, Reply.number(number));
+    } else if (present.size() >= maxGroups) {
       return new Reply(Kind.CONFLICT, present.toString()).now();
     }
     List<String> more = new ArrayList<>(present);
     more.add(constraint);
     return segment.decide(
         RegistryKey.GROUPS,
-        name -> name.note(new DesiredState.Groups(more), Reply.number(present.size())));
+        name -> name.recordDecision(new DesiredState.Groups(more), Reply.number(present.size())));
   }
 
   @Override
@@ -213,8 +213,8 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   }
 
   @Override
-  public CompletionStage<Reply> receive(Handover order) {
-    return ifDecidable(order.child(), () -> moves().receive(order));
+  public CompletionStage<Reply> receive(Handover handover) {
+    return ifDecidable(handover.child(), () -> moves().receive(handover));
   }
 
   @Override
@@ -265,7 +265,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
       List<RestoreOrder> orders, Function<List<RestoreOrder>, CompletionStage<List<Reply>>> step) {
     return all(
         orders,
-        order -> about(
+        order -> withResolved(
             order.child().name(),
             () -> step.apply(List.of(order)).thenApply(replies -> replies.get(0))));
   }
@@ -278,13 +278,13 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     DesiredState known = known(child);
     return known instanceof DesiredState.Placed
         || known instanceof DesiredState.Moved
-        || known instanceof DesiredState.Unread;
+        || known instanceof DesiredState.Unreadable;
   }
 
   /** Whether a decision about a name is possible, which requires that this version can read its entry. */
   private boolean mayDecide(String child) {
     ChildEntry entry = segment.known(child);
-    return segment.mayDecide() && (entry == null || !entry.isUnread());
+    return segment.mayDecide() && (entry == null || !entry.isUnreadable());
   }
 
   /** Refers the caller to another segment, but only once the child has arrived there. */

@@ -5,7 +5,7 @@ import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.History;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
@@ -32,7 +32,7 @@ record SegmentRestore(SegmentSupervisor segment) {
         ? segment
             .importState(RestoreMarker.NAME, marker.asState())
             .thenApply(outcome -> Reply.of(outcome.isSafe() ? Kind.DONE : Kind.UNSETTLED))
-        : askAgain();
+        : unsettled();
   }
 
   CompletionStage<List<Reply>> loadAll(List<RestoreOrder> orders) {
@@ -46,7 +46,7 @@ record SegmentRestore(SegmentSupervisor segment) {
   private CompletionStage<List<Reply>> forEach(
       List<RestoreOrder> orders, Function<RestoreOrder, CompletionStage<Reply>> step) {
     List<CompletableFuture<Reply>> replies = orders.stream()
-        .map(order -> segment.mayDecide() ? step.apply(order) : askAgain())
+        .map(order -> segment.mayDecide() ? step.apply(order) : unsettled())
         .map(CompletionStage::toCompletableFuture)
         .toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
@@ -57,9 +57,9 @@ record SegmentRestore(SegmentSupervisor segment) {
     String name = order.child().name();
     ChildEntry known = segment.known(name);
     if (known != null && RestoreOrder.isRestored(known, order.restore())) {
-      return segment.settled(name, Reply.of(Kind.DONE));
+      return segment.replyWhenReplicated(name, Reply.of(Kind.DONE));
     } else if (known != null
-        && (known.isUnread() || (RestoreOrder.isOccupied(known) && !order.replace()))) {
+        && (known.isUnreadable() || (RestoreOrder.isOccupied(known) && !order.replace()))) {
       return Reply.of(Kind.CONFLICT).now();
     }
     ChildController present = segment.controller(name);
@@ -67,33 +67,33 @@ record SegmentRestore(SegmentSupervisor segment) {
       // the instance must be gone first, or its last snapshot would overwrite the restored state
       return segment
           .decide(name, child -> child.terminate(order.restore(), true))
-          .thenCompose(stopped -> askAgain());
+          .thenCompose(stopped -> unsettled());
     } else if (present != null) {
-      return askAgain();
+      return unsettled();
     }
-    Optional<DesiredState.Kept> state = order.child().readState();
+    Optional<DesiredState.SavedState> state = order.child().readState();
     if (state.isEmpty() && known == null) {
       return writeInactive(order, null);
     }
     return segment
         .importState(
-            name, state.orElse(new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED)))
+            name, state.orElse(new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)))
         .thenCompose(outcome ->
             outcome.isSafe() && segment.mayDecide() && Objects.equals(segment.known(name), known)
                 ? writeInactive(order, known)
-                : askAgain());
+                : unsettled());
   }
 
   /** An active child is passivated until all are loaded, because it might call one that is still missing. */
   private CompletionStage<Reply> writeInactive(RestoreOrder order, @Nullable ChildEntry known) {
     SavedChild child = order.child();
-    History before = known == null ? History.NONE : known.history();
+    SupervisionHistory before = known == null ? SupervisionHistory.NONE : known.history();
     Version now = segment.nextVersion();
-    History history = new History(
+    SupervisionHistory history = new SupervisionHistory(
         List.of(),
         child.readEntry().history().ticks(),
-        before.standing(),
-        course(order, before.course(), now));
+        before.groupStatus(),
+        moveHistory(order, before.moveHistory(), now));
     return segment.importEntry(
         child.name(), new ChildEntry(inactive(child), now, now, null, history));
   }
@@ -102,7 +102,7 @@ record SegmentRestore(SegmentSupervisor segment) {
     DesiredState desired = child.desired();
     if (desired instanceof DesiredState.Passivated passivated) {
       return new DesiredState.Passivated(
-          passivated.life(), passivated.spec()); // nothing is due before all are loaded
+          passivated.startId(), passivated.spec()); // nothing is due before all are loaded
     } else if (!child.wasActive()) {
       return desired;
     }
@@ -110,16 +110,16 @@ record SegmentRestore(SegmentSupervisor segment) {
         .readEntry()
         .storedSpec()
         .or(() -> segment.context().declared(child.name()).map(DeclaredChild::spec))
-        .<DesiredState>map(spec -> new DesiredState.Passivated(desired.life(), spec))
+        .<DesiredState>map(spec -> new DesiredState.Passivated(desired.startId(), spec))
         // declared by a bean that this node lacks
-        .orElseGet(() -> new DesiredState.Ended(DesiredState.Passivated.marker(desired.life())));
+        .orElseGet(() -> new DesiredState.Ended(DesiredState.Passivated.marker(desired.startId())));
   }
 
   /** A cluster's first round is its start time. If this one is the older, the child needs a floor for its tokens, as after a move. */
-  private MoveHistory course(RestoreOrder order, MoveHistory before, Version now) {
+  private MoveHistory moveHistory(RestoreOrder order, MoveHistory before, Version now) {
     long moves = Math.max(order.moves(), before.moves());
     if (now.grant().round() > order.sourceRound()) {
-      return new MoveHistory(moves, order.restore(), before.next());
+      return new MoveHistory(moves, order.restore(), before.minToken());
     }
     long round = Math.max(order.sourceRound(), segment.context().now().toEpochMilli()) + 1;
     return new MoveHistory(
@@ -133,13 +133,13 @@ record SegmentRestore(SegmentSupervisor segment) {
     ChildEntry known = segment.known(name);
     if (known == null || !RestoreOrder.isRestored(known, order.restore())) {
       return Reply.of(Kind.ABSENT).now();
-    } else if (!known.isPassivated() || !known.desired().life().equals(desired.life())) {
-      return segment.settled(name, Reply.of(Kind.DONE)); // woken or terminated meanwhile
+    } else if (!known.isPassivated() || !known.desired().startId().equals(desired.startId())) {
+      return segment.replyWhenReplicated(name, Reply.of(Kind.DONE)); // woken or terminated meanwhile
     }
     Version now = segment.nextVersion();
     SegmentContext context = segment.context();
     boolean waits =
-        desired instanceof DesiredState.Started started && !context.suits(started.spec());
+        desired instanceof DesiredState.Started started && !context.canRunHere(started.spec());
     ChildInfo saved = order.child().readEntry().report();
     ChildInfo report = saved == null
         ? null
@@ -154,7 +154,7 @@ record SegmentRestore(SegmentSupervisor segment) {
     return segment.importEntry(name, new ChildEntry(desired, now, now, report, known.history()));
   }
 
-  private static CompletionStage<Reply> askAgain() {
+  private static CompletionStage<Reply> unsettled() {
     return Reply.of(Kind.UNSETTLED).now();
   }
 }

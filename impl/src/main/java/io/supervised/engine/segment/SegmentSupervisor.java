@@ -2,7 +2,7 @@ package io.supervised.engine.segment;
 
 import io.supervised.ChildInfo;
 import io.supervised.Token;
-import io.supervised.engine.child.Ending;
+import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -58,8 +58,8 @@ public final class SegmentSupervisor {
     this.compaction = new Compaction(names, this.grant, context);
   }
 
-  public boolean isUnder(Token token) {
-    return grant.made(token);
+  public boolean isUnderGrant(Token token) {
+    return grant.owns(token);
   }
 
   public boolean isClosed() {
@@ -84,7 +84,7 @@ public final class SegmentSupervisor {
     ChildEntry known = known(child);
     return known == null
         ? evicted().mayInclude(child)
-        : known.runs() || known.desired() instanceof DesiredState.Passivated;
+        : known.shouldRun() || known.desired() instanceof DesiredState.Passivated;
   }
 
   public EvictedNames evicted() {
@@ -96,13 +96,13 @@ public final class SegmentSupervisor {
       String name, T unavailable, Supplier<CompletionStage<T>> operation) {
     Consumer<ChildEntry> adopt = entry -> {
       names.learn(name, entry);
-      look(name);
+      reconcile(name);
     };
     return evicted().resolving(name, adopt, unavailable, operation);
   }
 
   /** The reason why a child was given up; empty if it was not. For any thread. */
-  public Optional<String> givenUp(String child) {
+  public Optional<String> givenUpReason(String child) {
     ChildController controller = phase == Phase.OPEN ? names.controller(child) : null;
     return controller == null || !controller.entry().isGivenUp()
         ? Optional.empty()
@@ -125,24 +125,24 @@ public final class SegmentSupervisor {
   }
 
   /** Visits the active children. */
-  public void active(Consumer<ChildEvent> consumer) {
+  public void forEachActive(Consumer<ChildEvent> consumer) {
     names.children().forEach(child -> child.activation().active().ifPresent(consumer));
   }
 
   /**
    * Visits the children of an open segment that should run, whether or not they can, and whose specification matches.
    */
-  public void wanted(Predicate<StoredSpec> specified, Consumer<WantedChild> consumer) {
+  public void forEachWantedMatching(Predicate<StoredSpec> specified, Consumer<WantedChild> consumer) {
     if (phase == Phase.OPEN) {
       names.children().stream()
           .filter(child -> specified.test(child.spec()) && child.isWanted() && !child.isGivenUp())
           .forEach(child -> consumer.accept(new WantedChild(
-              child.name(), child.spec(), child.entry().desired().life())));
+              child.name(), child.spec(), child.entry().desired().startId())));
     }
   }
 
   /** Visits the children that are starting or active, and have not been asked to stop. */
-  public void running(BiConsumer<String, Token> consumer) {
+  public void forEachRunning(BiConsumer<String, Token> consumer) {
     names.children().forEach(child -> {
       if (child.activation().isRunning()) {
         consumer.accept(child.name(), child.activation().lastToken());
@@ -162,9 +162,9 @@ public final class SegmentSupervisor {
       return;
     }
     phase = Phase.CLOSING;
-    compaction.giveUp();
+    compaction.abort();
     names.children().forEach(controller -> {
-      controller.unsettle();
+      controller.abortPendingReplies();
       if (!controller.activation().isIdle()) {
         stopping.add(controller.name());
       }
@@ -175,10 +175,10 @@ public final class SegmentSupervisor {
         stopping.remove(controller.name());
       }
     });
-    closeIfAtRest();
+    closeIfStopped();
   }
 
-  private void closeIfAtRest() {
+  private void closeIfStopped() {
     if (phase == Phase.CLOSING && stopping.isEmpty()) {
       phase = Phase.CLOSED;
       context.closed();
@@ -196,8 +196,8 @@ public final class SegmentSupervisor {
     names.addDeclared();
     phase = Phase.OPEN; // from here on, an unknown name is reported as absent
     names.children().forEach(controller -> {
-      controller.writeAgain();
-      look(controller);
+      controller.retryWrite();
+      reconcile(controller);
     });
     context.opened();
   }
@@ -219,9 +219,9 @@ public final class SegmentSupervisor {
       entries.forEach(names::learn);
       names.children().stream()
           .filter(ChildController::isGivenUp)
-          .forEach(ChildController::takeBack);
-      names.children().forEach(ChildController::completeWrite);
-      names.children().forEach(this::look);
+          .forEach(ChildController::resetRestartBudget);
+      names.children().forEach(ChildController::repeatPartialWrite);
+      names.children().forEach(this::reconcile);
     }
   }
 
@@ -237,7 +237,7 @@ public final class SegmentSupervisor {
   public void compact(Map<String, ChildEntry> entries) {
     if (mayDecide()) {
       entries.forEach(names::learn);
-      names.children().forEach(this::look);
+      names.children().forEach(this::reconcile);
       compaction.begin();
     }
   }
@@ -249,9 +249,9 @@ public final class SegmentSupervisor {
 
   public void superseded(String child, ChildEntry by) {
     if (phase == Phase.OPEN) {
-      compaction.giveUp();
+      compaction.abort();
       names.learn(child, by);
-      look(child);
+      reconcile(child);
     }
   }
 
@@ -262,9 +262,9 @@ public final class SegmentSupervisor {
     }
   }
 
-  public void unsettled(String child) {
+  public void retryWrite(String child) {
     if (phase == Phase.OPEN) {
-      withController(child, ChildController::writeAgain);
+      withController(child, ChildController::retryWrite);
     }
   }
 
@@ -274,14 +274,14 @@ public final class SegmentSupervisor {
     withController(child, controller -> controller.activation().started(token));
   }
 
-  public void ended(String child, Token token, Ending ending) {
+  public void ended(String child, Token token, ActivationOutcome ending) {
     withController(child, controller -> {
       controller.activation().ended(token, ending);
       if (controller.activation().isIdle()) {
         stopping.remove(child);
       }
     });
-    closeIfAtRest();
+    closeIfStopped();
   }
 
   /** Completes with whether the cron tick may run, once all members know of it. */
@@ -323,28 +323,28 @@ public final class SegmentSupervisor {
     ChildController controller = names.controller(child);
     if (controller != null) {
       change.accept(controller);
-      look(controller);
+      reconcile(controller);
     }
   }
 
   /** Reconciles a child after a change to other children. */
-  public void look(String child) {
+  public void reconcile(String child) {
     withController(child, controller -> {});
   }
 
   /** Reconciles a child after a change to it. */
-  private void look(ChildController controller) {
+  private void reconcile(ChildController controller) {
     boolean waits =
         isOpen() && controller.activation().isIdle() && suspended.contains(controller.name());
     if (!waits) {
       controller.reconcile(phase == Phase.OPEN);
     }
-    names.restIfOver(controller);
+    names.dropIfFinished(controller);
   }
 
   /** Reports whether the handoff of a child with this move count is known to have arrived in the other segment. */
-  public void handedOver(String child, long moves, boolean arrived) {
-    withController(child, controller -> controller.handedOver(moves, arrived && mayDecide()));
+  public void onHandoffResult(String child, long moves, boolean arrived) {
+    withController(child, controller -> controller.onHandoffResult(moves, arrived && mayDecide()));
   }
 
   // ---- for the registrar
@@ -365,11 +365,11 @@ public final class SegmentSupervisor {
 
   public void resume(String child) {
     suspended.remove(child);
-    look(child);
+    reconcile(child);
   }
 
   /** Replicates the state that a child brings from another segment. */
-  CompletionStage<WriteOutcome> importState(String child, DesiredState.Kept state) {
+  CompletionStage<WriteOutcome> importState(String child, DesiredState.SavedState state) {
     Version now = grant.nextWrite();
     return context.writeState(child, new ChildEntry(state, now, now, null));
   }
@@ -388,20 +388,20 @@ public final class SegmentSupervisor {
   /** Makes a decision about a name, then reconciles its child. */
   CompletionStage<Reply> decide(
       String name, Function<ChildController, CompletionStage<Reply>> decision) {
-    ChildController controller = names.toDecide(name);
+    ChildController controller = names.controllerForDecision(name);
     CompletionStage<Reply> reply = decision.apply(controller);
-    look(controller);
+    reconcile(controller);
     return reply;
   }
 
   /** Replies once all members know of the existing decision about a name. */
-  CompletionStage<Reply> settled(String name, Reply reply) {
-    return decide(name, controller -> controller.promise(reply, false));
+  CompletionStage<Reply> replyWhenReplicated(String name, Reply reply) {
+    return decide(name, controller -> controller.replyWhenReplicated(reply, false));
   }
 
   /** Adopts a restored entry with the {@link #nextVersion}, and replies once all members have it. */
   CompletionStage<Reply> importEntry(String name, ChildEntry entry) {
     names.learn(name, entry);
-    return settled(name, Reply.of(Registrar.Kind.DONE));
+    return replyWhenReplicated(name, Reply.of(Registrar.Kind.DONE));
   }
 }

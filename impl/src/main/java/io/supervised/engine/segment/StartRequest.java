@@ -10,8 +10,8 @@ import java.util.UUID;
  * A request to start a child.
  *
  * @param index number among its bean's instances, from 0
- * @param life operation by which it was started, zero if its bean declares it
+ * @param startId operation by which it was started, zero if its bean declares it
  * @param ticks the time of the last cron tick that has run, by method
  */
 public record StartRequest(
-    String child, int index, StoredSpec spec, Token token, UUID life, Map<String, Instant> ticks) {}
+    String child, int index, StoredSpec spec, Token token, UUID startId, Map<String, Instant> ticks) {}

@@ -16,13 +16,13 @@ public record StateReplacement(SegmentSupervisor segment, String child) {
   /** Whether this segment can answer for the child now; false during a failover or a move. */
   public boolean isResponsible() {
     ChildEntry entry = segment.known(child);
-    return segment.mayDecide() && (entry == null || entry.isOfChild());
+    return segment.mayDecide() && (entry == null || entry.describesChild());
   }
 
   /** The child's entry, if the child exists. */
   public Optional<ChildEntry> entry() {
     return Optional.ofNullable(segment.known(child))
-        .filter(known -> known.runs() || known.isPassivated());
+        .filter(known -> known.shouldRun() || known.isPassivated());
   }
 
   /** Whether an instance is active or stopping, and so may have a newer state than the replicated one. */
@@ -42,7 +42,7 @@ public record StateReplacement(SegmentSupervisor segment, String child) {
 
   /** Activates the child if it is passivated. */
   public CompletionStage<Reply> wake() {
-    return new SegmentPassivation(segment).awake(child, Reply.of(Kind.DONE)::now);
+    return new SegmentPassivation(segment).withActiveChild(child, Reply.of(Kind.DONE)::now);
   }
 
   /**
@@ -51,14 +51,14 @@ public record StateReplacement(SegmentSupervisor segment, String child) {
    * @return empty if the child was terminated, moved or restored since {@code before}
    */
   public Optional<CompletionStage<WriteOutcome>> write(
-      ChildEntry before, UUID life, Snapshot state) {
+      ChildEntry before, UUID startId, Snapshot state) {
     if (!isResponsible() || entry().filter(now -> isSameChild(before, now)).isEmpty()) {
       return Optional.empty();
     }
     Snapshot next =
-        state.begun() == 0 ? state.begunIn(segment.nextVersion().grant().round()) : state;
+        state.lineageRound() == 0 ? state.withLineage(segment.nextVersion().grant().round()) : state;
     CompletionStage<WriteOutcome> write =
-        segment.importState(child, new DesiredState.Kept(life, next));
+        segment.importState(child, new DesiredState.SavedState(startId, next));
     resetBackoff();
     return Optional.of(write);
   }
@@ -67,14 +67,14 @@ public record StateReplacement(SegmentSupervisor segment, String child) {
   public void resetBackoff() {
     ChildController controller = segment.controller(child);
     if (controller != null && controller.isWanted()) {
-      controller.takeBack();
-      controller.activation().endPause();
-      segment.look(child);
+      controller.resetRestartBudget();
+      controller.activation().endBackoff();
+      segment.reconcile(child);
     }
   }
 
   private static boolean isSameChild(ChildEntry before, ChildEntry now) {
-    return before.desired().life().equals(now.desired().life())
-        && before.history().course().equals(now.history().course());
+    return before.desired().startId().equals(now.desired().startId())
+        && before.history().moveHistory().equals(now.history().moveHistory());
   }
 }

@@ -7,12 +7,12 @@ import java.util.UUID;
 /**
  * A child that should run.
  *
- * @param life operation by which it was started, zero if its bean declares it
+ * @param startId operation by which it was started, zero if its bean declares it
  */
-public record WantedChild(String name, StoredSpec spec, UUID life) {
+public record WantedChild(String name, StoredSpec spec, UUID startId) {
 
   /** Whether the child exists only because a bean declares it. */
   public boolean isDeclared() {
-    return life.equals(DesiredState.NO_OPERATION);
+    return startId.equals(DesiredState.NO_OPERATION);
   }
 }

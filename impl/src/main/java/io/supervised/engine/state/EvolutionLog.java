@@ -37,7 +37,7 @@ interface EvolutionLog {
       value =
           "The state has nested values of another release, and needs Java serialization as a whole (see SUPV04000)."
               + " It cannot be saved with both. Store a copy of the shared object, or remove the values in a @Migration")
-  String entangled();
+  String nestedUnknownValues();
 
   @Message(id = 2004, value = "The state was not replaced: %s. Correct the JSON")
   IllegalArgumentException invalidJson(String reason);

@@ -41,7 +41,7 @@ public final class InstanceState {
    * Records the collections that the fields of a new instance have, so that a later release can detect that it has
    * changed them.
    */
-  public void begin(Subject created) {
+  public void begin(StateOwner created) {
     root = rules.form().root(created);
   }
 
@@ -57,12 +57,12 @@ public final class InstanceState {
     return Objects.requireNonNullElse(restoredEncoder, rules.plainEncoder());
   }
 
-  public Snapshot take(Subject subject, Codec codec) throws Exception {
+  public Snapshot take(StateOwner subject, Codec codec) throws Exception {
     return take(subject, codec, false);
   }
 
   /** With {@code forSections}, the result never has format 1. */
-  public Snapshot take(Subject subject, Codec codec, boolean forSections) throws Exception {
+  public Snapshot take(StateOwner subject, Codec codec, boolean forSections) throws Exception {
     @Nullable Object[] values = read(subject);
     Baseline before = baseline;
     boolean legacy = !forSections && writesLegacy();
@@ -83,7 +83,7 @@ public final class InstanceState {
     return !wasDocument && !formats.allows(2);
   }
 
-  private @Nullable Object @Nullable [] read(Subject subject) throws Exception {
+  private @Nullable Object @Nullable [] read(StateOwner subject) throws Exception {
     try {
       return rules.form().read(subject);
     } catch (InvocationTargetException thrown) {
@@ -104,7 +104,7 @@ public final class InstanceState {
    *
    * @throws UnreadableStateException if it does not fit this release; the instance is then unchanged
    */
-  public void restore(String child, Subject subject, Snapshot state, Codec codec) throws Exception {
+  public void restore(String child, StateOwner subject, Snapshot state, Codec codec) throws Exception {
     if (StateDocument.isDocument(state.bytes())) {
       wasDocument = true;
     }
@@ -144,12 +144,12 @@ public final class InstanceState {
   }
 
   private @Nullable Baseline baseline(
-      Subject subject, Snapshot stored, StateDecoder.Decoded decoded, Codec codec) {
+      StateOwner subject, Snapshot stored, StateDecoder.Decoded decoded, Codec codec) {
     try {
       Snapshot restored = document(read(subject), codec);
       // The initial value of a new field may be random. It is a compatible change, so it is saved
       // under the old version.
-      boolean extended = rules.form() instanceof KeptFields
+      boolean extended = rules.form() instanceof KeepFieldsForm
           && decoded.version() == stored.version()
           && !decoded.missingFields().isEmpty()
           && !writesLegacy();
@@ -165,13 +165,13 @@ public final class InstanceState {
    *
    * @return false if the instance has another state afterwards: {@link io.supervised.Stateful#restore} may add to what it holds
    */
-  public boolean overwrite(String child, Subject subject, Snapshot state, Codec codec)
+  public boolean overwrite(String child, StateOwner subject, Snapshot state, Codec codec)
       throws Exception {
     if (state.isNone()) {
       return false;
     }
     restore(child, subject, state, codec);
-    if (rules.form() instanceof KeptFields) {
+    if (rules.form() instanceof KeepFieldsForm) {
       return true;
     }
     Snapshot result = take(subject, codec);

@@ -38,7 +38,7 @@ public final class LedgerSection {
     byte[] rest = Sections.with(record.bytes(), NAME, null);
     return Arrays.equals(rest, NO_STATE)
         ? record.emptied()
-        : new Snapshot(record.version(), rest, record.begun());
+        : new Snapshot(record.version(), rest, record.lineageRound());
   }
 
   /** Whether a state is empty or has format 2. */
@@ -59,6 +59,6 @@ public final class LedgerSection {
     return new Snapshot(
         state.version(),
         Sections.with(state.isNone() ? NO_STATE : state.bytes(), NAME, section),
-        state.begun());
+        state.lineageRound());
   }
 }

@@ -32,7 +32,7 @@ record MigrationMethod(Method method) {
   }
 
   /** Definition errors, one sentence each. */
-  static List<String> objections(Class<?> bean, boolean hasState) {
+  static List<String> definitionErrors(Class<?> bean, boolean hasState) {
     List<Method> methods = annotated(bean);
     Supervised supervised = bean.getAnnotation(Supervised.class);
     if (methods.isEmpty()) {

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the {@code stateVersion} of the bean that wrote it
  * @param bytes must not be modified; empty if there is no state
- * @param begun the round of the epoch in which its lineage began; 0 if no state of the child was ever known
+ * @param lineageRound the round of the epoch in which its lineage began; 0 if no state of the child was ever known
  */
 @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, and is never compared
-public record Snapshot(int version, byte[] bytes, long begun) {
+public record Snapshot(int version, byte[] bytes, long lineageRound) {
 
-  private static final long LONG_AGO = 1;
+  private static final long OLDEST_LINEAGE = 1;
 
   /** There is no state to restore. */
   public static final Snapshot NONE = new Snapshot(0, new byte[0]);
 
   /** A state existed, but was deleted with its child. */
-  public static final Snapshot DROPPED = NONE.begunLongAgo();
+  public static final Snapshot DROPPED = NONE.withOldestLineage();
 
   /** Creates a snapshot whose lineage is not yet assigned. */
   public Snapshot(int version, byte[] bytes) {
@@ -38,16 +38,16 @@ public record Snapshot(int version, byte[] bytes, long begun) {
   }
 
   /** Returns a copy in a lineage that began before any other that it can be compared with. */
-  public Snapshot begunLongAgo() {
-    return begunIn(LONG_AGO);
+  public Snapshot withOldestLineage() {
+    return withLineage(OLDEST_LINEAGE);
   }
 
-  public Snapshot begunIn(long round) {
+  public Snapshot withLineage(long round) {
     return new Snapshot(version, bytes, round);
   }
 
   /** Returns an empty snapshot in the same lineage. */
   public Snapshot emptied() {
-    return NONE.begunIn(begun);
+    return NONE.withLineage(lineageRound);
   }
 }

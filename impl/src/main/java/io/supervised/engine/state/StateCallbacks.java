@@ -30,18 +30,18 @@ public record StateCallbacks(List<Method> afterRestore, List<Method> beforeLastS
   }
 
   /** Definition errors, one sentence each. */
-  static List<String> objections(Class<?> type, boolean hasState) {
-    List<String> objections = new ArrayList<>();
+  static List<String> definitionErrors(Class<?> type, boolean hasState) {
+    List<String> definitionErrors = new ArrayList<>();
     for (Class<? extends Annotation> annotation :
         List.of(AfterRestore.class, BeforeLastSnapshot.class)) {
       for (Method method : AnnotatedMethods.of(type, annotation)) {
-        AnnotatedMethods.checkCallback(method, annotation, objections);
+        AnnotatedMethods.checkCallback(method, annotation, definitionErrors);
         if (!hasState) {
-          objections.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
+          definitionErrors.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
               + ", but the bean has no state: put @Keep on fields, or remove the annotation");
         }
       }
     }
-    return objections;
+    return definitionErrors;
   }
 }

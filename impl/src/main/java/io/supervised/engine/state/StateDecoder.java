@@ -113,7 +113,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
     } catch (MismatchException mismatch) {
       if (state.version() == rules.version()
           || migrates(state.version())
-          || !Snapshots.convertsVersions(rules.schema().bean())) {
+          || !StatefulForm.convertsVersions(rules.schema().bean())) {
         throw mismatch;
       }
       // The bean's own restore method converts the elements of an old snapshot.

@@ -63,11 +63,11 @@ final class StateEncoder {
   }
 
   private byte[] writeOversized(Shape root, @Nullable Object[] values, Codec codec) {
-    StateSerialization generous = new StateSerialization(codec.withMaxBytes(StateRules.HARD_LIMIT));
+    StateSerialization withHardLimit = new StateSerialization(codec.withMaxBytes(StateRules.HARD_LIMIT));
     try {
-      return write(root, values, generous);
+      return write(root, values, withHardLimit);
     } catch (LimitExceededException exceeded) {
-      throw refusal(exceeded, generous);
+      throw refusal(exceeded, withHardLimit);
     }
   }
 
@@ -84,7 +84,7 @@ final class StateEncoder {
     UnknownValues carried = unknown;
     if (carried != null && builder.isSerializedAsWhole() && carried.areNested()) {
       throw new SerializationException(
-          EvolutionLog.LOG.entangled(), schema.bean().getName(), STATE);
+          EvolutionLog.LOG.nestedUnknownValues(), schema.bean().getName(), STATE);
     }
     UnknownValues next = carried == null ? null : carried.addTo(tree);
     byte[] bytes = new StateDocument(tree, sections)
@@ -100,7 +100,7 @@ final class StateEncoder {
     try {
       return new LegacyFormat(schema, new StateSerialization(codec)).write(values, stored, unknown);
     } catch (SerializationException refused) {
-      var unused = encode(schema.root(), values, codec); // throws if the level is not the obstacle
+      var unused = encode(schema.root(), values, codec); // throws if the level is not the cause
       throw new SerializationException(
           EvolutionLog.LOG.needsLevel(String.valueOf(refused.getMessage())),
           refused.typeName(),

@@ -18,18 +18,18 @@ interface StateForm {
   BeanSchema schema();
 
   /** The root of the schema, with the collections that the fields of a new instance have. */
-  default Shape root(Subject created) {
+  default Shape root(StateOwner created) {
     return schema().root();
   }
 
   /** The value that a field of an instance has, without running its code; null if the state is not held in fields. */
-  default @Nullable Object field(Subject subject, int index) {
+  default @Nullable Object field(StateOwner subject, int index) {
     return null;
   }
 
   /** One value for each field of the schema; null if the instance has no state. */
   @Nullable
-  Object @Nullable [] read(Subject subject)
+  Object @Nullable [] read(StateOwner subject)
       throws IllegalAccessException, InvocationTargetException;
 
   /**
@@ -37,7 +37,7 @@ interface StateForm {
    *
    * @param version the {@code stateVersion} that the values have
    */
-  void restore(Subject subject, Map<Integer, @Nullable Object> values, int version)
+  void restore(StateOwner subject, Map<Integer, @Nullable Object> values, int version)
       throws IllegalAccessException, InvocationTargetException;
 
   static boolean isStateful(Shape root) {

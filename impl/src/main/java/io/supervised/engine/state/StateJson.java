@@ -125,9 +125,9 @@ public final class StateJson {
       StateDecoder.Decoded decoded = decoder.decode(edited, version, true);
       checkFields(decoded, names, !migrates && !before.root().type().equals(root.type()));
       return unmigrated != null && !legacy
-          ? new Snapshot(version, unmigrated, current.begun())
+          ? new Snapshot(version, unmigrated, current.lineageRound())
           : new Snapshot(
-              decoded.version(), encode(decoded, rules.schema(), codec, legacy), current.begun());
+              decoded.version(), encode(decoded, rules.schema(), codec, legacy), current.lineageRound());
     } catch (LimitExceededException exceeded) {
       throw EvolutionLog.LOG.invalidJson(
           exceeded.isDepth() ? "it is nested too deeply" : "it exceeds supervised.state.max-size");

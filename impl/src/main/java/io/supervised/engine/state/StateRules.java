@@ -72,7 +72,7 @@ public final class StateRules {
   /** Returns the rules for a bean without state, whose children commit only reminders, messages and receipts. */
   public static StateRules ofStateless() {
     return new StateRules(
-        new KeptFields(Object.class),
+        new KeepFieldsForm(Object.class),
         StateCallbacks.of(Object.class),
         Durability.HANDOFF,
         Duration.ZERO,
@@ -85,12 +85,12 @@ public final class StateRules {
   }
 
   private static StateForm formOf(Class<?> type) {
-    return Stateful.class.isAssignableFrom(type) ? new Snapshots(type) : new KeptFields(type);
+    return Stateful.class.isAssignableFrom(type) ? new StatefulForm(type) : new KeepFieldsForm(type);
   }
 
   /** Whether a class is {@link Stateful} or has kept fields. */
   public static boolean hasState(Class<?> type) {
-    return Stateful.class.isAssignableFrom(type) || !KeptFields.of(type).isEmpty();
+    return Stateful.class.isAssignableFrom(type) || !KeepFieldsForm.of(type).isEmpty();
   }
 
   /** The same rules with or without a local checkpoint after each call. */
@@ -99,18 +99,18 @@ public final class StateRules {
   }
 
   /** Definition errors in the state of a class, one sentence each. */
-  public static List<String> objections(Class<?> type) {
-    List<String> objections = new ArrayList<>(KeptFields.objections(type));
-    if (Stateful.class.isAssignableFrom(type) && !KeptFields.of(type).isEmpty()) {
-      objections.add(
+  public static List<String> definitionErrors(Class<?> type) {
+    List<String> definitionErrors = new ArrayList<>(KeepFieldsForm.definitionErrors(type));
+    if (Stateful.class.isAssignableFrom(type) && !KeepFieldsForm.of(type).isEmpty()) {
+      definitionErrors.add(
           "is Stateful and has fields with @Keep: the two are mutually exclusive; remove one");
     }
-    objections.addAll(StateCallbacks.objections(type, hasState(type)));
-    objections.addAll(MigrationMethod.objections(type, hasState(type)));
+    definitionErrors.addAll(StateCallbacks.definitionErrors(type, hasState(type)));
+    definitionErrors.addAll(MigrationMethod.definitionErrors(type, hasState(type)));
     if (hasState(type)) {
-      objections.addAll(formOf(type).schema().objections());
+      definitionErrors.addAll(formOf(type).schema().objections());
     }
-    return objections;
+    return definitionErrors;
   }
 
   /** Whether a snapshot is taken after each call. */
@@ -196,7 +196,7 @@ public final class StateRules {
   }
 
   /** Invokes callbacks of the subject; throws whatever they throw. */
-  public static void invoke(Subject subject, List<Method> callbacks) throws Exception {
+  public static void invoke(StateOwner subject, List<Method> callbacks) throws Exception {
     try {
       for (Method callback : callbacks) {
         subject.invoke(callback, new Object[0]);
@@ -221,19 +221,19 @@ public final class StateRules {
           .values()
           .forEach((at, value) -> fields.put(schema().root().fields().get(at).current(), value));
     }
-    return form instanceof Snapshots
+    return form instanceof StatefulForm
         ? Objects.requireNonNullElse(fields.get("snapshot"), fields)
         : fields;
   }
 
   /** Scores how well a state matches this bean, from 0 to 1. An unreadable state matches no bean. */
-  public double fit(Snapshot state, Codec codec) {
+  public double matchScore(Snapshot state, Codec codec) {
     if (state.isNone()) {
-      return form instanceof Snapshots ? 1 : 0;
+      return form instanceof StatefulForm ? 1 : 0;
     }
     try {
       Shape stored = new StateDecoder(this, codec).document(state).root().shape();
-      if (form instanceof Snapshots) {
+      if (form instanceof StatefulForm) {
         return StateForm.isStateful(stored)
                 && schema().types().get(0).raw().isInstance(value(state, codec))
             ? 1

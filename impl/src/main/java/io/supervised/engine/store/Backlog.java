@@ -33,7 +33,7 @@ final class Backlog {
   private boolean woken;
 
   /** Marks a key dirty without waiting for it. */
-  synchronized void add(Change change) {
+  synchronized void add(EntryChange change) {
     enqueue(change, behind);
   }
 
@@ -48,7 +48,7 @@ final class Backlog {
     });
   }
 
-  private DirtyEntry enqueue(Change change, Map<String, DirtyEntry> queue) {
+  private DirtyEntry enqueue(EntryChange change, Map<String, DirtyEntry> queue) {
     String key = change.key();
     DirtyEntry entry = Objects.requireNonNullElseGet(find(key), () -> new DirtyEntry(change));
     entry.update(change);
@@ -74,17 +74,17 @@ final class Backlog {
   }
 
   /** Waits for a dirty key or {@link #wake}, and returns the next batch, which stays dirty. It is empty if the wait ends without one. */
-  synchronized List<Change> nextBatch(Duration patience) throws InterruptedException {
-    long end = System.nanoTime() + patience.toNanos();
+  synchronized List<EntryChange> nextBatch(Duration timeout) throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
     while (!woken && queued() == 0 && end - System.nanoTime() > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
-    Map<String, Change> batch = new LinkedHashMap<>();
+    Map<String, EntryChange> batch = new LinkedHashMap<>();
     long bytes = 0;
     for (Map<String, DirtyEntry> queue : List.of(awaited, behind)) {
       Iterator<DirtyEntry> entries = queue.values().iterator();
       while (entries.hasNext() && batch.size() < BATCH_ENTRIES && bytes < BATCH_BYTES) {
-        Change change = entries.next().change();
+        EntryChange change = entries.next().change();
         // a state means nothing without the start or termination that it belongs to
         String child = RegistryKey.childOf(change.key());
         DirtyEntry decision = awaited.getOrDefault(child, behind.get(child));
@@ -104,9 +104,9 @@ final class Backlog {
     notifyAll();
   }
 
-  void written(List<Change> changes) {
+  void written(List<EntryChange> changes) {
     notifying(callbacks -> {
-      for (Change change : changes) {
+      for (EntryChange change : changes) {
         DirtyEntry entry = find(change.key());
         if (entry != null) {
           boolean hasWaiters = !behind.containsKey(change.key()) && !suspended;
@@ -121,7 +121,7 @@ final class Backlog {
     });
   }
 
-  synchronized void isolate(Change change) {
+  synchronized void isolate(EntryChange change) {
     DirtyEntry entry = find(change.key());
     if (entry != null) {
       remove(change.key());
@@ -131,7 +131,7 @@ final class Backlog {
   }
 
   /** The isolated changes that may be written now. A {@link TombstoneHorizon} hides children that were not rewritten before it, so it waits for them. */
-  synchronized List<Change> isolated() {
+  synchronized List<EntryChange> isolated() {
     boolean holdHorizons = !behind.isEmpty()
         || isolated.values().stream()
             .map(DirtyEntry::change)
@@ -149,8 +149,8 @@ final class Backlog {
   }
 
   /** Counts a tick of the watchdog, and returns the isolated changes for which a writer has waited longer than the limit. */
-  synchronized List<Change> tick(int limit) {
-    List<Change> late = new ArrayList<>();
+  synchronized List<EntryChange> tick(int limit) {
+    List<EntryChange> late = new ArrayList<>();
     for (DirtyEntry entry : isolated.values()) {
       if (entry.tick() > limit) {
         late.add(entry.change());

@@ -13,22 +13,22 @@ final class DirtyEntry {
    * @param stored runs once the store has the change, however late
    * @param overdue runs before that if the store fails or times out
    */
-  record Waiter(Change change, Runnable stored, Runnable overdue) {}
+  record Waiter(EntryChange change, Runnable stored, Runnable overdue) {}
 
   private final List<Waiter> waiting = new ArrayList<>(1);
   private final List<Waiter> overdue = new ArrayList<>(0);
-  private Change change;
+  private EntryChange change;
   private int ticksWaited;
 
-  DirtyEntry(Change change) {
+  DirtyEntry(EntryChange change) {
     this.change = change;
   }
 
-  Change change() {
+  EntryChange change() {
     return change;
   }
 
-  void update(Change next) {
+  void update(EntryChange next) {
     if (next.covers(change)) {
       change = next;
     }
@@ -57,7 +57,7 @@ final class DirtyEntry {
   }
 
   /** Records a successful write, and returns whether the key is clean now. */
-  boolean written(Change written, List<Runnable> callbacks) {
+  boolean written(EntryChange written, List<Runnable> callbacks) {
     Predicate<Waiter> notified =
         waiter -> written.covers(waiter.change()) && callbacks.add(waiter.stored());
     overdue.removeIf(notified);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EntryTable(Origin origin) {
 
-  static final int NUMBER = 1;
+  static final int FORMAT = 1;
 
   static final TableDefinition DEFINITION = Tables.ENTRY;
 
@@ -43,7 +43,7 @@ record EntryTable(Origin origin) {
 
   private static final String UPDATE =
       "UPDATE supervised_entry SET newness = ?, content = ? WHERE id = ? AND newness = ?";
-  private static final int ROWS_AT_A_TIME = 64;
+  private static final int FETCH_SIZE = 64;
   private static final int HEADER = 3 * Integer.BYTES;
 
   /** A power of two below Oracle's limit of 1,000 values in a list. */
@@ -58,7 +58,7 @@ record EntryTable(Origin origin) {
     try (PreparedStatement query = connection.prepareStatement(
         "SELECT cluster_name, content, id FROM supervised_entry WHERE cluster_name = ?")) {
       query.setString(1, origin.cluster());
-      query.setFetchSize(ROWS_AT_A_TIME);
+      query.setFetchSize(FETCH_SIZE);
       try (ResultSet rows = query.executeQuery()) {
         while (rows.next()) {
           if (origin.cluster().equals(rows.getString(1))) { // some databases compare names loosely
@@ -99,8 +99,8 @@ record EntryTable(Origin origin) {
       throw StoreLog.LOG.damagedRow(id);
     }
     int number = content.getInt();
-    if (number > NUMBER) {
-      throw StoreLog.LOG.laterFormat("table supervised_entry", number, NUMBER);
+    if (number > FORMAT) {
+      throw StoreLog.LOG.laterFormat("table supervised_entry", number, FORMAT);
     }
     int segments = content.getInt();
     if (segments != origin.segments()) {
@@ -118,9 +118,9 @@ record EntryTable(Origin origin) {
   }
 
   /** A change with the values of its columns. */
-  record Row(String id, String newness, Change change) {}
+  record Row(String id, String newness, EntryChange change) {}
 
-  Row row(Change change) {
+  Row row(EntryChange change) {
     return new Row(id(change.key().getBytes(UTF_8)), EntryCodec.newness(change.entry()), change);
   }
 
@@ -128,7 +128,7 @@ record EntryTable(Origin origin) {
     byte[] key = row.change().key().getBytes(UTF_8);
     byte[] entry = row.change().entry();
     return ByteBuffer.allocate(HEADER + key.length + entry.length)
-        .putInt(NUMBER)
+        .putInt(FORMAT)
         .putInt(origin.segments())
         .putInt(key.length)
         .put(key)
@@ -246,7 +246,7 @@ record EntryTable(Origin origin) {
 
   /** Fails if the table cannot be written, for example because it is read-only. Leaves it unchanged. */
   void checkWritable(Connection connection) throws SQLException {
-    Row probe = row(Change.write(UUID.randomUUID().toString(), new byte[1]));
+    Row probe = row(EntryChange.write(UUID.randomUUID().toString(), new byte[1]));
     insert(connection, List.of(probe));
     update(connection, List.of(probe), Map.of(probe.id(), probe.newness()));
     connection.rollback();

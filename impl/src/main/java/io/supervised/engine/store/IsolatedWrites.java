@@ -17,16 +17,16 @@ final class IsolatedWrites {
 
   private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
-  private record Failed(Change change, Retries retries) {}
+  private record Failed(EntryChange change, StoreBackoff retries) {}
 
-  private final StoreBackend medium;
+  private final StoreBackend backend;
   private final Backlog backlog;
   private final StoreStatus status;
   private final Store.Lookup registry;
   private final Map<String, Failed> failed = new HashMap<>();
 
-  IsolatedWrites(StoreBackend medium, Backlog backlog, StoreStatus status, Store.Lookup registry) {
-    this.medium = medium;
+  IsolatedWrites(StoreBackend backend, Backlog backlog, StoreStatus status, Store.Lookup registry) {
+    this.backend = backend;
     this.backlog = backlog;
     this.status = status;
     this.registry = registry;
@@ -34,7 +34,7 @@ final class IsolatedWrites {
 
   /** Tries the entries that have changed or whose backoff has passed, as long as the store as a whole is available. */
   synchronized void retryDue(BooleanSupplier available) {
-    for (Change change : backlog.isolated()) {
+    for (EntryChange change : backlog.isolated()) {
       Failed last = failed.get(change.key());
       boolean due =
           last == null || !last.change().equals(change) || last.retries().nanosUntilDue() <= 0;
@@ -46,15 +46,15 @@ final class IsolatedWrites {
 
   /** Tries all entries at shutdown. The node has left the cluster by then, so newer rows of the remaining nodes are expected. */
   synchronized void retryAll() {
-    int fruitless = 0;
-    while (fruitless < 2) { // one retry; horizons also follow in a later pass
+    int passesWithoutProgress = 0;
+    while (passesWithoutProgress < 2) { // one retry; horizons also follow in a later pass
       int before = backlog.size();
-      for (Change change : backlog.isolated()) {
+      for (EntryChange change : backlog.isolated()) {
         if (!Thread.currentThread().isInterrupted()) {
           attempt(change, newness -> !status.isForeign(change.key()));
         }
       }
-      fruitless = backlog.size() < before ? 0 : fruitless + 1;
+      passesWithoutProgress = backlog.size() < before ? 0 : passesWithoutProgress + 1;
     }
   }
 
@@ -63,9 +63,9 @@ final class IsolatedWrites {
     return present != null && EntryCodec.newness(present).compareTo(newness) >= 0;
   }
 
-  private void attempt(Change change, Predicate<String> isOurs) {
+  private void attempt(EntryChange change, Predicate<String> isOurs) {
     try {
-      String newer = medium.write(List.of(change)).get(change.key());
+      String newer = backend.write(List.of(change)).get(change.key());
       if (newer == null || isOurs.test(newer)) {
         failed.remove(change.key());
         synchronized (status) { // see releaseOverdue
@@ -82,9 +82,9 @@ final class IsolatedWrites {
     }
   }
 
-  private void failed(Change change, Runnable report) {
+  private void failed(EntryChange change, Runnable report) {
     Failed last = failed.get(change.key());
-    Retries retries = last == null ? new Retries(MAX_DELAY) : last.retries();
+    StoreBackoff retries = last == null ? new StoreBackoff(MAX_DELAY) : last.retries();
     retries.failed();
     failed.put(change.key(), new Failed(change, retries));
     if (retries.isPersistent()) {
@@ -96,7 +96,7 @@ final class IsolatedWrites {
   /** Counts a tick of the watchdog, and ends the waits that exceed the limit. Does not wait for a write in flight. */
   void releaseOverdue(int limit, String reason) {
     synchronized (status) { // or an entry that is written just now would stay reported
-      for (Change change : backlog.tick(limit)) {
+      for (EntryChange change : backlog.tick(limit)) {
         if (!TombstoneHorizon.isKey(change.key())) {
           status.rejected(change, reason);
         }

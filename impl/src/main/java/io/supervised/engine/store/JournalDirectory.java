@@ -19,19 +19,19 @@ import java.util.Map;
  */
 record JournalDirectory(
     Path directory, Origin origin, boolean force, Clock clock, FileOperations disk)
-    implements Place {
+    implements StoreLocation {
 
   @Override
   public Opened open(String node, FailurePolicy policy, SpillFile spill) {
     Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
     JournalNames names = new JournalNames(directory, node, origin.cluster(), clock);
-    FormerJournals former = new FormerJournals(this, names);
+    PreviousJournals previousJournals = new PreviousJournals(this, names);
     try {
       create(directory.toAbsolutePath());
       if (!Files.isWritable(directory)) {
         throw new IOException("it is not writable");
       }
-      former.read((key, entry) -> {
+      previousJournals.read((key, entry) -> {
         if (EntryCodec.isNewer(entry, entries.get(key))) {
           entries.put(key, entry);
         }
@@ -39,11 +39,11 @@ record JournalDirectory(
     } catch (IOException unusable) {
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
-    return new Opened(entries, new Journals(this, names, former, spill));
+    return new Opened(entries, new JournalBackend(this, names, previousJournals, spill));
   }
 
   @Override
-  public Path scratch() {
+  public Path scratchDirectory() {
     return directory;
   }
 

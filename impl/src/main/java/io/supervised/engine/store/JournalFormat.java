@@ -73,7 +73,7 @@ final class JournalFormat {
   record Head(int checksum, int keyLength, int entryLength) {
 
     static Head of(byte[] key, byte[] entry) {
-      return new Head(sumOf(key, entry), key.length, entry.length);
+      return new Head(checksumOf(key, entry), key.length, entry.length);
     }
 
     void write(ByteBuffer out) {
@@ -91,8 +91,8 @@ final class JournalFormat {
       return MARK ^ keyLength ^ Integer.reverse(entryLength);
     }
 
-    boolean fits(byte[] key, byte[] entry) {
-      return checksum == sumOf(key, entry);
+    boolean matches(byte[] key, byte[] entry) {
+      return checksum == checksumOf(key, entry);
     }
 
     /** The combined length of the key and the entry. */
@@ -101,7 +101,7 @@ final class JournalFormat {
     }
   }
 
-  private static int sumOf(byte[] key, byte[] entry) {
+  private static int checksumOf(byte[] key, byte[] entry) {
     CRC32C sum = new CRC32C();
     sum.update(key);
     sum.update(entry);

@@ -13,17 +13,17 @@ import java.time.Instant;
  */
 final class JournalNames {
 
-  private static final String ENDING = ".journal";
-  private static final String LIFE = "-\\d+-\\d+\\.journal";
+  private static final String SUFFIX = ".journal";
+  private static final String INCARNATION_SUFFIX = "-\\d+-\\d+\\.journal";
 
   /** A node whose journal is unmodified for this long counts as stopped. */
-  private static final Duration SILENCE = Duration.ofMinutes(10);
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
   private final Path directory;
   private final String node;
   private final String temporary;
   private final Clock clock;
-  private final long begun;
+  private final long startMillis;
   private int last;
 
   JournalNames(Path directory, String node, String cluster, Clock clock) {
@@ -31,17 +31,17 @@ final class JournalNames {
     this.directory = directory;
     this.node = node;
     this.clock = clock;
-    this.begun = clock.millis();
+    this.startMillis = clock.millis();
   }
 
   /** Whether a file has the name of a journal. */
   static boolean isJournal(Path file) {
-    return file.toString().matches(".+" + LIFE);
+    return file.toString().matches(".+" + INCARNATION_SUFFIX);
   }
 
   /** The path of this incarnation's next journal. */
   Path next() {
-    return directory.resolve(node + "-" + begun + "-" + ++last + ENDING);
+    return directory.resolve(node + "-" + startMillis + "-" + ++last + SUFFIX);
   }
 
   /** The name of a journal until its snapshot is complete. It depends on the cluster, since clusters may share node names. */
@@ -50,7 +50,7 @@ final class JournalNames {
   }
 
   boolean isTemporary(Path file) {
-    return file.toString().endsWith(ENDING + temporary);
+    return file.toString().endsWith(SUFFIX + temporary);
   }
 
   /** An unused name under which to keep a damaged journal. */
@@ -63,16 +63,16 @@ final class JournalNames {
   }
 
   /** Whether a journal has no writer: it belongs to a previous incarnation of this node, or has not been modified recently. */
-  boolean isOver(Path journal) {
+  boolean isAbandoned(Path journal) {
     String name = String.valueOf(journal.getFileName()).replace(temporary, "");
-    boolean ours = name.startsWith(node) && name.substring(node.length()).matches(LIFE);
-    return ours || isSilent(journal);
+    boolean ours = name.startsWith(node) && name.substring(node.length()).matches(INCARNATION_SUFFIX);
+    return ours || isIdle(journal);
   }
 
-  private boolean isSilent(Path journal) {
+  private boolean isIdle(Path journal) {
     try {
       Instant touched = Files.getLastModifiedTime(journal).toInstant();
-      return touched.isBefore(clock.instant().minus(SILENCE));
+      return touched.isBefore(clock.instant().minus(IDLE_TIMEOUT));
     } catch (IOException gone) {
       return true;
     }

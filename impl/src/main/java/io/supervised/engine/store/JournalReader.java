@@ -73,7 +73,7 @@ final class JournalReader implements Closeable {
   }
 
   /** Whether the first record names this origin, even if the rest of the record is damaged. */
-  boolean names(Origin origin) throws IOException {
+  boolean hasOrigin(Origin origin) throws IOException {
     byte[] cluster = origin.cluster().getBytes(UTF_8);
     ByteBuffer expected = ByteBuffer.allocate(cluster.length + Integer.BYTES)
         .put(cluster)
@@ -105,7 +105,7 @@ final class JournalReader implements Closeable {
         next = end;
       }
     }
-    boolean unacknowledgedTail = committed > 0 && end >= committed && isCutOff(end);
+    boolean unacknowledgedTail = committed > 0 && end >= committed && isTruncated(end);
     return unacknowledgedTail ? damaged : damaged + Math.max(0, Math.max(size, committed) - end);
   }
 
@@ -113,7 +113,7 @@ final class JournalReader implements Closeable {
 
   private @Nullable Written recordAt(long start) throws IOException {
     Head head = headAt(start);
-    ByteBuffer rest = head == null || isLongerThanTheFile(start, head)
+    ByteBuffer rest = head == null || exceedsFile(start, head)
         ? null
         : at(start + JournalFormat.HEAD, Math.toIntExact(head.length()));
     if (head == null || rest == null) {
@@ -122,19 +122,19 @@ final class JournalReader implements Closeable {
     byte[] key = new byte[head.keyLength()];
     byte[] entry = new byte[head.entryLength()];
     rest.get(key).get(entry);
-    return head.fits(key, entry)
+    return head.matches(key, entry)
         ? new Written(
             Map.entry(new String(key, UTF_8), entry), start + JournalFormat.HEAD + head.length())
         : null;
   }
 
   /** Whether the file ends in the middle of the record that begins here. */
-  private boolean isCutOff(long start) throws IOException {
+  private boolean isTruncated(long start) throws IOException {
     Head head = headAt(start);
-    return start + JournalFormat.HEAD > size || (head != null && isLongerThanTheFile(start, head));
+    return start + JournalFormat.HEAD > size || (head != null && exceedsFile(start, head));
   }
 
-  private boolean isLongerThanTheFile(long start, Head head) {
+  private boolean exceedsFile(long start, Head head) {
     return start + JournalFormat.HEAD + head.length() > size;
   }
 

@@ -15,7 +15,7 @@ final class LockedRowsException extends SQLException {
     this.keys = keys;
   }
 
-  boolean isLocked(Change change) {
+  boolean isLocked(EntryChange change) {
     return keys.contains(change.key());
   }
 }

@@ -95,7 +95,7 @@ final class MariaDbStatements extends RowStatements {
             List.of(row.newness(), table.content(row), row.id(), row.newness()));
   }
 
-  /** A former owner may have locked only the session row so far. */
+  /** A previous owner may have locked only the session row so far. */
   @Override
   boolean claim(Row row, @Nullable String expected) throws SQLException {
     execute(

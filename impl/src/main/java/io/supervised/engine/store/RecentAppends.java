@@ -18,7 +18,7 @@ final class RecentAppends {
 
   private final Map<String, byte[]> latest = new LinkedHashMap<>();
   private final Map<String, byte[]> older;
-  private Store.Lookup shown = key -> null;
+  private Store.Lookup visible = key -> null;
   private boolean snapshotRuns;
   private long bytes;
 
@@ -27,11 +27,11 @@ final class RecentAppends {
   }
 
   synchronized void compareWith(Store.Lookup grid) {
-    shown = grid;
+    visible = grid;
   }
 
-  synchronized void snapshotRuns(boolean runs) {
-    snapshotRuns = runs;
+  synchronized void setSnapshotRunning(boolean running) {
+    snapshotRuns = running;
   }
 
   synchronized void add(String key, byte[] entry) {
@@ -48,14 +48,14 @@ final class RecentAppends {
   }
 
   private void retire(String key, byte[] entry) {
-    if ((snapshotRuns || !isShown(key, entry)) && EntryCodec.isNewer(entry, older.get(key))) {
+    if ((snapshotRuns || !isVisible(key, entry)) && EntryCodec.isNewer(entry, older.get(key))) {
       older.put(key, entry);
     }
   }
 
-  private boolean isShown(String key, byte[] entry) {
+  private boolean isVisible(String key, byte[] entry) {
     try {
-      return !EntryCodec.isNewer(entry, shown.get(key));
+      return !EntryCodec.isNewer(entry, visible.get(key));
     } catch (RuntimeException unreadable) { // must not fail the append
       return false;
     }

@@ -25,29 +25,29 @@ final class RowWriter {
   private static final int ATTEMPTS = 3;
 
   private final EntryTable table;
-  private final Timeline timeline;
+  private final RollbackDetector timeline;
   private final Map<String, String> lastSeen = LruMap.withCapacity(CACHED_ROWS);
 
   /** The keys whose last write found the row locked. A retry checks the lock first, so that many locked rows do not add up their waits. */
   private final Set<String> locked = ConcurrentHashMap.newKeySet();
 
-  RowWriter(EntryTable table, Timeline timeline) {
+  RowWriter(EntryTable table, RollbackDetector timeline) {
     this.table = table;
     this.timeline = timeline;
   }
 
   /** As {@link StoreBackend#write}. */
-  Map<String, String> write(Connection connection, List<Change> changes) throws SQLException {
+  Map<String, String> write(Connection connection, List<EntryChange> changes) throws SQLException {
     RowStatements statements = RowStatements.own(table, connection);
     // all nodes lock rows in the same order
     List<Row> rows =
         changes.stream().map(table::row).sorted(Comparator.comparing(Row::id)).toList();
-    if (changes.stream().map(Change::key).anyMatch(locked::remove)) {
+    if (changes.stream().map(EntryChange::key).anyMatch(locked::remove)) {
       requireUnlocked(connection, rows, false);
     }
     // Statements that commit separately must not store a state without its start or termination.
     Set<String> withState = changes.stream()
-        .map(Change::key)
+        .map(EntryChange::key)
         .filter(RegistryKey::isState)
         .map(RegistryKey::childOf)
         .collect(Collectors.toSet());

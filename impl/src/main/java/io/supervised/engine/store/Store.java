@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.StartupException;
 import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.spill.Eviction;
+import io.supervised.engine.spill.HeapEvictor;
 import io.supervised.engine.spill.SpillFile;
 import io.supervised.engine.spill.SpillMap;
 import io.supervised.engine.store.JournalFormat.Origin;
@@ -30,19 +30,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Store {
 
-  private final Place place;
+  private final StoreLocation location;
   private final FailurePolicy policy;
   private final Clock clock;
   private volatile String node = "";
-  private volatile Eviction eviction;
-  private volatile @Nullable StoreBackend medium;
+  private volatile HeapEvictor eviction;
+  private volatile @Nullable StoreBackend backend;
   private volatile @Nullable StoreWriter writer;
 
-  Store(Place place, FailurePolicy policy, Clock clock) {
-    this.place = place;
+  Store(StoreLocation location, FailurePolicy policy, Clock clock) {
+    this.location = location;
     this.policy = policy;
     this.clock = clock;
-    this.eviction = new Eviction(new SpillFile(place.scratch()));
+    this.eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
   }
 
   /**
@@ -69,16 +69,16 @@ public final class Store {
   public static Store in(
       Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
     return new Store(
-        new Database(dataSource, new Origin(cluster, segments)), FailurePolicy.DEFAULT, clock);
+        new DatabaseLocation(dataSource, new Origin(cluster, segments)), FailurePolicy.DEFAULT, clock);
   }
 
   /** An unopened store at the same location with another policy. */
   public Store with(FailurePolicy other) {
-    return new Store(place, other, clock);
+    return new Store(location, other, clock);
   }
 
   /** Evicts passivated children from the heap, from {@link #open} until {@link #close}. */
-  public Eviction eviction() {
+  public HeapEvictor eviction() {
     return eviction;
   }
 
@@ -88,7 +88,7 @@ public final class Store {
 
   /** Whether all nodes write to the same place, so that one of them is enough for each entry. */
   public boolean isShared() {
-    return place.isShared();
+    return location.isShared();
   }
 
   /**
@@ -98,11 +98,11 @@ public final class Store {
    * @throws StartupException if the store is not writable, or has unreadable data that must not be lost
    */
   public Map<String, byte[]> open(String node) {
-    eviction = new Eviction(new SpillFile(place.scratch()));
-    Place.Opened opened = place.open(node, policy, eviction.file());
+    eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
+    StoreLocation.Opened opened = location.open(node, policy, eviction.file());
     this.node = node;
-    medium = opened.medium();
-    StoreLog.LOG.opened(node, opened.medium(), policy.refuses() ? "refuse" : "continue");
+    backend = opened.backend();
+    StoreLog.LOG.opened(node, opened.backend(), policy.refuses() ? "refuse" : "continue");
     return opened.entries();
   }
 
@@ -114,7 +114,7 @@ public final class Store {
    */
   public void start(Entries present, Lookup registry) {
     StoreWriter created =
-        new StoreWriter(node, requireNonNull(medium, "not open"), policy, present, registry, clock);
+        new StoreWriter(node, requireNonNull(backend, "not open"), policy, present, registry, clock);
     writer = created;
     created.start(eviction::catchUp);
   }
@@ -129,25 +129,25 @@ public final class Store {
   }
 
   /** Calls {@link #start} and {@link #catchUp}, for the only writer of a store. */
-  public void keep(Entries present) {
+  public void startAndCatchUp(Entries present) {
     start(present, key -> null);
     catchUp();
   }
 
   /** Writes an entry. Completes normally once it is stored, or once the store fails or times out; the entry is then written later. */
   public CompletionStage<Void> write(String key, byte[] entry) {
-    return submit(Change.write(key, entry));
+    return submit(EntryChange.write(key, entry));
   }
 
   /** Removes an entry unless a newer one has replaced it. Completes as {@link #write} does. */
   public CompletionStage<Void> remove(String key, byte[] entry) {
-    return submit(new Change(key, entry, true));
+    return submit(new EntryChange(key, entry, true));
   }
 
   /** Reads the selected keys from a {@linkplain #isShared shared} store. Blocks. */
   public Map<String, byte[]> read(Predicate<String> keys) throws Exception {
-    Map<String, byte[]> entries = new SpillMap(eviction.file(), Place.RESIDENT_BYTES);
-    place.read((key, entry) -> {
+    Map<String, byte[]> entries = new SpillMap(eviction.file(), StoreLocation.RESIDENT_BYTES);
+    location.read((key, entry) -> {
       if (keys.test(key)) {
         entries.put(key, entry);
       }
@@ -155,7 +155,7 @@ public final class Store {
     return entries;
   }
 
-  private CompletionStage<Void> submit(Change change) {
+  private CompletionStage<Void> submit(EntryChange change) {
     StoreWriter open = writer;
     return open == null ? CompletableFuture.completedFuture(null) : open.write(change);
   }
@@ -168,7 +168,7 @@ public final class Store {
     } else if (open == null) {
       overdue.run();
     } else {
-      open.confirm(new DirtyEntry.Waiter(Change.write(key, entry), confirmed, overdue));
+      open.confirm(new DirtyEntry.Waiter(EntryChange.write(key, entry), confirmed, overdue));
     }
   }
 
@@ -200,19 +200,19 @@ public final class Store {
 
   /** The database that all members must share; empty for a directory. */
   public Optional<SharedDatabase> database() {
-    return place instanceof Database database ? Optional.of(database.shared()) : Optional.empty();
+    return location instanceof DatabaseLocation database ? Optional.of(database.shared()) : Optional.empty();
   }
 
   /** Direct access to the rows of a database store; empty for a directory. */
   public Optional<TransactionalRows> transactionalRows() {
-    return place instanceof Database database
+    return location instanceof DatabaseLocation database
         ? Optional.of(database.transactionalRows(policy))
         : Optional.empty();
   }
 
   /** The policy, write latency and backlog of this node; empty unless the store is started. Never blocks. */
-  public Optional<StoreFigures> figures() {
-    return Optional.ofNullable(writer).map(StoreWriter::figures);
+  public Optional<StoreMetrics> metrics() {
+    return Optional.ofNullable(writer).map(StoreWriter::metrics);
   }
 
   /** The current problems of the store, as this node sees them. Never blocks. */
@@ -228,7 +228,7 @@ public final class Store {
   public void close() {
     StoreWriter open = writer;
     writer = null;
-    medium = null;
+    backend = null;
     if (open != null) {
       open.close();
     }

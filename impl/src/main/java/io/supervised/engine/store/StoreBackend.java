@@ -16,33 +16,33 @@ interface StoreBackend {
   default void attach(Entries entries) {}
 
   /**
-   * Returns once the changes survive this process. Without changes, checks that the medium can be written.
+   * Returns once the changes survive this process. Without changes, checks that the backend can be written.
    *
    * @param changes at most one for each key
    * @return by key, the {@link EntryCodec#newness} of stored entries that a later holder has written, and that were therefore not replaced
    * @throws LockedRowsException if the other changes can be written without the locked ones
    */
-  Map<String, String> write(List<Change> changes) throws Exception;
+  Map<String, String> write(List<EntryChange> changes) throws Exception;
 
   /**
-   * Brings the medium up to date with the entries in memory, concurrently with {@link #write}.
+   * Brings the backend up to date with the entries in memory, concurrently with {@link #write}.
    *
    * @param missing receives the entries that the caller still has to write
    */
-  void synchronize(Entries entries, Consumer<Change> missing) throws Exception;
+  void synchronize(Entries entries, Consumer<EntryChange> missing) throws Exception;
 
-  /** Whether the medium needs to be synchronized with all entries. Polled several times a second. */
+  /** Whether the backend needs to be synchronized with all entries. Polled several times a second. */
   boolean isStale();
 
-  /** Checks that the medium still has what was written; see {@link #hasGoneBack}. */
+  /** Checks that the backend still has what was written; see {@link #hasRolledBack}. */
   default void checkForLoss(Store.Lookup registry) throws Exception {}
 
-  /** Whether a check or a write has found, since the last call, that the medium has lost changes. Never blocks. */
-  default boolean hasGoneBack() {
+  /** Whether a check or a write has found, since the last call, that the backend has lost changes. Never blocks. */
+  default boolean hasRolledBack() {
     return false;
   }
 
-  /** Passes all stored entries of a medium that {@linkplain #hasGoneBack can go back}. */
+  /** Passes all stored entries of a backend that {@linkplain #hasRolledBack can roll back}. */
   default void read(BiConsumer<String, byte[]> action) throws Exception {}
 
   /** The reason why the current write is waiting, if known. Never blocks. */
@@ -50,7 +50,7 @@ interface StoreBackend {
     return Optional.empty();
   }
 
-  /** Called after a failed write: whether the medium itself works, so that one of the entries must be the cause. */
+  /** Called after a failed write: whether the backend itself works, so that one of the entries must be the cause. */
   boolean rejectsSingleEntries();
 
   /** Never blocks. */

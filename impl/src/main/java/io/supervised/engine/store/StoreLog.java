@@ -56,7 +56,7 @@ interface StoreLog extends BasicLogger {
       id = 424,
       value =
           "Cannot write to %s: %s. %s. The node retries until it has caught up. Make the store available again before you stop the nodes")
-  String notWritten(StoreBackend medium, String reason, String consequence);
+  String notWritten(StoreBackend backend, String reason, String consequence);
 
   @Message(
       id = Message.NONE,
@@ -68,7 +68,7 @@ interface StoreLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 425, value = "Writes to %s succeed again, and the backlog is written")
-  void writesAgain(StoreBackend medium);
+  void writesAgain(StoreBackend backend);
 
   @Message(
       id = 426,
@@ -79,13 +79,13 @@ interface StoreLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.INFO)
   @Message(id = 1000, value = "Node '%s' stores children in %s (supervised.store.on-failure=%s)")
-  void opened(String node, StoreBackend medium, String mode);
+  void opened(String node, StoreBackend backend, String mode);
 
   @Message(
       id = 1001,
       value =
           "The first write to %s failed: %s. Stored entries are unchanged. Remove the cause, and start the node again")
-  StartupException firstWriteFailed(StoreBackend medium, String reason);
+  StartupException firstWriteFailed(StoreBackend backend, String reason);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -93,7 +93,7 @@ interface StoreLog extends BasicLogger {
       value =
           "The node stops with %d entries that could not be written to %s. These changes are lost unless another node stores them."
               + " Keep the remaining nodes running until the store works")
-  void notFlushed(int entries, StoreBackend medium);
+  void notFlushed(int entries, StoreBackend backend);
 
   @Message(
       id = 1003,
@@ -101,7 +101,7 @@ interface StoreLog extends BasicLogger {
           "A row cannot be written to %s, for child '%s' (%d bytes): %s. %s. Other rows are written, and this one is retried."
               + " Check the size limits, constraints and locks of the database")
   String rowRejected(
-      StoreBackend medium, String child, int bytes, String reason, String consequence);
+      StoreBackend backend, String child, int bytes, String reason, String consequence);
 
   @Message(
       id = 1004,
@@ -110,14 +110,14 @@ interface StoreLog extends BasicLogger {
           + " entry, and is not overwritten. %s. Stop the other cluster and change its"
           + " supervised.cluster.name, then follow 'A second cluster' in store.md before you"
           + " restart any node")
-  String secondCluster(StoreBackend medium, String child, String consequence);
+  String secondCluster(StoreBackend backend, String child, String consequence);
 
   @Message(
       id = 1005,
       value =
           "Cannot synchronize %s with the entries in memory: %s. Until that succeeds, journals are not compacted and rows that other"
               + " nodes left unwritten stay outdated. Check the store and its free space")
-  String notSynchronized(StoreBackend medium, String reason);
+  String notSynchronized(StoreBackend backend, String reason);
 
   @Message(
       id = 1006,
@@ -157,7 +157,7 @@ interface StoreLog extends BasicLogger {
       value = "The database has gone back in time: %s lacks committed changes, as after a failover"
           + " to a lagging replica or a restored dump. The node writes them again from memory."
           + " Keep the nodes running until they log SUPV04601")
-  String wentBack(StoreBackend medium);
+  String rolledBack(StoreBackend backend);
 
   @Message(
       id = 4601,
@@ -165,7 +165,7 @@ interface StoreLog extends BasicLogger {
           "The database had gone back in time, and this node has repaired %2$d rows of %1$s from"
               + " memory. The application's own tables are not repaired: check them. To return to"
               + " earlier states on purpose, stop all nodes before you restore the database")
-  String repaired(StoreBackend medium, int rows);
+  String repaired(StoreBackend backend, int rows);
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(

@@ -23,37 +23,37 @@ final class StoreStatus {
 
   private record Fault(String message, Instant since) {}
 
-  private final StoreBackend medium;
+  private final StoreBackend backend;
   private final Clock clock;
   private final String consequence;
   private final Map<String, Fault> rejected = new LinkedHashMap<>();
   private final Map<String, Fault> foreign = new LinkedHashMap<>();
   private @Nullable Fault outage;
   private @Nullable Fault unsynchronized;
-  private @Nullable Fault goneBack;
-  private Instant goneBackUntil = Instant.MIN;
+  private @Nullable Fault rollback;
+  private Instant rollbackListedUntil = Instant.MIN;
   private int repairedRows;
 
-  StoreStatus(StoreBackend medium, boolean refuses, Clock clock) {
-    this.medium = medium;
+  StoreStatus(StoreBackend backend, boolean refuses, Clock clock) {
+    this.backend = backend;
     this.clock = clock;
     this.consequence = refuses ? StoreLog.LOG.refusing() : StoreLog.LOG.continuing();
   }
 
   synchronized void failing(String reason) {
-    outage = update(outage, StoreLog.LOG.notWritten(medium, reason, consequence));
+    outage = update(outage, StoreLog.LOG.notWritten(backend, reason, consequence));
   }
 
   synchronized void caughtUp() {
     if (outage != null) {
       outage = null;
-      StoreLog.LOG.writesAgain(medium);
+      StoreLog.LOG.writesAgain(backend);
     }
   }
 
   synchronized void synchronizationFailed(String reason) {
     if (outage == null) {
-      unsynchronized = update(unsynchronized, StoreLog.LOG.notSynchronized(medium, reason));
+      unsynchronized = update(unsynchronized, StoreLog.LOG.notSynchronized(backend, reason));
     }
   }
 
@@ -61,10 +61,10 @@ final class StoreStatus {
     unsynchronized = null;
   }
 
-  synchronized void wentBack() {
-    if (!goneBackUntil.equals(Instant.MAX)) {
-      goneBack = update(null, StoreLog.LOG.wentBack(medium));
-      goneBackUntil = Instant.MAX;
+  synchronized void rolledBack() {
+    if (!rollbackListedUntil.equals(Instant.MAX)) {
+      rollback = update(null, StoreLog.LOG.rolledBack(backend));
+      rollbackListedUntil = Instant.MAX;
       repairedRows = 0;
     }
   }
@@ -75,10 +75,10 @@ final class StoreStatus {
   }
 
   synchronized void repaired() {
-    String message = StoreLog.LOG.repaired(medium, repairedRows);
+    String message = StoreLog.LOG.repaired(backend, repairedRows);
     StoreLog.LOG.warn(message);
-    goneBack = new Fault(message, requireNonNull(goneBack).since());
-    goneBackUntil = clock.instant().plus(REPAIR_LISTED);
+    rollback = new Fault(message, requireNonNull(rollback).since());
+    rollbackListedUntil = clock.instant().plus(REPAIR_LISTED);
   }
 
   private Fault update(@Nullable Fault known, String message) {
@@ -88,22 +88,22 @@ final class StoreStatus {
     return new Fault(message, known == null ? clock.instant() : known.since());
   }
 
-  synchronized void rejected(Change change, String reason) {
+  synchronized void rejected(EntryChange change, String reason) {
     if (!foreign.containsKey(change.key())) {
       add(
           rejected,
           change,
           StoreLog.LOG.rowRejected(
-              medium, change.child(), change.entry().length, reason, consequence));
+              backend, change.child(), change.entry().length, reason, consequence));
     }
   }
 
-  synchronized void foreign(Change change) {
+  synchronized void foreign(EntryChange change) {
     rejected.remove(change.key());
-    add(foreign, change, StoreLog.LOG.secondCluster(medium, change.child(), consequence));
+    add(foreign, change, StoreLog.LOG.secondCluster(backend, change.child(), consequence));
   }
 
-  private void add(Map<String, Fault> faults, Change change, String message) {
+  private void add(Map<String, Fault> faults, EntryChange change, String message) {
     Fault known = faults.get(change.key());
     boolean quiet = known == null && faults.size() >= MAX_LOGGED_ROWS;
     faults.put(change.key(), quiet ? new Fault(message, clock.instant()) : update(known, message));
@@ -127,11 +127,11 @@ final class StoreStatus {
     list("store-failing", Stream.ofNullable(outage), backlog, problems);
     list("store-second-cluster", foreign.values().stream(), foreign.size(), problems);
     list("store-rejected-rows", rejected.values().stream(), rejected.size(), problems);
-    if (clock.instant().isBefore(goneBackUntil)) {
-      list("store-rolled-back", Stream.ofNullable(goneBack), Math.max(1, repairedRows), problems);
+    if (clock.instant().isBefore(rollbackListedUntil)) {
+      list("store-rolled-back", Stream.ofNullable(rollback), Math.max(1, repairedRows), problems);
     }
     list("store-maintenance", Stream.ofNullable(unsynchronized), 1, problems);
-    problems.addAll(medium.problems());
+    problems.addAll(backend.problems());
     return problems;
   }
 

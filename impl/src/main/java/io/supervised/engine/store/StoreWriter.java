@@ -32,17 +32,17 @@ final class StoreWriter {
   private static final int RECENT_KEYS = 4_096;
   private static final int AVERAGED_BATCHES = 8;
 
-  private final StoreBackend medium;
+  private final StoreBackend backend;
   private final FailurePolicy policy;
   private final Entries all;
   private final Store.Lookup registry;
   private final Backlog backlog = new Backlog();
   private final StoreStatus status;
   private final IsolatedWrites isolated;
-  private final Synchronizer synchronizer;
+  private final StoreSynchronizer synchronizer;
   private final Thread thread;
   private final ScheduledExecutorService maintenance;
-  private final Retries retries = new Retries(MAX_RETRY_DELAY);
+  private final StoreBackoff retries = new StoreBackoff(MAX_RETRY_DELAY);
 
   /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds the newness, since entries can be large. */
   private final Map<String, String> recent = LruMap.withCapacity(RECENT_KEYS);
@@ -61,18 +61,18 @@ final class StoreWriter {
 
   StoreWriter(
       String node,
-      StoreBackend medium,
+      StoreBackend backend,
       FailurePolicy policy,
       Entries all,
       Store.Lookup registry,
       Clock clock) {
-    this.medium = medium;
+    this.backend = backend;
     this.policy = policy;
     this.all = all;
     this.registry = registry;
-    this.status = new StoreStatus(medium, policy.refuses(), clock);
-    this.isolated = new IsolatedWrites(medium, backlog, status, registry);
-    this.synchronizer = new Synchronizer(medium, backlog, status, all);
+    this.status = new StoreStatus(backend, policy.refuses(), clock);
+    this.isolated = new IsolatedWrites(backend, backlog, status, registry);
+    this.synchronizer = new StoreSynchronizer(backend, backlog, status, all);
     String name = "supervised-" + node + "-store";
     this.thread = DaemonThreads.create(this::work, name);
     this.maintenance = Executors.newScheduledThreadPool(
@@ -81,7 +81,7 @@ final class StoreWriter {
 
   /** Also runs a task of the caller periodically. */
   void start(Runnable periodic) {
-    medium.attach(all);
+    backend.attach(all);
     everyTick(periodic);
     thread.start();
     everyTick(this::watch);
@@ -89,10 +89,10 @@ final class StoreWriter {
     everyTick(() -> isolated.retryDue(() -> !failing && !closing));
   }
 
-  /** Writes all entries that the medium lacks, and keeps it synchronized from then on. */
+  /** Writes all entries that the backend lacks, and keeps it synchronized from then on. */
   void catchUp() {
     synchronizer.runNow(all, backlog::awaitCatchUp).ifPresent(reason -> {
-      throw StoreLog.LOG.firstWriteFailed(medium, reason);
+      throw StoreLog.LOG.firstWriteFailed(backend, reason);
     });
     everyTick(synchronizer::runIfDue);
     backlog.awaitCatchUp();
@@ -111,7 +111,7 @@ final class StoreWriter {
   }
 
   /** Completes once the change is written or overdue. */
-  CompletableFuture<Void> write(Change change) {
+  CompletableFuture<Void> write(EntryChange change) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Runnable complete = () -> done.complete(null);
     if (status.isReported(change.key())) {
@@ -147,9 +147,9 @@ final class StoreWriter {
     return failing;
   }
 
-  StoreFigures figures() {
-    return new StoreFigures(
-        medium.toString(),
+  StoreMetrics metrics() {
+    return new StoreMetrics(
+        backend.toString(),
         policy.refuses(),
         failing,
         Duration.ofNanos(latencyNanos),
@@ -174,7 +174,7 @@ final class StoreWriter {
     if (!abandoned) {
       isolated.retryAll();
     }
-    medium.close();
+    backend.close();
   }
 
   private void flush() {
@@ -187,7 +187,7 @@ final class StoreWriter {
   }
 
   private void writeNextBatch() {
-    List<Change> batch = List.of();
+    List<EntryChange> batch = List.of();
     try {
       TimeUnit.NANOSECONDS.sleep(retries.nanosUntilDue());
       batch = backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
@@ -202,7 +202,7 @@ final class StoreWriter {
       batchEnds();
     } catch (Exception | Error failure) {
       retries.failed();
-      if ((failing || retries.failures() > 1) && medium.rejectsSingleEntries()) {
+      if ((failing || retries.failures() > 1) && backend.rejectsSingleEntries()) {
         batch.forEach(backlog::isolate);
         batchEnds();
       } else if (retries.isPersistent()) {
@@ -211,9 +211,9 @@ final class StoreWriter {
     }
   }
 
-  private Set<String> timedWrite(List<Change> batch) throws Exception {
+  private Set<String> timedWrite(List<EntryChange> batch) throws Exception {
     long start = System.nanoTime();
-    Set<String> notReplaced = medium.write(batch).keySet();
+    Set<String> notReplaced = backend.write(batch).keySet();
     if (!batch.isEmpty()) {
       long took = System.nanoTime() - start;
       long average = latencyNanos;
@@ -222,9 +222,9 @@ final class StoreWriter {
     return notReplaced;
   }
 
-  private void written(List<Change> batch, Set<String> notReplaced) {
-    List<Change> written = new ArrayList<>(batch.size());
-    for (Change change : batch) {
+  private void written(List<EntryChange> batch, Set<String> notReplaced) {
+    List<EntryChange> written = new ArrayList<>(batch.size());
+    for (EntryChange change : batch) {
       if (notReplaced.contains(change.key())) {
         backlog.isolate(change);
       } else {
@@ -260,7 +260,7 @@ final class StoreWriter {
     int limit = (int) (policy.timeout().toMillis() / TICK_MILLIS);
     String reason = "no write has succeeded within " + Durations.format(policy.timeout());
     if (!failing && batchTicks >= 0 && ++batchTicks > limit) {
-      fail(medium.delay().orElse(reason));
+      fail(backend.delay().orElse(reason));
     }
     isolated.releaseOverdue(limit, reason);
   }
@@ -296,7 +296,7 @@ final class StoreWriter {
       interrupted = true;
     }
     if (backlog.size() > 0) {
-      StoreLog.LOG.notFlushed(backlog.size(), medium);
+      StoreLog.LOG.notFlushed(backlog.size(), backend);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();

@@ -1,7 +1,7 @@
 package io.supervised.engine.store;
 
 import io.supervised.engine.jdbc.SqlErrors;
-import io.supervised.engine.jdbc.Transactions;
+import io.supervised.engine.jdbc.TransactionRunner;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.store.EntryTable.Row;
 import java.sql.Connection;
@@ -16,13 +16,13 @@ public final class TransactionalRows {
 
   private final Supplier<DataSource> dataSource;
   private final EntryTable table;
-  private final Transactions transactions;
+  private final TransactionRunner transactions;
   private final Duration limit;
 
   TransactionalRows(Supplier<DataSource> dataSource, EntryTable table, Duration limit) {
     this.dataSource = dataSource;
     this.table = table;
-    this.transactions = new Transactions(dataSource, EntryTable.DEFINITION);
+    this.transactions = new TransactionRunner(dataSource, EntryTable.DEFINITION);
     this.limit = limit;
   }
 
@@ -33,13 +33,13 @@ public final class TransactionalRows {
 
   /**
    * Replaces an entry if the row has the expected version, outside the caller's transaction. Waits briefly for a transaction that has
-   * locked the row. On PostgreSQL and MariaDB, then ends its session, because a frozen former owner would never release the lock.
+   * locked the row. On PostgreSQL and MariaDB, then ends its session, because a frozen previous owner would never release the lock.
    *
    * @param expected null if there must be no row
    * @throws SQLException if the outcome is unknown
    */
   public boolean replace(String key, byte @Nullable [] expected, byte[] entry) throws SQLException {
-    Row row = table.row(Change.write(key, entry));
+    Row row = table.row(EntryChange.write(key, entry));
     return inOwnTransaction(connection -> {
       RowStatements statements = RowStatements.own(table, connection);
       while (true) { // until the time limit aborts the connection
@@ -63,7 +63,7 @@ public final class TransactionalRows {
    * @throws SQLException also if the connection is not enlisted in a transaction
    */
   public boolean updateInTransaction(String key, byte[] entry) throws SQLException {
-    Row row = table.row(Change.write(key, entry));
+    Row row = table.row(EntryChange.write(key, entry));
     try (Connection connection = dataSource.get().getConnection()) {
       if (connection.getAutoCommit()) {
         throw new SQLException(StoreLog.LOG.notEnlisted());
@@ -74,7 +74,7 @@ public final class TransactionalRows {
     }
   }
 
-  private <V> V inOwnTransaction(Transactions.Work<V> work) throws SQLException {
+  private <V> V inOwnTransaction(TransactionRunner.Work<V> work) throws SQLException {
     try {
       return transactions.withoutSetup(limit, work);
     } catch (Exception failed) {

@@ -44,9 +44,9 @@ public final class AnnotatedMethods {
 
   /** Adds a definition error unless the method can be called without arguments. */
   public static void checkCallback(
-      Method method, Class<? extends Annotation> annotation, List<String> objections) {
+      Method method, Class<? extends Annotation> annotation, List<String> definitionErrors) {
     if (!isCallback(method)) {
-      objections.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
+      definitionErrors.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
           + ": it must be a non-private instance method without parameters");
     }
   }

@@ -34,7 +34,7 @@ public record Declarations(List<Method> methods) {
     types.stream()
         .flatMap(each -> Stream.of(each.getDeclaredMethods()))
         .filter(other -> other.isBridge() && isBridgeTo(method, other))
-        .filter(bridge -> standsForOne(bridge))
+        .filter(bridge -> hasSingleTarget(bridge))
         .forEach(bridge -> signatures.add(List.of(bridge.getParameterTypes())));
     return new Declarations(types.stream()
         .flatMap(each -> signatures.stream().map(signature -> find(each, method, signature)))
@@ -76,7 +76,7 @@ public record Declarations(List<Method> methods) {
   }
 
   /** Reflection does not show which of several overloads a bridge calls, so an ambiguous bridge matches none. */
-  private static boolean standsForOne(Method bridge) {
+  private static boolean hasSingleTarget(Method bridge) {
     return Stream.of(bridge.getDeclaringClass().getDeclaredMethods())
             .filter(method -> !method.isBridge() && isBridgeTo(method, bridge))
             .count()

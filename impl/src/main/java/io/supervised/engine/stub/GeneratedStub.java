@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param constructor allocates the subclass and runs only the constructor of {@link Object}
  * @param handler sets the handler of a stub
  */
-record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implements StubMaker {
+record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implements StubFactory {
   /* The class has a fixed name and is looked up first, so that all containers in one loader share it. This is safe
    * because it holds only Methods, and every container sets the same ones in the same order. If two threads define
    * it concurrently, one gets a LinkageError and uses the class of the other. */
@@ -30,12 +30,12 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
       MethodType.methodType(void.class, Object.class, InvocationHandler.class);
 
   static GeneratedStub of(Class<?> type, List<Method> routed) {
-    List<Method> answered =
+    List<Method> handled =
         Stream.concat(routed.stream(), StubMethods.IDENTITY.stream()).toList();
-    Method[] methods = Stream.concat(answered.stream(), Stream.of(StubMethods.REPLACE_OBJECT))
+    Method[] methods = Stream.concat(handled.stream(), Stream.of(StubMethods.REPLACE_OBJECT))
         .toArray(Method[]::new);
     Lookup lookup = lookupIn(type);
-    Class<?> stub = stubClass(lookup, type, answered);
+    Class<?> stub = stubClass(lookup, type, handled);
     try {
       lookup.findStaticSetter(stub, StubBytecode.METHODS, Method[].class).invoke(methods);
       MethodHandle handler = lookup.findSetter(stub, StubBytecode.HANDLER, InvocationHandler.class);
@@ -48,10 +48,10 @@ record GeneratedStub(Constructor<?> constructor, MethodHandle handler) implement
   }
 
   @Override
-  public Object make(StubHandler answers) {
+  public Object create(StubHandler stubHandler) {
     try {
       Object stub = constructor.newInstance();
-      handler.invokeExact(stub, (InvocationHandler) answers);
+      handler.invokeExact(stub, (InvocationHandler) stubHandler);
       // publishes the handler safely, as if the field were final
       VarHandle.storeStoreFence();
       return stub;

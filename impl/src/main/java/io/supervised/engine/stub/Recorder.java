@@ -34,13 +34,13 @@ public final class Recorder {
    */
   public static <T, X extends Exception> RecordedCall record(
       StubClass<T> type, ChildCall<? super T, X> call) throws X {
-    Tape<T> tape = new Tape<>(type, null);
+    Recording<T> recording = new Recording<>(type, null);
     try {
-      call.on(tape.stub);
+      call.on(recording.stub);
     } catch (RuntimeException e) {
-      throw tape.explain(e);
+      throw recording.explain(e);
     }
-    return tape.content();
+    return recording.content();
   }
 
   /**
@@ -50,25 +50,25 @@ public final class Recorder {
    */
   public static <T, X extends Exception> RecordedQuery recordQuery(
       StubClass<T> type, Child.Call<? super T, ?, X> call) throws X {
-    Tape<T> tape = new Tape<>(type, call.getClass());
+    Recording<T> recording = new Recording<>(type, call.getClass());
     Object value;
     try {
-      value = call.on(tape.stub);
+      value = call.on(recording.stub);
     } catch (RuntimeException e) {
-      throw tape.explain(e);
+      throw recording.explain(e);
     }
-    Method method = tape.content().method();
+    Method method = recording.content().method();
     // The comparison finds conversions that need no instruction, such as from char to int.
-    if (tape.use != Use.IGNORED
-        && (tape.use == Use.PROCESSED
-            || !Objects.equals(value, Tape.nothing(method.getReturnType())))) {
+    if (recording.use != Use.IGNORED
+        && (recording.use == Use.PROCESSED
+            || !Objects.equals(value, Recording.defaultValue(method.getReturnType())))) {
       throw MESSAGES.usedResult(method.getName(), null);
     }
-    return new RecordedQuery(tape.content(), tape.use == Use.IGNORED, value);
+    return new RecordedQuery(recording.content(), recording.use == Use.IGNORED, value);
   }
 
   /** Holds one call, and refuses a second one. */
-  private static final class Tape<T> implements StubHandler {
+  private static final class Recording<T> implements StubHandler {
 
     private final StubClass<T> type;
     private final T stub;
@@ -77,7 +77,7 @@ public final class Recorder {
     private @Nullable RecordedCall content;
     private @Nullable IllegalArgumentException refusal;
 
-    Tape(StubClass<T> type, @Nullable Class<?> query) {
+    Recording(StubClass<T> type, @Nullable Class<?> query) {
       this.type = type;
       this.query = query;
       this.stub = type.create(this);
@@ -93,7 +93,7 @@ public final class Recorder {
       if (query != null && method.getReturnType() != void.class) {
         use = CallSites.useOfResult(query, stub.getClass());
       }
-      return nothing(method.getReturnType());
+      return defaultValue(method.getReturnType());
     }
 
     @Override
@@ -121,7 +121,7 @@ public final class Recorder {
       return content;
     }
 
-    private static @Nullable Object nothing(Class<?> result) {
+    private static @Nullable Object defaultValue(Class<?> result) {
       return result.isPrimitive() && result != void.class
           ? Array.get(Array.newInstance(result, 1), 0)
           : null;

@@ -45,7 +45,7 @@ public final class StubBypass {
           .filter(method -> Modifier.isPrivate(method.getModifiers()));
       Stream.<Member>concat(fields, methods)
           .filter(member -> !Modifier.isStatic(member.getModifiers()))
-          .filter(member -> reader.names(member, bean))
+          .filter(member -> reader.refersTo(member, bean))
           .map(member -> bean.getSimpleName() + "." + member.getName())
           .forEach(used::add);
     }
@@ -81,7 +81,7 @@ public final class StubBypass {
     };
   }
 
-  private boolean names(Member member, Class<?> bean) {
+  private boolean refersTo(Member member, Class<?> bean) {
     String owner = bean.getName().replace('.', '/');
     int kind = member instanceof Field ? 9 : 10;
     String type = member instanceof Method method
@@ -95,7 +95,7 @@ public final class StubBypass {
     });
   }
 
-  private String text(int place) {
-    return pool.get(place).text();
+  private String text(int index) {
+    return pool.get(index).text();
   }
 }

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
  * type inherits from another package, if that package calls it. Stubs are compared by identity. A stub is serializable
  * if its handler provides a serial form. Created once per type, which takes milliseconds; thread-safe.
  *
- * @param <T> a class without {@linkplain StubRules#objections objections}, or an interface
+ * @param <T> a class without {@linkplain StubRules#definitionErrors definition errors}, or an interface
  */
 public final class StubClass<T> {
 
   private final Class<T> type;
   private final List<Method> methods;
-  private final StubMaker maker;
+  private final StubFactory factory;
 
-  private StubClass(Class<T> type, List<Method> methods, StubMaker maker) {
+  private StubClass(Class<T> type, List<Method> methods, StubFactory factory) {
     this.type = type;
     this.methods = methods;
-    this.maker = maker;
+    this.factory = factory;
   }
 
   /**
@@ -36,13 +36,13 @@ public final class StubClass<T> {
    */
   public static <T> StubClass<T> of(Class<T> type) {
     boolean isInterface = type.isInterface() && !type.isAnnotation() && !type.isSealed();
-    List<String> objections = isInterface ? List.of() : StubRules.objections(type);
-    if (!objections.isEmpty()) {
-      throw MESSAGES.notExtensible(type, String.join("; ", objections));
+    List<String> definitionErrors = isInterface ? List.of() : StubRules.definitionErrors(type);
+    if (!definitionErrors.isEmpty()) {
+      throw MESSAGES.notExtensible(type, String.join("; ", definitionErrors));
     }
     List<Method> methods = StubMethods.of(type);
-    StubMaker maker = isInterface ? proxyOf(type) : GeneratedStub.of(type, methods);
-    return new StubClass<>(type, methods, maker);
+    StubFactory factory = isInterface ? proxyOf(type) : GeneratedStub.of(type, methods);
+    return new StubClass<>(type, methods, factory);
   }
 
   /** Whether an object is a stub, including a class stub that another copy of this library created. */
@@ -73,7 +73,7 @@ public final class StubClass<T> {
 
   /** Creates a stub. Costs tens of nanoseconds, and 16 bytes plus the fields of the bean, excluding the handler. */
   public T create(StubHandler handler) {
-    return type.cast(maker.make(handler));
+    return type.cast(factory.create(handler));
   }
 
   /** The stubbed type. */
@@ -90,7 +90,7 @@ public final class StubClass<T> {
     return methods;
   }
 
-  private static StubMaker proxyOf(Class<?> type) {
+  private static StubFactory proxyOf(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     Class<?>[] types = {type};
     return handler -> Proxy.newProxyInstance(loader, types, (InvocationHandler) handler);

@@ -22,7 +22,7 @@ interface StubMessages {
       Class<?> type, Module module, String name, String opening, @Cause Throwable cause);
 
   @Message(id = 131, value = "Cannot create a stub for %s: %s")
-  SupervisedException notExtensible(Class<?> type, String objections);
+  SupervisedException notExtensible(Class<?> type, String definitionErrors);
 
   @Message(
       id = 132,

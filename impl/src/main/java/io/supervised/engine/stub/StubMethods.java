@@ -55,7 +55,7 @@ final class StubMethods {
 
   private StubMethods() {}
 
-  /** The methods of a class without {@linkplain StubRules objections}, or of an interface; accessible where modules allow. */
+  /** The methods of a class without {@linkplain StubRules definition errors}, or of an interface; accessible where modules allow. */
   static List<Method> of(Class<?> type) {
     NavigableSet<Method> methods = new TreeSet<>(BY_SIGNATURE);
     for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
@@ -79,7 +79,7 @@ final class StubMethods {
         && !Modifier.isPrivate(modifiers)
         && (Modifier.isPublic(modifiers)
             || Modifier.isProtected(modifiers)
-            || isNeighbour(method.getDeclaringClass(), type));
+            || isInSameRuntimePackage(method.getDeclaringClass(), type));
   }
 
   static String descriptor(Method method) {
@@ -91,7 +91,7 @@ final class StubMethods {
     return isVirtual(method, type) && !Modifier.isFinal(method.getModifiers());
   }
 
-  private static boolean isNeighbour(Class<?> one, Class<?> other) {
+  private static boolean isInSameRuntimePackage(Class<?> one, Class<?> other) {
     return one.getClassLoader() == other.getClassLoader()
         && one.getPackageName().equals(other.getPackageName());
   }

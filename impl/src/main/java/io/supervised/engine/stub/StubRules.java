@@ -22,18 +22,18 @@ public final class StubRules {
    *
    * @return an empty list if the class is valid
    */
-  public static List<String> objections(Class<?> type) {
+  public static List<String> definitionErrors(Class<?> type) {
     String kind = kindOtherThanClass(type);
     if (kind != null) {
       return List.of(type.getTypeName() + " is " + kind + ": use a class");
     }
-    List<String> objections = new ArrayList<>();
-    objectToDeclaration(type, objections);
+    List<String> definitionErrors = new ArrayList<>();
+    checkDeclaration(type, definitionErrors);
     for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-      objectToFinalMethods(at, type, objections);
-      objectToPublicFields(at, objections);
+      checkFinalMethods(at, type, definitionErrors);
+      checkPublicFields(at, definitionErrors);
     }
-    return List.copyOf(objections);
+    return List.copyOf(definitionErrors);
   }
 
   private static @Nullable String kindOtherThanClass(Class<?> type) {
@@ -51,40 +51,40 @@ public final class StubRules {
     return null;
   }
 
-  private static void objectToDeclaration(Class<?> type, List<String> objections) {
+  private static void checkDeclaration(Class<?> type, List<String> definitionErrors) {
     String name = type.getTypeName();
     int modifiers = type.getModifiers();
     if (Modifier.isAbstract(modifiers)) {
-      objections.add(name + " is abstract: make it concrete, or use a concrete subclass");
+      definitionErrors.add(name + " is abstract: make it concrete, or use a concrete subclass");
     }
     if (Modifier.isFinal(modifiers)) {
-      objections.add(name + " is final: remove final, since a stub is a subclass");
+      definitionErrors.add(name + " is final: remove final, since a stub is a subclass");
     }
     if (type.isSealed()) {
-      objections.add(name
+      definitionErrors.add(name
           + " is sealed: declare it non-sealed or without permits, since a stub is a subclass");
     }
     if (type.isLocalClass() || type.isAnonymousClass()) {
-      objections.add(
+      definitionErrors.add(
           name + " is declared inside a method: make it a top-level class or a static nested one");
     } else if (type.isMemberClass() && !Modifier.isStatic(modifiers)) {
-      objections.add(
+      definitionErrors.add(
           name + " is an inner class, which needs an enclosing instance: make it static");
     }
   }
 
-  private static void objectToFinalMethods(
-      Class<?> declaring, Class<?> type, List<String> objections) {
+  private static void checkFinalMethods(
+      Class<?> declaring, Class<?> type, List<String> definitionErrors) {
     Stream.of(declaring.getDeclaredMethods())
         .filter(method -> Modifier.isFinal(method.getModifiers()))
         .filter(method -> StubMethods.isVirtual(method, type))
         .sorted(StubMethods.BY_SIGNATURE)
         .map(method -> "method " + nameOf(method)
             + " is final and would run on the stub: remove final, or make it private")
-        .forEach(objections::add);
+        .forEach(definitionErrors::add);
   }
 
-  private static void objectToPublicFields(Class<?> declaring, List<String> objections) {
+  private static void checkPublicFields(Class<?> declaring, List<String> definitionErrors) {
     Stream.of(declaring.getDeclaredFields())
         .filter(field -> Modifier.isPublic(field.getModifiers()))
         .filter(field -> !Modifier.isStatic(field.getModifiers()))
@@ -92,7 +92,7 @@ public final class StubRules {
         .map(field -> "field " + nameOf(field)
             + " is public, so callers would access the field of the stub: make it private and"
             + " add an accessor")
-        .forEach(objections::add);
+        .forEach(definitionErrors::add);
   }
 
   private static String nameOf(Member member) {

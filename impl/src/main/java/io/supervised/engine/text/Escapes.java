@@ -35,14 +35,14 @@ public final class Escapes {
   public record Name(@Nullable String name) {
 
     /** Longer than any valid name. */
-    private static final int LONGEST = 600;
+    private static final int MAX_LENGTH = 600;
 
     @Override
     public String toString() {
       String text = String.valueOf(name);
-      return text.length() <= LONGEST
+      return text.length() <= MAX_LENGTH
           ? escape(text)
-          : escape(text.substring(0, LONGEST / 10)) + "... (" + text.length() + " characters)";
+          : escape(text.substring(0, MAX_LENGTH / 10)) + "... (" + text.length() + " characters)";
     }
   }
 }

@@ -68,7 +68,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
   }
 
   @Override
-  public Map<String, String> answer(NodeId asker, Map<String, String> marks) {
+  public Map<String, String> answer(NodeId requester, Map<String, String> marks) {
     Map<String, String> answer = new HashMap<>();
     for (SharedDatabase database : databases) {
       String mark = marks.get(database.role().name());
@@ -77,7 +77,7 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
       }
     }
     if (answer.values().stream().allMatch(ProofRound.FOUND::equals)) {
-      settled.add(asker);
+      settled.add(requester);
     }
     answer.put(ProofRound.NODE, name);
     answer.put(ProofRound.PASSED, String.valueOf(passed));
@@ -127,14 +127,14 @@ public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
         throw DatabaseLog.LOG.unproven(String.join("; ", round.requiredWriteFailures()));
       }
       Duration waited = Duration.ofNanos(System.nanoTime() - begun);
-      List<String> doubts = round.requiredReadFailures(confirmed);
-      if (!doubts.isEmpty() && waited.compareTo(timeout) >= 0) {
-        throw DatabaseLog.LOG.unproven(String.join("; ", doubts));
+      List<String> readFailures = round.requiredReadFailures(confirmed);
+      if (!readFailures.isEmpty() && waited.compareTo(timeout) >= 0) {
+        throw DatabaseLog.LOG.unproven(String.join("; ", readFailures));
       }
       boolean awaitsSilentNode = confirmed.size() < databases.size()
           && round.mayHaveMissed(gridSize.getAsInt() - 1)
           && waited.compareTo(lease.multipliedBy(LEASES_FOR_SILENT_NODES)) < 0;
-      if (doubts.isEmpty() && !awaitsSilentNode) {
+      if (readFailures.isEmpty() && !awaitsSilentNode) {
         return;
       }
       TimeUnit.MILLISECONDS.sleep(RETRY.toMillis());

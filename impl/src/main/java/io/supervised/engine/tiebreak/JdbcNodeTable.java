@@ -9,7 +9,7 @@ import io.supervised.engine.core.NodeRow;
 import io.supervised.engine.jdbc.DatabaseRole;
 import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.jdbc.Tables;
-import io.supervised.engine.jdbc.Transactions;
+import io.supervised.engine.jdbc.TransactionRunner;
 import io.supervised.engine.peer.NodeTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,7 +35,7 @@ public final class JdbcNodeTable implements NodeTable {
   private static final String OF_CLUSTER = " WHERE cluster_name = ?";
   private static final String OF_NODE = OF_CLUSTER + " AND node_id = ?";
 
-  private final Transactions transactions;
+  private final TransactionRunner transactions;
   private final SharedDatabase database;
   private final String cluster;
   private volatile boolean tablesExist;
@@ -43,7 +43,7 @@ public final class JdbcNodeTable implements NodeTable {
 
   /** The supplier is asked for each connection. */
   public JdbcNodeTable(Supplier<DataSource> dataSource, String cluster) {
-    this.transactions = new Transactions(dataSource, Tables.NODES);
+    this.transactions = new TransactionRunner(dataSource, Tables.NODES);
     this.database = new SharedDatabase(DatabaseRole.DISCOVERY, dataSource);
     this.cluster = cluster;
   }
@@ -58,8 +58,8 @@ public final class JdbcNodeTable implements NodeTable {
     tablesExist = false;
     TableRead read = transactions.withoutSetup(limit, connection -> {
       if (check) {
-        Tables.NODES.makeIfMissing(connection);
-        Tables.GENERATION.makeIfMissing(connection);
+        Tables.NODES.createIfMissing(connection);
+        Tables.GENERATION.createIfMissing(connection);
         connection.commit();
       }
       connection.setAutoCommit(true);

@@ -6,7 +6,7 @@ import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.jdbc.DatabaseRole;
 import io.supervised.engine.jdbc.SharedDatabase;
 import io.supervised.engine.jdbc.Tables;
-import io.supervised.engine.jdbc.Transactions;
+import io.supervised.engine.jdbc.TransactionRunner;
 import io.supervised.engine.peer.MessageCodec;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -27,9 +27,9 @@ public final class JdbcTieBreaker implements TieBreaker {
   private static final int ATTEMPTS = 10;
 
   /** The timeout of the initial check, which is not urgent. A pool's first connection can be slow. */
-  private static final Duration AT_THE_START = Duration.ofSeconds(30);
+  private static final Duration INITIAL_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Transactions transactions;
+  private final TransactionRunner transactions;
   private final SharedDatabase database;
   private final TieBreakerTable table;
   private final Duration limit;
@@ -41,7 +41,7 @@ public final class JdbcTieBreaker implements TieBreaker {
    * @param limit how long an answer may take, from the connection on
    */
   public JdbcTieBreaker(Supplier<DataSource> dataSource, String cluster, Duration limit) {
-    this.transactions = new Transactions(dataSource, Tables.TIE_BREAKER);
+    this.transactions = new TransactionRunner(dataSource, Tables.TIE_BREAKER);
     this.database = new SharedDatabase(DatabaseRole.TIE_BREAKER, dataSource);
     this.table = new TieBreakerTable(cluster);
     this.limit = limit;
@@ -59,7 +59,7 @@ public final class JdbcTieBreaker implements TieBreaker {
   @Override
   public void check() throws Exception {
     transactions.within(
-        AT_THE_START, connection -> decode(table.read(connection).text()));
+        INITIAL_CHECK_TIMEOUT, connection -> decode(table.read(connection).text()));
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class NodeRegistration implements AutoCloseable {
    */
   public void open(NodeId node, Duration timeout) {
     NodeRow row = new NodeRow(
-        node, discovery.self().life(), 0, false, discovery.outageTolerance().toMillis());
+        node, discovery.self().lifeAddress(), 0, false, discovery.outageTolerance().toMillis());
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The rows of one cluster in the table of tie-breakers. Part 0 has the version for compare-and-set. */
 final class TieBreakerTable {
 
-  private static final int LONGEST_PART = 2_000;
+  private static final int MAX_PART_LENGTH = 2_000;
   private static final String END = ".";
 
   private static final int ATTEMPTS = 10;
@@ -44,7 +44,7 @@ final class TieBreakerTable {
       }
       connection.rollback(); // some databases show half of what another transaction writes
     }
-    return readOnce(connection).orElseThrow(this::notWhole);
+    return readOnce(connection).orElseThrow(this::incompleteData);
   }
 
   private Optional<Row> readOnce(Connection connection) throws SQLException {
@@ -57,7 +57,7 @@ final class TieBreakerTable {
       try (ResultSet rows = query.executeQuery()) {
         for (int part = 0; rows.next(); part++) {
           if (!cluster.equals(rows.getString(4))) {
-            throw takenForAnother(rows.getString(4));
+            throw clusterNameCollision(rows.getString(4));
           }
           version = part == 0 ? rows.getLong(2) : version;
           if (rows.getInt(1) != part || rows.getLong(2) != version) {
@@ -74,14 +74,14 @@ final class TieBreakerTable {
     return end < 0 ? Optional.empty() : Optional.of(new Row(version, text.substring(0, end)));
   }
 
-  private SQLException takenForAnother(String other) {
+  private SQLException clusterNameCollision(String other) {
     return new SQLException(
         "the database does not distinguish cluster '" + cluster + "' from '" + other
             + "', whose rows are in table supervised_tie_breaker. Rename one cluster, or use a"
             + " case-sensitive collation for column cluster_name");
   }
 
-  private SQLException notWhole() {
+  private SQLException incompleteData() {
     return new SQLException("the data in table supervised_tie_breaker for cluster '" + cluster
         + "' is incomplete. If it was edited manually, stop all nodes of the cluster and"
         + " delete its rows");
@@ -95,7 +95,7 @@ final class TieBreakerTable {
         return true;
       }
     } catch (SQLException failed) {
-      if (!isUndone(failed)) {
+      if (!isRolledBack(failed)) {
         throw failed;
       }
     }
@@ -104,17 +104,17 @@ final class TieBreakerTable {
   }
 
   private boolean write(Connection connection, Row before, String whole) throws SQLException {
-    String first = whole.substring(0, Math.min(LONGEST_PART, whole.length()));
-    boolean mine = before.version() == 0
+    String first = whole.substring(0, Math.min(MAX_PART_LENGTH, whole.length()));
+    boolean won = before.version() == 0
         ? insert(connection, 0, 1, first)
         : update(connection, before.version(), first);
-    if (!mine) {
+    if (!won) {
       return false;
     }
     deleteFurtherParts(connection);
-    for (int part = 1; part * LONGEST_PART < whole.length(); part++) {
-      int from = part * LONGEST_PART;
-      String more = whole.substring(from, Math.min(from + LONGEST_PART, whole.length()));
+    for (int part = 1; part * MAX_PART_LENGTH < whole.length(); part++) {
+      int from = part * MAX_PART_LENGTH;
+      String more = whole.substring(from, Math.min(from + MAX_PART_LENGTH, whole.length()));
       insert(connection, part, before.version() + 1, more);
     }
     return true;
@@ -143,7 +143,7 @@ final class TieBreakerTable {
       insert.executeUpdate();
       return true;
     } catch (SQLException present) {
-      if (part == 0 && TableDefinition.isTaken(present)) {
+      if (part == 0 && TableDefinition.isDuplicateKey(present)) {
         return false;
       }
       throw present;
@@ -158,7 +158,7 @@ final class TieBreakerTable {
     }
   }
 
-  private static boolean isUndone(SQLException failed) {
+  private static boolean isRolledBack(SQLException failed) {
     String state = failed.getSQLState();
     return state != null && state.startsWith(ROLLED_BACK);
   }

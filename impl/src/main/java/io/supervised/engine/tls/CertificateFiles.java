@@ -12,16 +12,16 @@ import javax.net.ssl.SSLContext;
 /**
  * A certificate, its key and the authorities to trust, in files that may change.
  *
- * @param form of the files
+ * @param format of the files
  * @param peers name patterns, one of which a peer's certificate must match, see {@link PeerNames}; if empty, it must share a name
  *     with this node's certificate or have one of {@code hosts}
  * @param hosts at which nodes can be
  */
-public record CertificateFiles(Form form, List<String> peers, List<String> hosts)
+public record CertificateFiles(Format format, List<String> peers, List<String> hosts)
     implements Credentials {
 
   /** Files in one format. */
-  public sealed interface Form permits PemFiles, KeyStores {
+  public sealed interface Format permits PemFiles, KeyStoreFiles {
 
     List<Path> files();
 
@@ -36,7 +36,7 @@ public record CertificateFiles(Form form, List<String> peers, List<String> hosts
 
   @Override
   public Content read() throws IOException {
-    return new Contents(this, CredentialFiles.readAll(form.files()));
+    return new Contents(this, CredentialFiles.readAll(format.files()));
   }
 
   /** Equal as long as the files have the same bytes. */
@@ -47,7 +47,7 @@ public record CertificateFiles(Form form, List<String> peers, List<String> hosts
       Identity identity = identity();
       Optional<PeerNames> named =
           files.peers.isEmpty() ? Optional.empty() : Optional.of(new PeerNames(files.peers));
-      return identity.context(named.orElseGet(() -> identity.alike(files.hosts)));
+      return identity.context(named.orElseGet(() -> identity.defaultPeerNames(files.hosts)));
     }
 
     @Override
@@ -56,12 +56,12 @@ public record CertificateFiles(Form form, List<String> peers, List<String> hosts
     }
 
     private Identity identity() throws GeneralSecurityException, IOException {
-      return files.form.identity(bytes.stream().map(ByteBuffer::array).toList());
+      return files.format.identity(bytes.stream().map(ByteBuffer::array).toList());
     }
 
     @Override
     public String toString() {
-      return files.form.files().toString();
+      return files.format.files().toString();
     }
   }
 }

@@ -35,20 +35,20 @@ public final class HandshakeFailure {
       return Optional.of("it rejected this node with '" + message.substring(alert + ALERT.length())
           + "'; its log has the reason");
     }
-    if (isEnd(failed)) {
+    if (isClosedByPeer(failed)) {
       return Optional.empty();
     }
-    return Optional.of(isNoise(message) ? "it does not use TLS" : message);
+    return Optional.of(isNotTls(message) ? "it does not use TLS" : message);
   }
 
   /** Whether the other end has closed the connection. */
-  public static boolean isEnd(IOException failed) {
+  public static boolean isClosedByPeer(IOException failed) {
     return causes(failed)
         .anyMatch(cause -> cause instanceof EOFException || cause instanceof SocketException);
   }
 
   /** Matches the JDK's messages for bytes that are not TLS, some of which resemble the oldest SSL versions. */
-  private static boolean isNoise(String message) {
+  private static boolean isNotTls(String message) {
     return message.contains("Unsupported or unrecognized") || message.contains("SSL V2.0");
   }
 

@@ -32,7 +32,7 @@ record Identity(
   private static final String ANY_TYPE = "UNKNOWN";
 
   /** Accepts peers that share a name with this certificate, or have one of these host names. */
-  PeerNames alike(List<String> hosts) {
+  PeerNames defaultPeerNames(List<String> hosts) {
     List<String> names = new ArrayList<>(hosts);
     try {
       names.addAll(PeerNames.of(chain.get(0)));
@@ -45,23 +45,23 @@ record Identity(
   /** Creates a context for these peers, after checking that this node would trust itself. */
   SSLContext context(PeerNames peers) throws GeneralSecurityException, IOException {
     X509TrustManager authority = trustManager(authorities);
-    Contexts.Rule trusted = (shown, type, calls) -> {
-      if (calls) {
-        authority.checkClientTrusted(shown, type);
+    TlsContextFactory.TrustRule trusted = (presented, type, isClient) -> {
+      if (isClient) {
+        authority.checkClientTrusted(presented, type);
       } else {
-        authority.checkServerTrusted(shown, type);
+        authority.checkServerTrusted(presented, type);
       }
-      peers.check(shown[0]);
+      peers.check(presented[0]);
     };
     checkKey();
     checkOwn(trusted);
-    return Contexts.of(key, chain, trusted);
+    return TlsContextFactory.of(key, chain, trusted);
   }
 
   /** Creates a context for a server whose clients present no certificate. */
   SSLContext serverContext() throws GeneralSecurityException, IOException {
     checkKey();
-    return Contexts.of(key, chain, (shown, type, calls) -> {
+    return TlsContextFactory.of(key, chain, (presented, type, isClient) -> {
       throw new CertificateException("client certificates are not used");
     });
   }
@@ -91,7 +91,7 @@ record Identity(
   }
 
   /** Peers have the same authorities, and nodes both make and accept connections. */
-  private void checkOwn(Contexts.Rule trusted) throws CertificateException {
+  private void checkOwn(TlsContextFactory.TrustRule trusted) throws CertificateException {
     X509Certificate[] own = chain.toArray(new X509Certificate[0]);
     own[0].checkValidity();
     trusted.check(own, ANY_TYPE, true);

@@ -27,7 +27,7 @@ import org.wildfly.security.asn1.DEREncoder;
  * @param key of the first certificate, not encrypted
  * @param trust certificates of the authorities to trust
  */
-public record PemFiles(Path certificate, Path key, Path trust) implements CertificateFiles.Form {
+public record PemFiles(Path certificate, Path key, Path trust) implements CertificateFiles.Format {
 
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);

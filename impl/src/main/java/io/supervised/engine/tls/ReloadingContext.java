@@ -10,14 +10,14 @@ import javax.net.ssl.SSLContext;
 /** Provides the TLS context for new connections. Rereads the credentials at most once a second, and keeps the last usable ones. Thread-safe. */
 public final class ReloadingContext {
 
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Credentials credentials;
   private final String node;
   private Credentials.Content content;
   private SSLContext context;
   private volatile Optional<Instant> expiry;
-  private long read = System.nanoTime();
+  private long lastReadNanos = System.nanoTime();
   private boolean failing;
 
   /**
@@ -40,9 +40,9 @@ public final class ReloadingContext {
 
   /** Returns the context for a new connection; may read files. */
   public synchronized SSLContext current() {
-    if (System.nanoTime() - read > FRESH_NANOS) {
+    if (System.nanoTime() - lastReadNanos > RELOAD_INTERVAL_NANOS) {
       renew();
-      read = System.nanoTime();
+      lastReadNanos = System.nanoTime();
     }
     return context;
   }
@@ -53,7 +53,7 @@ public final class ReloadingContext {
   }
 
   /** Returns one context that follows all renewals, for a server whose context cannot be replaced. */
-  public SSLContext following() {
+  public SSLContext delegatingContext() {
     SSLContext first = current();
     return new SSLContext(
         new ForwardingContextSpi(this::current), first.getProvider(), first.getProtocol()) {};

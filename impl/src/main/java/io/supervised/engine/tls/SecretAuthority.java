@@ -36,11 +36,11 @@ final class SecretAuthority {
 
   private static final int ROUNDS = 210_000;
   private static final int KEY_BITS = 256;
-  private static final int CODE_BYTES = 19; // a serial number is positive, with at most 20 bytes
-  private static final String CODE = "HmacSHA256";
+  private static final int MAC_BYTES = 19; // a serial number is positive, with at most 20 bytes
+  private static final String MAC_ALGORITHM = "HmacSHA256";
 
   /** The tolerated clock skew. */
-  private static final Duration LENIENCY = Duration.ofDays(1);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
   /** A node renews its certificate long before this time has elapsed. */
   private static final Duration VALIDITY = Duration.ofDays(7);
@@ -58,7 +58,7 @@ final class SecretAuthority {
     List<SecretKeySpec> keys = new ArrayList<>();
     for (String secret : secrets) {
       PBEKeySpec spec = new PBEKeySpec(secret.toCharArray(), salt, ROUNDS, KEY_BITS);
-      keys.add(new SecretKeySpec(derivation.generateSecret(spec).getEncoded(), CODE));
+      keys.add(new SecretKeySpec(derivation.generateSecret(spec).getEncoded(), MAC_ALGORITHM));
     }
     return new SecretAuthority(keys);
   }
@@ -68,60 +68,60 @@ final class SecretAuthority {
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     KeyPair pair = generator.generateKeyPair();
     X509Certificate certificate = certificate(node, pair, clock.instant());
-    return Contexts.of(
-        pair.getPrivate(), List.of(certificate), (chain, type, calls) -> check(chain, clock));
+    return TlsContextFactory.of(
+        pair.getPrivate(), List.of(certificate), (chain, type, isClient) -> check(chain, clock));
   }
 
   private X509Certificate certificate(String node, KeyPair pair, Instant now)
       throws GeneralSecurityException {
     X500Principal name = new X500Principal("CN=" + node);
-    Instant from = now.minus(LENIENCY);
+    Instant from = now.minus(MAX_CLOCK_SKEW);
     Instant until = now.plus(VALIDITY);
     return new X509CertificateBuilder()
         .setSubjectDn(name)
         .setIssuerDn(name)
         .setNotValidBefore(from.atZone(ZoneOffset.UTC))
         .setNotValidAfter(until.atZone(ZoneOffset.UTC))
-        .setSerialNumber(code(keys.get(0), name, pair.getPublic(), from, until))
+        .setSerialNumber(serialNumber(keys.get(0), name, pair.getPublic(), from, until))
         .setPublicKey(pair.getPublic())
         .setSigningKey(pair.getPrivate())
         .setSignatureAlgorithmName("SHA256withECDSA")
         .build();
   }
 
-  private static BigInteger code(
+  private static BigInteger serialNumber(
       SecretKeySpec key, X500Principal name, PublicKey certified, Instant from, Instant until)
       throws GeneralSecurityException {
-    Mac mac = Mac.getInstance(CODE);
+    Mac mac = Mac.getInstance(MAC_ALGORITHM);
     mac.init(key);
     mac.update(name.getEncoded());
     mac.update(certified.getEncoded());
     mac.update(BigInteger.valueOf(from.getEpochSecond()).toByteArray());
     mac.update(BigInteger.valueOf(until.getEpochSecond()).toByteArray());
-    byte[] code = new byte[CODE_BYTES];
-    System.arraycopy(mac.doFinal(), 0, code, 0, CODE_BYTES);
-    return new BigInteger(1, code).setBit(CODE_BYTES * Byte.SIZE); // nonzero, of fixed length
+    byte[] code = new byte[MAC_BYTES];
+    System.arraycopy(mac.doFinal(), 0, code, 0, MAC_BYTES);
+    return new BigInteger(1, code).setBit(MAC_BYTES * Byte.SIZE); // nonzero, of fixed length
   }
 
   private void check(X509Certificate[] chain, Clock clock) throws CertificateException {
-    X509Certificate shown = chain[0];
-    if (!isOurs(shown)) {
+    X509Certificate presented = chain[0];
+    if (!isOurs(presented)) {
       throw new CertificateException("it has a different secret or cluster name");
     }
-    shown.checkValidity(Date.from(clock.instant()));
+    presented.checkValidity(Date.from(clock.instant()));
   }
 
-  private boolean isOurs(X509Certificate shown) throws CertificateException {
-    byte[] serial = shown.getSerialNumber().toByteArray();
+  private boolean isOurs(X509Certificate presented) throws CertificateException {
+    byte[] serial = presented.getSerialNumber().toByteArray();
     boolean ours = false;
     try {
       for (SecretKeySpec key : keys) {
-        BigInteger code = code(
+        BigInteger code = serialNumber(
             key,
-            shown.getSubjectX500Principal(),
-            shown.getPublicKey(),
-            shown.getNotBefore().toInstant(),
-            shown.getNotAfter().toInstant());
+            presented.getSubjectX500Principal(),
+            presented.getPublicKey(),
+            presented.getNotBefore().toInstant(),
+            presented.getNotAfter().toInstant());
         ours |= MessageDigest.isEqual(code.toByteArray(), serial);
       }
     } catch (GeneralSecurityException impossible) {

@@ -11,15 +11,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** The certificate of an HTTPS server, in files that may change. The server trusts no authority: each form names its own file for that. */
-public record ServerCertificate(CertificateFiles.Form form) implements Credentials {
+/** The certificate of an HTTPS server, in files that may change. The server trusts no authority: each format names its own file for that. */
+public record ServerCertificate(CertificateFiles.Format format) implements Credentials {
 
   public static ServerCertificate pem(Path certificate, Path key) {
     return new ServerCertificate(new PemFiles(certificate, key, certificate));
   }
 
   public static ServerCertificate keyStore(Path file, String password) {
-    return new ServerCertificate(new KeyStores(file, password, file, password));
+    return new ServerCertificate(new KeyStoreFiles(file, password, file, password));
   }
 
   /** Returns sockets for a client that trusts only the certificates in a PEM file. */
@@ -33,13 +33,13 @@ public record ServerCertificate(CertificateFiles.Form form) implements Credentia
 
   @Override
   public Content read() throws IOException {
-    return new Contents(form, CredentialFiles.readAll(form.files()));
+    return new Contents(format, CredentialFiles.readAll(format.files()));
   }
 
-  private record Contents(CertificateFiles.Form form, List<ByteBuffer> bytes) implements Content {
+  private record Contents(CertificateFiles.Format format, List<ByteBuffer> bytes) implements Content {
 
     private Identity identity() throws GeneralSecurityException, IOException {
-      return form.identity(bytes.stream().map(ByteBuffer::array).toList());
+      return format.identity(bytes.stream().map(ByteBuffer::array).toList());
     }
 
     @Override

@@ -16,22 +16,22 @@ import javax.net.ssl.SSLContext;
 public final class SharedSecret implements Credentials {
 
   /** An attacker who has seen a certificate could guess a shorter secret. */
-  private static final int LEAST_LENGTH = 16;
+  private static final int MIN_LENGTH = 16;
 
   /** The requirements for a secret, for error messages. */
-  public static final String FORM = "at least " + LEAST_LENGTH
+  public static final String REQUIREMENTS = "at least " + MIN_LENGTH
       + " characters without spaces, the same on all nodes; 'openssl rand -base64 32'"
       + " generates a suitable value";
 
-  private final Text text;
+  private final SecretSource text;
   private final String cluster;
   private final Clock clock;
 
-  private interface Text {
+  private interface SecretSource {
     String read() throws IOException;
   }
 
-  private SharedSecret(Text text, String cluster, Clock clock) {
+  private SharedSecret(SecretSource text, String cluster, Clock clock) {
     this.text = text;
     this.cluster = cluster;
     this.clock = clock;
@@ -49,11 +49,11 @@ public final class SharedSecret implements Credentials {
 
   /** Whether each secret in a text has the minimum length. */
   public static boolean isLongEnough(String text) {
-    return words(text).stream().allMatch(secret -> secret.length() >= LEAST_LENGTH);
+    return splitSecrets(text).stream().allMatch(secret -> secret.length() >= MIN_LENGTH);
   }
 
   /** The secrets in a text. */
-  private static List<String> words(String text) {
+  private static List<String> splitSecrets(String text) {
     return List.of(text.strip().split("\\s+"));
   }
 
@@ -61,13 +61,13 @@ public final class SharedSecret implements Credentials {
   public Content read() throws IOException {
     String present = text.read();
     if (!isLongEnough(present)) {
-      throw new IOException("the secret is too short; it needs " + FORM);
+      throw new IOException("the secret is too short; it needs " + REQUIREMENTS);
     }
-    return new Today(words(present), cluster, LocalDate.now(clock), clock);
+    return new DailyContent(splitSecrets(present), cluster, LocalDate.now(clock), clock);
   }
 
   /** The input for one day's certificates. */
-  private record Today(List<String> secrets, String cluster, LocalDate day, Clock clock)
+  private record DailyContent(List<String> secrets, String cluster, LocalDate day, Clock clock)
       implements Content {
 
     @Override

@@ -24,11 +24,11 @@ final class TlsSocket extends Socket {
   /** The handshake timeout if the socket has no read timeout. */
   private static final int HANDSHAKE_MILLIS = 2_000;
 
-  private static final int GOODBYE_MILLIS = 200;
-  private static final int MOST_UNREAD = 16_384;
+  private static final int LINGER_MILLIS = 200;
+  private static final int MAX_DRAINED_BYTES = 16_384;
 
   private final SSLContext context;
-  private final boolean calling;
+  private final boolean clientMode;
   private final Object handshake =
       new Object(); // not the socket itself, which close() locks and must not wait for
   private @Nullable SSLSocket secured;
@@ -37,11 +37,11 @@ final class TlsSocket extends Socket {
   /**
    * Creates an unconnected socket.
    *
-   * @param calling whether this end initiates the connection
+   * @param clientMode whether this end initiates the connection
    */
-  TlsSocket(SSLContext context, boolean calling) {
+  TlsSocket(SSLContext context, boolean clientMode) {
     this.context = context;
-    this.calling = calling;
+    this.clientMode = clientMode;
   }
 
   @Override
@@ -62,37 +62,37 @@ final class TlsSocket extends Socket {
   private SSLSocket secured() throws IOException {
     synchronized (handshake) {
       if (secured == null) {
-        secured = shakeHands();
+        secured = performHandshake();
       }
       return secured;
     }
   }
 
-  private SSLSocket shakeHands() throws IOException {
+  private SSLSocket performHandshake() throws IOException {
     SSLSocket socket = layer();
-    int patience = getSoTimeout();
-    setSoTimeout(patience == 0 ? HANDSHAKE_MILLIS : patience);
+    int readTimeout = getSoTimeout();
+    setSoTimeout(readTimeout == 0 ? HANDSHAKE_MILLIS : readTimeout);
     try {
       socket.startHandshake();
     } catch (IOException refused) {
-      awaitEnd();
+      awaitPeerClose();
       throw refused;
     }
-    setSoTimeout(patience);
+    setSoTimeout(readTimeout);
     return socket;
   }
 
   /** The first name in the peer's certificate; empty if the peer has not presented one yet. */
-  Optional<String> peer() {
+  Optional<String> peerName() {
     synchronized (handshake) {
-      return secured == null ? Optional.empty() : peer(secured);
+      return secured == null ? Optional.empty() : peerName(secured);
     }
   }
 
-  private static Optional<String> peer(SSLSocket secured) {
+  private static Optional<String> peerName(SSLSocket secured) {
     try {
-      return secured.getSession().getPeerCertificates()[0] instanceof X509Certificate shown
-          ? PeerNames.of(shown).stream().findFirst()
+      return secured.getSession().getPeerCertificates()[0] instanceof X509Certificate presented
+          ? PeerNames.of(presented).stream().findFirst()
           : Optional.empty();
     } catch (SSLPeerUnverifiedException | CertificateParsingException nameless) {
       return Optional.empty();
@@ -100,11 +100,11 @@ final class TlsSocket extends Socket {
   }
 
   /** Lets the peer read why it was refused. Closing immediately with unread data would reset the connection. */
-  private void awaitEnd() {
+  private void awaitPeerClose() {
     try {
       shutdownOutput();
-      setSoTimeout(GOODBYE_MILLIS);
-      super.getInputStream().readNBytes(MOST_UNREAD);
+      setSoTimeout(LINGER_MILLIS);
+      super.getInputStream().readNBytes(MAX_DRAINED_BYTES);
     } catch (IOException ended) {
       TlsLog.LOG.trace("refused", ended);
     }
@@ -117,8 +117,8 @@ final class TlsSocket extends Socket {
           .getSocketFactory()
           .createSocket(this, getInetAddress().getHostAddress(), getPort(), false);
       socket.setEnabledProtocols(PROTOCOLS);
-      socket.setUseClientMode(calling);
-      socket.setNeedClientAuth(!calling);
+      socket.setUseClientMode(clientMode);
+      socket.setNeedClientAuth(!clientMode);
       return socket;
     } finally {
       layering = null;

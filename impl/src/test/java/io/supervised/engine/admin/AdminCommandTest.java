@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,12 +34,12 @@ class AdminCommandTest {
 
   private final TestNodes nodes = new TestNodes("command-test");
   private final int port = TestPorts.draw();
-  private String said = "";
+  private String output = "";
 
   static class Lamp {
 
     void shine() {
-      // that is all
+      // only the call is counted
     }
   }
 
@@ -51,7 +51,7 @@ class AdminCommandTest {
   private int run(String... words) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     int status = run(text, words);
-    said = text.toString(StandardCharsets.UTF_8);
+    output = text.toString(StandardCharsets.UTF_8);
     return status;
   }
 
@@ -66,7 +66,7 @@ class AdminCommandTest {
     return CommandRunner.run(terminal, out, out, all);
   }
 
-  private static List<String> in(ByteArrayOutputStream text, String expression) {
+  private static List<String> matches(ByteArrayOutputStream text, String expression) {
     return Pattern.compile(expression)
         .matcher(text.toString(StandardCharsets.UTF_8))
         .results()
@@ -75,52 +75,52 @@ class AdminCommandTest {
   }
 
   @Test
-  void it_tells_what_a_node_tells_and_how_that_ended() throws Exception {
+  void commands_print_the_response_and_return_an_exit_code() throws Exception {
     ClusterSupervisor node = nodes.start(
         new AdminOptions(port, "127.0.0.1", Optional.of(TOKEN), false),
         "a",
         SupervisedBean.of("a lamp", Lamp.class, InstanceFactory.of(Lamp::new)));
     await().atMost(SOON).until(() -> node.whereIs("a lamp").isPresent());
     assertThat(run("status")).isEqualTo(ExitCodes.OK);
-    assertThat(said).contains("cluster      command-test", "node  children  active");
+    assertThat(output).contains("cluster      command-test", "node  children  active");
     assertThat(run("children", "--name=lamp", "--json")).isEqualTo(ExitCodes.OK);
-    assertThat(said).startsWith("{\"children\":[{\"child\":\"a lamp\"");
+    assertThat(output).startsWith("{\"children\":[{\"child\":\"a lamp\"");
     assertThat(run("explain", "a lamp")).isEqualTo(ExitCodes.OK);
-    assertThat(said).contains("why          the name belongs to segment");
+    assertThat(output).contains("why          the name belongs to segment");
     assertThat(run("explain", "a lamp", "--at=" + Instant.now())).isEqualTo(ExitCodes.OK);
-    assertThat(said).contains("node a, since", "because started on a");
+    assertThat(output).contains("node a, since", "because started on a");
     assertThat(run("explain", "a lamp", "--at=noon")).isEqualTo(ExitCodes.FAILED);
-    assertThat(said).contains("SUPV01121");
+    assertThat(output).contains("SUPV01121");
     assertThat(run("explain", "no lamp")).isEqualTo(ExitCodes.FAILED);
     assertThat(run("problems")).isEqualTo(ExitCodes.OK);
     assertThat(run("health", "ready")).isEqualTo(ExitCodes.OK);
     assertThat(run("restart", "a lamp")).isEqualTo(ExitCodes.FAILED);
-    assertThat(said).contains("supervised.admin.token");
+    assertThat(output).contains("supervised.admin.token");
     assertThat(run("restart", "a lamp", "--token=" + TOKEN)).isEqualTo(ExitCodes.OK);
     assertThat(run("restart", "no lamp", "--token=" + TOKEN)).isEqualTo(ExitCodes.FAILED);
     assertThat(run("events")).isEqualTo(ExitCodes.OK);
-    assertThat(said).contains("node up");
+    assertThat(output).contains("node up");
   }
 
   @ParameterizedTest
   @CsvSource({"--json, [0-9]+(?=.\"at\")", "--limit=100, (?m)^[0-9]+"})
-  void who_follows_events_is_told_each_of_them_once(String form, String number) throws Exception {
+  void following_events_prints_each_event_once(String option, String number) throws Exception {
     AdminOptions options = new AdminOptions(port, "127.0.0.1", Optional.of(TOKEN), false);
     nodes.start(options, "a");
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    Thread following = new Thread(() -> run(text, "events", "--follow", form));
+    Thread following = new Thread(() -> run(text, "events", "--follow", option));
     following.start();
     nodes.start("b");
-    await().atMost(SOON).until(() -> in(text, "node up").size() >= 2);
+    await().atMost(SOON).until(() -> matches(text, "node up").size() >= 2);
     nodes.start("c");
-    await().atMost(SOON).until(() -> in(text, "node up").size() >= 3);
+    await().atMost(SOON).until(() -> matches(text, "node up").size() >= 3);
     following.interrupt();
     following.join();
-    assertThat(in(text, number)).doesNotHaveDuplicates();
+    assertThat(matches(text, number)).doesNotHaveDuplicates();
   }
 
   @Test
-  void top_shows_what_is_busiest_again_and_again_on_a_terminal_alone() throws Exception {
+  void top_shows_the_busiest_beans_and_refreshes_only_on_a_terminal() throws Exception {
     ClusterSupervisor node = nodes.start(
         new AdminOptions(port, "127.0.0.1", Optional.of(TOKEN), false),
         "a",
@@ -128,7 +128,7 @@ class AdminCommandTest {
     await().atMost(SOON).until(() -> node.whereIs("lamp").isPresent());
     node.child(Lamp.class, "lamp").run(Lamp::shine);
     assertThat(run("top")).isEqualTo(ExitCodes.OK);
-    assertThat(said)
+    assertThat(output)
         .startsWith("calls        1\n")
         .containsPattern("\nbean +calls +failed .*\nlamp +1 +0 ")
         .containsPattern("\nchild +calls +failed .*\nlamp +1 +0 ")
@@ -136,22 +136,22 @@ class AdminCommandTest {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     assertThat(run(true, text, "top", "--once")).isEqualTo(ExitCodes.OK);
     assertThat(run(true, text, "top", "--json")).isEqualTo(ExitCodes.OK);
-    assertThat(in(text, "\033")).isEmpty();
-    assertThat(in(text, "(?m)^\\{\"calls\":1,\"failed\":0,")).hasSize(1);
-    Thread looking = new Thread(() -> run(true, text, "top"));
-    looking.start();
-    await().atMost(SOON).until(() -> in(text, "\033\\[H\033\\[Jcalls +1").size() >= 2);
-    looking.interrupt();
-    looking.join();
+    assertThat(matches(text, "\033")).isEmpty();
+    assertThat(matches(text, "(?m)^\\{\"calls\":1,\"failed\":0,")).hasSize(1);
+    Thread refreshing = new Thread(() -> run(true, text, "top"));
+    refreshing.start();
+    await().atMost(SOON).until(() -> matches(text, "\033\\[H\033\\[Jcalls +1").size() >= 2);
+    refreshing.interrupt();
+    refreshing.join();
   }
 
   @Test
-  void what_makes_no_sense_and_who_does_not_answer_are_told_apart() throws Exception {
+  void usage_errors_and_unreachable_nodes_have_different_exit_codes() throws Exception {
     assertThat(run("explain")).isEqualTo(ExitCodes.USAGE);
-    assertThat(said).contains("supervised explain", "<child>");
+    assertThat(output).contains("supervised explain", "<child>");
     assertThat(run("status")).isEqualTo(ExitCodes.UNREACHABLE);
-    assertThat(said).contains("http://127.0.0.1:" + port);
+    assertThat(output).contains("http://127.0.0.1:" + port);
     assertThat(run("completion")).isEqualTo(ExitCodes.OK);
-    assertThat(said).contains("explain", " top ");
+    assertThat(output).contains("explain", " top ");
   }
 }

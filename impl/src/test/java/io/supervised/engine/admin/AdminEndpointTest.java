@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 public class AdminEndpointTest {
 
-  /** Opens an endpoint, and tells where it is. */
-  public static class Opening implements Supplier<Optional<String>> {
+  /** Opens an endpoint, and returns its URL. */
+  public static class EndpointOpener implements Supplier<Optional<String>> {
 
     @Override
     public Optional<String> get() {
@@ -36,20 +36,20 @@ public class AdminEndpointTest {
               wait -> ProblemList.EMPTY,
               Set::of,
               List.of())),
-          Opening.class.getClassLoader());
+          EndpointOpener.class.getClassLoader());
       opened.ifPresent(AdminEndpoint::close);
       return opened.map(AdminEndpoint::url);
     }
   }
 
   @Test
-  void where_a_server_hides_the_http_server_of_the_jdk_a_node_goes_on_without_the_page()
+  void a_node_runs_without_the_endpoint_if_the_jdk_http_server_is_hidden()
       throws Exception {
     ClassLoader server =
         new WithoutLibrary("com.sun.net.httpserver.", AdminEndpoint.class.getPackageName());
     Object hidden =
-        server.loadClass(Opening.class.getName()).getDeclaredConstructor().newInstance();
+        server.loadClass(EndpointOpener.class.getName()).getDeclaredConstructor().newInstance();
     assertThat(((Supplier<?>) hidden).get()).isEqualTo(Optional.empty());
-    assertThat(new Opening().get()).isPresent();
+    assertThat(new EndpointOpener().get()).isPresent();
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -45,7 +45,7 @@ class AdminPageTest {
     page = new Chromium(profile);
     ClusterSupervisor node = cluster.start("north");
     ClusterSupervisor other = cluster.start("south");
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(node, other)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(node, other)));
     Order order = ShopCluster.order(other, "a" + MARKUP);
     order.describe(MARKUP, "4111-1111");
     order.pay(9007199254740993L);

@@ -19,12 +19,12 @@ class EventGoldenTest {
     new GoldenFile("events")
         .assertProducedBy(Stream.of(
                 EventRecorder.NODE_DOWN,
-                EventRecorder.LEAVES,
+                EventRecorder.LEAVING,
                 EventRecorder.QUORUM_LOST,
                 EventRecorder.QUORUM_REGAINED,
-                EventRecorder.STOOD_STILL,
-                EventRecorder.WENT_ON)
-            .map(kind -> new RecentEvents.Occurrence(
+                EventRecorder.PAUSED,
+                EventRecorder.RESUMED)
+            .map(kind -> new RecentEvents.RecordedEvent(
                 1,
                 Instant.ofEpochMilli(2),
                 kind,

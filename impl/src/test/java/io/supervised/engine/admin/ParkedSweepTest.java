@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,7 +28,7 @@ class ParkedSweepTest {
 
   @BeforeAll
   void awaitBalance() {
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(asked, other)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(asked, other)));
   }
 
   @AfterAll

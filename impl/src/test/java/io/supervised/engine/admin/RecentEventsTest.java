@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
-import io.supervised.engine.admin.RecentEvents.Occurrence;
+import io.supervised.engine.admin.RecentEvents.RecordedEvent;
 import io.supervised.engine.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.MoveEvent;
@@ -31,73 +31,73 @@ class RecentEventsTest {
   }
 
   @Test
-  void what_happened_to_a_child_stands_between_what_happened_to_nodes() {
+  void the_events_of_a_child_are_interleaved_with_node_events() {
     events.add("started", child("x"), "");
     events.add("started", child("y"), "");
     events.add("node down", NODE, "");
     events.add("moved", child("x"), "from a");
     assertThat(events.about("x", 10))
-        .extracting(Occurrence::what)
+        .extracting(RecordedEvent::kind)
         .containsExactly("started", "node down", "moved");
-    assertThat(events.about("x", 1)).extracting(Occurrence::number).containsExactly(4L);
-    assertThat(events.after(2, 10)).extracting(Occurrence::number).containsExactly(3L, 4L);
-    assertThat(events.after(0, 2)).extracting(Occurrence::number).containsExactly(1L, 2L);
-    assertThat(events.latest(2)).extracting(Occurrence::number).containsExactly(3L, 4L);
+    assertThat(events.about("x", 1)).extracting(RecordedEvent::number).containsExactly(4L);
+    assertThat(events.after(2, 10)).extracting(RecordedEvent::number).containsExactly(3L, 4L);
+    assertThat(events.after(0, 2)).extracting(RecordedEvent::number).containsExactly(1L, 2L);
+    assertThat(events.latest(2)).extracting(RecordedEvent::number).containsExactly(3L, 4L);
   }
 
   @Test
-  void what_others_remember_is_known_once_and_in_the_order_of_time() {
+  void merged_events_are_deduplicated_and_ordered_by_time() {
     RecentEvents other = new RecentEvents(CLOCK);
     other.started(child("x"), CLOCK.instant().minusSeconds(60));
     other.add("node down", NODE, "has died\nof thirst");
     events.add("node down", NODE, "has died");
     events.add("moved", child("x"), "from a");
-    events.learn(other.all());
-    events.learn(other.all());
-    events.learn(List.of("", "no event", "a\u001fb\u001fc\u001fd\u001fe\u001ff"));
+    events.merge(other.all());
+    events.merge(other.all());
+    events.merge(List.of("", "no event", "a\u001fb\u001fc\u001fd\u001fe\u001ff"));
     assertThat(events.about("x", 10))
-        .extracting(Occurrence::what)
+        .extracting(RecordedEvent::kind)
         .containsExactly("started", "node down", "moved");
     assertThat(events.after(0, 10))
-        .extracting(Occurrence::what)
+        .extracting(RecordedEvent::kind)
         .containsExactly("node down", "moved");
   }
 
   @Test
-  void a_life_of_a_node_may_go_twice() {
+  void one_incarnation_may_go_down_twice() {
     events.add("node down", NODE, "was left out", Duration.ofMinutes(1));
     events.add("node down", NODE, "has died");
     assertThat(events.about("x", 10))
-        .extracting(Occurrence::detail)
+        .extracting(RecordedEvent::detail)
         .containsExactly("was left out", "has died");
   }
 
   @Test
-  void a_node_tells_how_it_was_itself_apart_from_what_others_saw_too() {
+  void own_events_exclude_those_that_other_nodes_also_observe() {
     events.add("node down", NODE, "has died");
     events.addLocal("started", child("x"), "");
     events.add("stood still", NODE, "for 3.0 s", Duration.ofSeconds(3));
     RecentEvents other = new RecentEvents(CLOCK);
-    other.learn(events.own());
+    other.merge(events.own());
     assertThat(other.about("x", 10))
-        .extracting(Occurrence::what)
+        .extracting(RecordedEvent::kind)
         .containsExactly("stood still", "started");
   }
 
   @Test
-  void the_oldest_are_forgotten_when_there_are_too_many() {
-    for (int i = 0; i <= RecentEvents.MOST; i++) {
+  void the_oldest_events_are_dropped_at_the_limit() {
+    for (int i = 0; i <= RecentEvents.MAX_EVENTS; i++) {
       events.add("started", child("x"), "");
     }
     assertThat(events.after(0, Integer.MAX_VALUE))
-        .hasSize(RecentEvents.MOST)
+        .hasSize(RecentEvents.MAX_EVENTS)
         .first()
-        .extracting(Occurrence::number)
+        .extracting(RecordedEvent::number)
         .isEqualTo(2L);
   }
 
   @Test
-  void a_crash_that_is_heard_of_late_precedes_the_restart() {
+  void a_crash_that_is_reported_late_precedes_the_restart() {
     events.started(child("x"), CLOCK.instant().minusSeconds(60));
     events.add("stopped", child("x"), "");
     events.add("crashed", child("x"), "boom");
@@ -105,21 +105,21 @@ class RecentEventsTest {
         new ChildEvent("x", "bean", NODE, new Token(1, "", 1, 1)),
         CLOCK.instant().minusMillis(5));
     RecentEvents other = new RecentEvents(CLOCK);
-    other.learn(events.all());
+    other.merge(events.all());
     for (RecentEvents node : List.of(events, other)) {
       assertThat(node.about("x", 10))
-          .isSortedAccordingTo(Comparator.comparing(Occurrence::at))
-          .extracting(Occurrence::what)
+          .isSortedAccordingTo(Comparator.comparing(RecordedEvent::at))
+          .extracting(RecordedEvent::kind)
           .containsExactly("started", "stopped", "crashed", "started");
       assertThat(ChildHistory.at(CLOCK.instant(), node.about("x", 10))).containsEntry("node", "a");
     }
   }
 
   @Test
-  void a_restart_of_its_node_is_no_move_of_a_child() {
+  void a_node_restart_is_not_recorded_as_a_move() {
     EventRecorder recorder = new EventRecorder(events, SupervisorListener.NONE);
     recorder.childMovedAnywhere(new MoveEvent(child("x"), new ClusterNode("a", new UUID(0, 2))));
     recorder.childMovedAnywhere(new MoveEvent(child("x"), new ClusterNode("b", new UUID(0, 3))));
-    assertThat(events.about("x", 10)).extracting(Occurrence::detail).containsExactly("from b");
+    assertThat(events.about("x", 10)).extracting(RecordedEvent::detail).containsExactly("from b");
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -24,7 +24,7 @@ import io.supervised.engine.bean.CronMethod;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.OnDemand;
 import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.bean.Timetable;
+import io.supervised.engine.bean.TickSchedule;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.state.StateRules;
@@ -181,11 +181,11 @@ final class ShopCluster implements AutoCloseable {
               Parcel.class,
               self -> InstanceFactory.of(() -> new Parcel(self)).create(self),
               false)
-          .under(BeanPolicy.DEFAULT.starting(onDemand("parcel-.+"))),
+          .withPolicy(BeanPolicy.DEFAULT.withOnDemand(onDemand("parcel-.+"))),
       bean("cart", Cart::new, false)
-          .under(BeanPolicy.DEFAULT.starting(onDemand("cart-.+")))
-          .running(yearly(Cart.class, "remind")),
-      bean("billing", Billing::new, true).running(yearly(Billing.class, "settle"))
+          .withPolicy(BeanPolicy.DEFAULT.withOnDemand(onDemand("cart-.+")))
+          .withCrons(yearly(Cart.class, "remind")),
+      bean("billing", Billing::new, true).withCrons(yearly(Billing.class, "settle"))
     };
   }
 
@@ -201,14 +201,14 @@ final class ShopCluster implements AutoCloseable {
       String name, Class<?> type, InstanceFactory instances, boolean autoStart) {
     SupervisedBean bean = new SupervisedBean(name, type, 1, false, autoStart, instances);
     return StateRules.of(type, Durability.HANDOFF, Duration.ofHours(1), 0)
-        .map(bean::keeping)
+        .map(bean::withState)
         .orElse(bean);
   }
 
   private static List<CronMethod> yearly(Class<?> bean, String name) {
     Method method = ReflectionSupport.findMethod(bean, name).orElseThrow();
     method.setAccessible(true);
-    Timetable newYear =
+    TickSchedule newYear =
         after -> Optional.of(LocalDate.of(after.atZone(ZoneOffset.UTC).getYear() + 1, 1, 1)
             .atStartOfDay(ZoneOffset.UTC)
             .toInstant());

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.Patience;
+import io.supervised.engine.TestTimeouts;
 import io.supervised.engine.TestNodes;
 import io.supervised.engine.TestPorts;
 import io.supervised.engine.admin.ShopCluster.Order;
@@ -18,7 +18,7 @@ import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.options.AdminOptions;
 import io.supervised.engine.options.OwnershipOptions;
 import io.supervised.engine.peer.DatabaseDiscovery;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.tiebreak.JdbcNodeTable;
 import io.supervised.engine.tiebreak.TestDatabase;
 import java.io.IOException;
@@ -76,11 +76,11 @@ class StatusTest {
       return database.source().getConnection();
     });
     DatabaseDiscovery discovery = new DatabaseDiscovery(
-        FreePlaces.draw(1).get(0), new JdbcNodeTable(() -> source, CLUSTER), LEASE.multipliedBy(4));
+        FreeEndpoints.draw(1).get(0), new JdbcNodeTable(() -> source, CLUSTER), LEASE.multipliedBy(4));
     return nodes.start(
         nodes
             .configuration()
-            .in(new ClusterOptions(CLUSTER, discovery, 16, false, Patience.START))
+            .in(new ClusterOptions(CLUSTER, discovery, 16, false, TestTimeouts.START))
             .with(new OwnershipOptions(LEASE, OptionalInt.empty(), true, false, Optional.empty()))
             .with(new AdminOptions(
                 TestPorts.draw(), "127.0.0.1", Optional.of(ShopCluster.TOKEN), false))

@@ -25,7 +25,7 @@ class BackupReaderTest {
   }
 
   @Test
-  void what_is_read_is_written_again_byte_for_byte() throws IOException {
+  void a_backup_round_trips_byte_for_byte() throws IOException {
     List<SavedChild> children = new ArrayList<>();
     BackupSummary summary = BackupReader.read(new ByteArrayInputStream(backup), children::add);
     ByteArrayOutputStream copy = new ByteArrayOutputStream();

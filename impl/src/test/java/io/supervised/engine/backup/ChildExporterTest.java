@@ -30,12 +30,12 @@ class ChildExporterTest {
 
   private static final String NAME = "order";
   private static final String STATE = RegistryKey.stateOf(NAME);
-  private static final UUID LIFE = UUID.randomUUID();
+  private static final UUID START_ID = UUID.randomUUID();
   private static final StoredSpec SPEC =
       new StoredSpec("order", Restart.PERMANENT, BeanPolicy.DEFAULT.limit(), 0, "", new byte[0]);
-  private static final DesiredState STARTED = new DesiredState.Started(LIFE, SPEC);
+  private static final DesiredState STARTED = new DesiredState.Started(START_ID, SPEC);
   private static final DesiredState KEPT =
-      new DesiredState.Kept(LIFE, new Snapshot(0, new byte[] {7}));
+      new DesiredState.SavedState(START_ID, new Snapshot(0, new byte[] {7}));
 
   private final Map<String, byte[]> entries = new HashMap<>();
   private Runnable onStateRead = () -> {};
@@ -54,7 +54,7 @@ class ChildExporterTest {
   @Test
   void a_child_whose_state_is_deleted_before_its_entry_is_not_saved_empty() {
     put(NAME, STARTED, 1);
-    put(STATE, new DesiredState.Kept(DesiredState.NO_OPERATION, Snapshot.DROPPED), 3);
+    put(STATE, new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED), 3);
     onStateRead = () -> put(NAME, new DesiredState.Ended(UUID.randomUUID(), true), 2);
     assertThat(export()).isEmpty();
   }
@@ -69,7 +69,7 @@ class ChildExporterTest {
   @Test
   void a_moving_child_is_saved_at_its_destination_with_its_state() {
     put(STATE, KEPT, 1);
-    put(NAME, new DesiredState.Moved(LIFE, SPEC, 70), 2);
+    put(NAME, new DesiredState.Moved(START_ID, SPEC, 70), 2);
     SavedChild saved = export().orElseThrow();
     assertThat(saved.segment()).isEqualTo(70);
     assertThat(saved.desired()).isEqualTo(STARTED);
@@ -79,7 +79,7 @@ class ChildExporterTest {
   @Test
   void a_child_that_the_previous_version_passivated_keeps_its_state() {
     put(STATE, KEPT, 1);
-    put(NAME, new DesiredState.Ended(DesiredState.Passivated.marker(LIFE)), 2);
+    put(NAME, new DesiredState.Ended(DesiredState.Passivated.marker(START_ID)), 2);
     assertThat(export().orElseThrow().readState()).isPresent();
   }
 

@@ -26,7 +26,7 @@ class CronMethodTest {
   }
 
   @Test
-  void an_unchanged_or_unrecorded_expression_makes_up_for_a_missed_tick() {
+  void an_unchanged_or_unrecorded_expression_catches_up_on_a_missed_tick() {
     assertThat(
             eachMinute.dueTime(Map.of("run", LAST, "run new", LAST), DEPLOYED).orElseThrow())
         .isBeforeOrEqualTo(DEPLOYED);

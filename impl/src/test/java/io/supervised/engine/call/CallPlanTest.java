@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Annotations of calls, on a class and on its interfaces, whichever of them a child is called by. */
+/** Call annotations on a class and its interfaces apply through whichever type the child is called. */
 class CallPlanTest {
 
   @Deadline("PT7S")
@@ -90,17 +90,17 @@ class CallPlanTest {
   }
 
   @Test
-  void what_an_interface_says_holds_for_the_class() {
+  void interface_annotations_apply_to_the_class() {
     assertThat(plan(Post.class, "send", String.class).oneWay()).isTrue();
     assertThat(plan(Post.class, "send", Object.class).oneWay()).isTrue();
     assertThat(plan(Post.class, "keep", List.class).byReference()).isTrue();
-    assertThat(plan(Post.class, "take", String.class).receives()).isFalse(); // it is not clear
+    assertThat(plan(Post.class, "take", String.class).receives()).isFalse(); // ambiguous overload
     assertThat(plan(Post.class, "plain").deadline()).isEqualTo(Duration.ofSeconds(7));
     assertThat(plan(Post.class, "plain").oneWay()).isFalse();
   }
 
   @Test
-  void what_a_class_says_holds_for_its_interface_and_goes_first() {
+  void class_annotations_apply_to_its_interface_and_take_precedence() {
     assertThat(plan(Mailer.class, "flush").oneWay()).isTrue();
     assertThat(plan(Mailer.class, "flush").byReference()).isTrue();
     assertThat(plan(Mailer.class, "waiting").deadline()).isEqualTo(Duration.ofSeconds(9));
@@ -108,7 +108,7 @@ class CallPlanTest {
   }
 
   @Test
-  void a_subclass_inherits_what_it_overrides() {
+  void an_overriding_method_inherits_annotations() {
     CallPlans both = new CallPlans(List.of(Pigeon.class));
     assertThat(both.of(Pigeon.class, method(Pigeon.class, "waiting")).deadline())
         .isEqualTo(Duration.ofSeconds(9));
@@ -116,7 +116,7 @@ class CallPlanTest {
   }
 
   @Test
-  void of_several_beans_with_an_interface_none_speaks_for_it() {
+  void an_interface_of_several_beans_uses_only_its_own_annotations() {
     CallPlans several = new CallPlans(List.of(Post.class, Pigeon.class));
     assertThat(several.of(Mailer.class, method(Mailer.class, "waiting")).deadline())
         .isEqualTo(Duration.ofSeconds(8));
@@ -125,7 +125,7 @@ class CallPlanTest {
   }
 
   @Test
-  void a_deadline_that_is_none_is_named() {
+  void an_invalid_deadline_is_reported_with_its_method() {
     assertThatThrownBy(() -> plan(Post.class, "never"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("SUPV00196")

@@ -3,7 +3,7 @@ package io.supervised.engine.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.SimulationSize;
-import io.supervised.engine.call.CallWorld.Fate;
+import io.supervised.engine.call.CallSimulation.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -15,18 +15,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulation")
 class CallSimulationTest {
 
-  private static final int WORLDS = Integer.getInteger("call.worlds", SimulationSize.of(300));
+  private static final int SIMULATIONS = Integer.getInteger("call.worlds", SimulationSize.of(300));
 
   @ParameterizedTest
-  @EnumSource(Fate.class)
-  void calls_to_a_child_that_moves_run_once_at_most_in_order_and_in_time(Fate fate) {
+  @EnumSource(Scenario.class)
+  void calls_to_a_moving_child_run_at_most_once_in_order_and_within_their_deadline(Scenario scenario) {
     long runs = 0;
-    for (long seed = 0; seed < WORLDS; seed++) {
-      CallWorld world = new CallWorld(seed, fate).run();
-      List<String> problems = world.problems();
-      assertThat(problems).as("seed %d, %s ran", seed, world.summary()).isEmpty();
-      runs += world.runs();
+    for (long seed = 0; seed < SIMULATIONS; seed++) {
+      CallSimulation simulation = new CallSimulation(seed, scenario).run();
+      List<String> problems = simulation.problems();
+      assertThat(problems).as("seed %d, %s ran", seed, simulation.summary()).isEmpty();
+      runs += simulation.runs();
     }
-    assertThat(runs).as("calls that ran").isGreaterThan(100L * WORLDS);
+    assertThat(runs).as("calls that ran").isGreaterThan(100L * SIMULATIONS);
   }
 }

@@ -10,43 +10,43 @@ import org.junit.jupiter.api.Test;
 class CallSweeperTest {
 
   private final Queue<Runnable> timer = new ArrayDeque<>();
-  private int left;
+  private int remaining;
   private int done;
   private final CallSweeper sweep = new CallSweeper((millis, what) -> timer.add(what), this::work);
 
   private boolean work() {
     done++;
-    if (left < 0) {
+    if (remaining < 0) {
       throw new IllegalStateException("the work fails");
     }
-    return left > 0;
+    return remaining > 0;
   }
 
   @Test
-  void goes_on_while_something_is_left_and_then_rests() {
-    left = 1;
-    sweep.begin();
+  void repeats_while_work_remains_and_then_stops() {
+    remaining = 1;
+    sweep.schedule();
     timer.remove().run();
-    left = 0;
+    remaining = 0;
     timer.remove().run();
     assertThat(done).isEqualTo(2);
     assertThat(timer).isEmpty();
 
-    sweep.begin();
+    sweep.schedule();
     assertThat(timer).hasSize(1);
   }
 
   @Test
-  void is_begun_once_however_much_there_is() {
-    sweep.begin();
-    sweep.begin();
+  void is_scheduled_only_once_at_a_time() {
+    sweep.schedule();
+    sweep.schedule();
     assertThat(timer).hasSize(1);
   }
 
   @Test
-  void goes_on_after_a_failure() {
-    left = -1;
-    sweep.begin();
+  void continues_after_a_failure() {
+    remaining = -1;
+    sweep.schedule();
     assertThatThrownBy(timer.remove()::run).hasMessage("the work fails");
     assertThat(timer).hasSize(1);
   }

@@ -14,19 +14,19 @@ class CallerCountsTest {
 
   @Test
   void refusals_and_exceptions_count_as_failures_and_internal_requests_do_not_count() {
-    counts.ended("cart", null);
-    counts.ended("cart", new IllegalStateException());
-    counts.ended("cart", new NotExecutedException("refused"));
-    counts.ended(RegistrarNames.at("north"), new NotExecutedException("refused"));
+    counts.recordOutcome("cart", null);
+    counts.recordOutcome("cart", new IllegalStateException());
+    counts.recordOutcome("cart", new NotExecutedException("refused"));
+    counts.recordOutcome(RegistrarNames.at("north"), new NotExecutedException("refused"));
     assertThat(counts.lastMinute()).isEqualTo(new Totals(3, 2));
     assertThat(counts.unanswered()).isOne();
   }
 
   @Test
   void calls_leave_the_window_after_a_minute() {
-    counts.ended("cart", new IllegalStateException());
+    counts.recordOutcome("cart", new IllegalStateException());
     counts.sample(0);
-    counts.ended("cart", null);
+    counts.recordOutcome("cart", null);
     counts.sample(TimeUnit.SECONDS.toNanos(55));
     assertThat(counts.lastMinute()).isEqualTo(new Totals(2, 1));
     counts.sample(TimeUnit.SECONDS.toNanos(60));

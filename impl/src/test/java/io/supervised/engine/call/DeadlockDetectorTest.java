@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Children that call each other in the same moment; the first letter of each is its node. Time passes as the tests say. */
+/** Children that call each other simultaneously; the first letter of a name is its node. The tests advance the clock. */
 @Tag("proves:cycles")
 class DeadlockDetectorTest {
 
@@ -55,7 +55,7 @@ class DeadlockDetectorTest {
 
   DeadlockDetectorTest() {
     IDS.forEach(id -> nodes.put(id, new Node(id)));
-    HOSTS.forEach((child, node) -> nodeOf(child).children.put(child, new Room(child)));
+    HOSTS.forEach((child, node) -> nodeOf(child).children.put(child, new FakeChild(child)));
   }
 
   @AfterEach
@@ -65,7 +65,7 @@ class DeadlockDetectorTest {
     threads.shutdownNow();
     nodes.values().forEach(node -> {
       node.arrivals.shutdownNow();
-      node.children.values().forEach(room -> room.thread.shutdownNow());
+      node.children.values().forEach(fakeChild -> fakeChild.thread.shutdownNow());
     });
   }
 
@@ -73,62 +73,62 @@ class DeadlockDetectorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a1 a2", "a1 b1", "b1 a1 c1", "a1 b1 a2 b2 c1"})
-  void one_of_them_hears_of_the_cycle_and_the_others_get_their_answers(String cycle) {
+  void one_call_of_a_cycle_is_refused_and_the_others_succeed(String cycle) {
     List<String> children = List.of(cycle.split(" "));
     CyclicBarrier together = new CyclicBarrier(children.size());
     List<Future<String>> calls = IntStream.range(0, children.size())
-        .mapToObj(i -> within(
+        .mapToObj(i -> runAsChild(
             children.get(i),
             together,
             node -> node.call(children.get((i + 1) % children.size()), "answer", "")))
         .toList();
-    assertThat(ends(calls))
+    assertThat(awaitOutcomes(calls))
         .satisfiesOnlyOnce(end -> assertThat(end).contains("SUPV00182", "-> a1"))
         .filteredOn("answer"::equals)
         .hasSize(children.size() - 1);
   }
 
   @Test
-  void so_it_is_while_they_start() {
+  void a_cycle_between_starting_children_is_detected() {
     CyclicBarrier together = new CyclicBarrier(2);
-    room("a1").starts = true;
-    room("b1").starts = true;
-    List<Future<String>> starts = List.of(
-        within("a1", together, node -> node.call("b1", "answer", "")),
-        within("b1", together, node -> node.call("a1", "answer", "")));
-    assertThat(ends(starts))
+    fakeChild("a1").starting = true;
+    fakeChild("b1").starting = true;
+    List<Future<String>> starting = List.of(
+        runAsChild("a1", together, node -> node.call("b1", "answer", "")),
+        runAsChild("b1", together, node -> node.call("a1", "answer", "")));
+    assertThat(awaitOutcomes(starting))
         .satisfiesOnlyOnce(end -> assertThat(end).contains("SUPV00182", "b1 -> a1 -> b1"))
         .contains("answer");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"pass", "passBeside"})
-  void so_it_is_if_one_of_them_has_another_one_make_its_call(String method) {
+  void a_cycle_through_nested_calls_is_detected(String method) {
     CyclicBarrier together = new CyclicBarrier(2);
     List<Future<String>> calls = List.of(
-        within("a1", together, node -> node.call("b1", method, "c1")),
-        within("c1", together, node -> node.call("a2", method, "a1")));
-    assertThat(ends(calls)).anySatisfy(end -> assertThat(end).contains("SUPV00182"));
+        runAsChild("a1", together, node -> node.call("b1", method, "c1")),
+        runAsChild("c1", together, node -> node.call("a2", method, "a1")));
+    assertThat(awaitOutcomes(calls)).anySatisfy(end -> assertThat(end).contains("SUPV00182"));
   }
 
   @Test
-  void who_waits_for_a_concurrent_method_does_not_wait_for_what_runs_beside_it() {
+  void waiting_for_a_concurrent_method_forms_no_cycle_with_other_calls_of_its_child() {
     CyclicBarrier together = new CyclicBarrier(2);
     List<Future<String>> calls = List.of(
-        within("a1", together, node -> node.call("b1", "ring", "")),
-        within("b1", together, node -> node.call("a1", "answer", "")));
+        runAsChild("a1", together, node -> node.call("b1", "ring", "")),
+        runAsChild("b1", together, node -> node.call("a1", "answer", "")));
     await()
         .atMost(SOON)
-        .until(() -> room("a1").taken.get() == 1 && room("b1").taken.get() == 1);
+        .until(() -> fakeChild("a1").taken.get() == 1 && fakeChild("b1").taken.get() == 1);
     IntStream.range(0, 200).forEach(i -> pass());
     assertThat(calls).noneMatch(Future::isDone);
     ring.countDown();
-    assertThat(ends(calls)).containsExactly("rung", "answer");
+    assertThat(awaitOutcomes(calls)).containsExactly("rung", "answer");
   }
 
   // ---- children
 
-  /** The bean of all of them. */
+  /** The bean of all children. */
   static class Talker {
 
     private final Node node;
@@ -163,11 +163,11 @@ class DeadlockDetectorTest {
     String run(Node node) throws Throwable;
   }
 
-  /** Runs code of a child, once all of them do. */
-  private Future<String> within(String child, CyclicBarrier together, Code code) {
+  /** Runs code as a child, after all children have reached the barrier. */
+  private Future<String> runAsChild(String child, CyclicBarrier together, Code code) {
     Node node = nodeOf(child);
-    Room room = room(child);
-    return room.thread.submit(() -> {
+    FakeChild fakeChild = fakeChild(child);
+    return fakeChild.thread.submit(() -> {
       CallChains.Link before = node.chains.enter(List.of(), child);
       try {
         together.await();
@@ -178,14 +178,14 @@ class DeadlockDetectorTest {
         throw new AssertionError(impossible);
       } finally {
         node.chains.leave(before);
-        room.starts = false;
-        node.calls.started(child);
+        fakeChild.starting = false;
+        node.calls.onChildStarted(child);
       }
     });
   }
 
-  /** Lets time pass until all have ended; the results, or what was thrown. */
-  private List<String> ends(List<Future<String>> calls) {
+  /** Advances the clock until all calls have ended, and returns their results or exceptions. */
+  private List<String> awaitOutcomes(List<Future<String>> calls) {
     await().atMost(SOON).until(() -> {
       pass();
       return calls.stream().allMatch(Future::isDone);
@@ -212,20 +212,20 @@ class DeadlockDetectorTest {
     return requireNonNull(nodes.get(HOSTS.get(child)));
   }
 
-  private Room room(String child) {
+  private FakeChild fakeChild(String child) {
     return requireNonNull(nodeOf(child).children.get(child));
   }
 
-  /** A child: one thread for what runs alone. */
-  private final class Room implements Callee {
+  /** A child with one thread for its non-concurrent calls. */
+  private final class FakeChild implements Callee {
 
     private final SupervisedBean bean;
     private final InstanceFactory.Instance instance;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final AtomicInteger taken = new AtomicInteger();
-    private volatile boolean starts;
+    private volatile boolean starting;
 
-    Room(String child) {
+    FakeChild(String child) {
       Talker talker = new Talker(nodeOf(child), ring);
       InstanceFactory factory = InstanceFactory.of(() -> talker);
       bean = SupervisedBean.of("talker", Talker.class, factory);
@@ -242,7 +242,7 @@ class DeadlockDetectorTest {
     }
 
     @Override
-    public void take(Delivery call) {
+    public void enqueue(Delivery call) {
       taken.incrementAndGet();
       (call.isConcurrent() ? threads : thread).execute(() -> call.perform(instance));
     }
@@ -257,7 +257,7 @@ class DeadlockDetectorTest {
   private final class Node implements FrameChannel {
 
     private final NodeId id;
-    private final Map<String, Room> children = new ConcurrentHashMap<>();
+    private final Map<String, FakeChild> children = new ConcurrentHashMap<>();
     private final CallChains chains = new CallChains();
     private final ExecutorService arrivals = Executors.newSingleThreadExecutor();
     private final CallExchange calls;
@@ -285,8 +285,8 @@ class DeadlockDetectorTest {
     }
 
     private @Nullable Callee running(String child) {
-      Room room = children.get(child);
-      return room == null || room.starts ? null : room;
+      FakeChild fakeChild = children.get(child);
+      return fakeChild == null || fakeChild.starting ? null : fakeChild;
     }
 
     String call(String child, String method, String argument) throws Throwable {

@@ -21,7 +21,7 @@ class DirectCallTest {
 
   @Test
   void a_result_is_copied_before_the_next_call_can_change_it() throws Throwable {
-    CallWorld world = new CallWorld(1, CallWorld.Fate.NONE_ENDS);
+    CallSimulation simulation = new CallSimulation(1, CallSimulation.Scenario.ALL_STAY);
     Codec codec = new Codec(
         AllowList.of(List.of(), List.of()),
         DirectCallTest.class.getClassLoader(),
@@ -33,11 +33,11 @@ class DirectCallTest {
         "cart",
         plan,
         new Target(method, false),
-        Arguments.of(codec, plan, new Object[0]),
+        CallArguments.of(codec, plan, new Object[0]),
         List.of(),
         () -> () -> {},
         new CallChains(),
-        new CallOutcomes(codec, world.nodes.get(0)));
+        new CallOutcomes(codec, simulation.nodes.get(0)));
     call.perform(new Answering());
     items.add("pear");
     assertThat(requireNonNull(call.outcome()).get()).isEqualTo(List.of("apple"));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes that come and go no more. */
+/** A cluster whose members and child locations never change. */
 record FixedCluster(NodeId self, List<NodeId> members, Map<String, NodeId> hosts)
     implements ChildLocations {
 
@@ -17,27 +17,27 @@ record FixedCluster(NodeId self, List<NodeId> members, Map<String, NodeId> hosts
   }
 
   @Override
-  public boolean lacks(String child) {
+  public boolean isKnownAbsent(String child) {
     return false;
   }
 
   @Override
-  public Optional<String> givenUp(String name) {
+  public Optional<String> givenUpReason(String name) {
     return Optional.empty();
   }
 
   @Override
-  public Optional<String> elsewhere(String child) {
+  public Optional<String> remoteLocation(String child) {
     return Optional.empty();
   }
 
   @Override
-  public void learn(String child, String where) {
+  public void recordLocation(String child, String where) {
     throw new AssertionError("nothing is elsewhere");
   }
 
   @Override
-  public void forget(String child) {
+  public void forgetLocation(String child) {
     // nothing is elsewhere
   }
 

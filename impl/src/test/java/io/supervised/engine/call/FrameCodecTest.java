@@ -15,40 +15,40 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a build makes of frames that it does not know. */
+/** Decoding of frames that this version does not know. */
 @Tag("proves:rolling-upgrade")
 class FrameCodecTest {
 
   private static final NodeId HERE = new NodeId(new UUID(0, 1));
   private static final NodeId THERE = new NodeId(new UUID(0, 2));
   private static final CallId CALL = new CallId(3, 4);
-  private static final int KIND = 1 + 2 * 16 + 2 * 8; // behind version and envelope
+  private static final int KIND = 1 + 2 * 16 + 2 * 8; // after version and envelope
   private static final int REASON = KIND + 1 + 2 * 8;
 
   @Test
-  void a_request_of_a_kind_that_is_not_known_can_be_refused() throws Exception {
+  void a_request_of_an_unknown_kind_can_be_refused() throws Exception {
     byte[] frame = frame();
     frame[KIND] = 127;
     assertThat(decoded(frame).frame()).isEqualTo(new UnknownRequest(CALL, 127));
   }
 
   @Test
-  void anything_else_that_is_not_known_is_no_frame() {
+  void any_other_unknown_kind_is_malformed() {
     byte[] frame = frame();
     frame[KIND] = 63;
     assertThatThrownBy(() -> decoded(frame)).hasMessage("its kind is 63");
   }
 
   @Test
-  void a_refusal_is_one_also_if_its_reason_is_not_known() throws Exception {
+  void a_refusal_with_an_unknown_reason_is_permanent() throws Exception {
     byte[] frame = frame();
     frame[REASON] = 99;
     assertThat(decoded(frame).frame()).isEqualTo(new Refused(CALL, RefusalReason.UNKNOWN, "why"));
-    assertThat(RefusalReason.UNKNOWN.isPassing()).isFalse();
+    assertThat(RefusalReason.UNKNOWN.isTemporary()).isFalse();
   }
 
   @Test
-  void a_place_is_a_segment_and_after_how_many_moves_that_was_so() throws Exception {
+  void a_location_is_a_segment_with_an_optional_move_count() throws Exception {
     Refused placed = new Refused(CALL, RefusalReason.ELSEWHERE, "70");
     Refused moved = new Refused(CALL, RefusalReason.ELSEWHERE, "70 2");
     assertThat(decoded(frame(placed)).frame()).isEqualTo(placed);
@@ -58,7 +58,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void a_build_that_does_not_know_what_needs_no_answer_refuses_no_call() throws Exception {
+  void an_unknown_frame_that_needs_no_reply_refers_to_no_call() throws Exception {
     for (CallFrame frame : List.of(
         new Probe(HERE, 7, List.of("left", "right"), CALL),
         new Deadlocked(CALL, "left -> left"),

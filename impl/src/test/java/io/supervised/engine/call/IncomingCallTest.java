@@ -18,12 +18,12 @@ class IncomingCallTest {
   private final List<String> answers = new ArrayList<>();
 
   @Test
-  void an_answer_that_can_not_be_sent_is_no_exception_of_the_method() throws Exception {
+  void a_failure_to_send_the_reply_is_not_reported_as_an_exception_of_the_method() throws Exception {
     Instance instance = new Answering();
     Method method = IncomingCallTest.class.getDeclaredMethod("answer");
 
     IncomingCall call = new IncomingCall(
-        new IncomingCall.Order(
+        new IncomingCall.CallRequest(
             "child",
             method,
             false,

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Calls to a child whose host does not have it yet. Time passes as the tests say. */
+/** Calls to a child whose host does not have it yet. The tests advance the clock. */
 class OutboxTest {
 
   private static final NodeId HOST = new NodeId(new UUID(0, 1));
@@ -29,37 +29,37 @@ class OutboxTest {
       1_000,
       References.NONE);
 
-  private final Wire wire = new Wire();
-  private final Outbox outbox = new Outbox("child", 100, wire, new AtomicLong()::incrementAndGet);
+  private final RecordingTransport transport = new RecordingTransport();
+  private final Outbox outbox = new Outbox("child", 100, transport, new AtomicLong()::incrementAndGet);
 
   @Test
-  void after_a_refusal_one_call_goes_ahead_and_the_others_follow_when_it_is_answered() {
+  void after_a_refusal_one_call_probes_and_the_others_follow_its_reply() {
     makeRefused("first", "second");
-    assertThat(wire.takeSent()).containsExactly("first");
-    outbox.answered(wire.last(), call -> () -> "done");
-    assertThat(wire.takeSent()).containsExactly("second");
+    assertThat(transport.takeSent()).containsExactly("first");
+    outbox.answered(transport.last(), call -> () -> "done");
+    assertThat(transport.takeSent()).containsExactly("second");
   }
 
   @Test
-  void the_others_follow_also_when_it_was_taken_and_takes_long() {
+  void the_other_calls_follow_a_probe_that_is_accepted_but_slow() {
     makeRefused("first", "second");
-    assertThat(wire.takeSent()).containsExactly("first");
-    wire.passTime();
-    assertThat(wire.takeSent()).containsExactly("second");
+    assertThat(transport.takeSent()).containsExactly("first");
+    transport.passTime();
+    assertThat(transport.takeSent()).containsExactly("second");
   }
 
   @Test
-  void while_it_is_refused_they_wait() {
+  void the_other_calls_wait_while_the_probe_is_refused() {
     makeRefused("first", "second");
     for (int time = 0; time < 50; time++) {
-      assertThat(wire.takeSent()).containsExactly("first");
-      outbox.refused(wire.last());
-      wire.passTime();
+      assertThat(transport.takeSent()).containsExactly("first");
+      outbox.refused(transport.last());
+      transport.passTime();
     }
   }
 
   @Test
-  void a_one_way_call_waits_in_a_mailbox_for_any_time() {
+  void a_one_way_call_waits_in_a_mailbox_indefinitely() {
     PendingCall call = addOneWay("first");
     outbox.expire(HOUR);
     assertThat(call.outcome()).isNotDone();
@@ -68,7 +68,7 @@ class OutboxTest {
   @Test
   void a_one_way_call_that_no_child_takes_ends_at_the_deadline() {
     PendingCall call = addOneWay("first");
-    outbox.refused(wire.last());
+    outbox.refused(transport.last());
     outbox.expire(999);
     assertThat(call.outcome()).isNotDone();
     outbox.expire(1_000);
@@ -78,14 +78,14 @@ class OutboxTest {
   @Test
   void an_accepted_one_way_call_waits_for_the_next_activation_unless_that_fails_to_start() {
     PendingCall call = addOneWay("first");
-    call.wasAccepted();
-    outbox.refused(wire.last());
+    call.markAccepted();
+    outbox.refused(transport.last());
     outbox.expire(HOUR);
     assertThat(call.outcome()).isNotDone();
 
-    wire.passTime();
-    outbox.noteStart(wire.last(), Optional.of(new StartFailure(false, "1", "broken")));
-    outbox.refused(wire.last());
+    transport.passTime();
+    outbox.recordStartFailure(transport.last(), Optional.of(new StartFailure(false, "1", "broken")));
+    outbox.refused(transport.last());
     outbox.expire(HOUR + 1_000);
     assertThat(call.outcome()).isDone();
   }
@@ -94,16 +94,16 @@ class OutboxTest {
   void a_one_way_call_that_is_never_answered_delays_the_refused_ones_for_a_minute() {
     PendingCall stuck = addOneWay("stuck");
     PendingCall next = addOneWay("next");
-    outbox.refused(wire.last());
-    wire.takeSent();
+    outbox.refused(transport.last());
+    transport.takeSent();
     outbox.expire(TimeUnit.SECONDS.toNanos(59));
     assertThat(stuck.outcome()).isNotDone();
 
     outbox.expire(TimeUnit.SECONDS.toNanos(60));
-    wire.passTime();
+    transport.passTime();
     assertThat(stuck.outcome()).isDone();
     assertThat(next.outcome()).isNotDone();
-    assertThat(wire.takeSent()).containsExactly("next");
+    assertThat(transport.takeSent()).containsExactly("next");
   }
 
   private PendingCall addOneWay(String name) {
@@ -117,10 +117,10 @@ class OutboxTest {
     for (String call : calls) {
       outbox.add(call(call));
     }
-    List<CallId> sent = List.copyOf(wire.ids);
-    wire.takeSent();
+    List<CallId> sent = List.copyOf(transport.ids);
+    transport.takeSent();
     sent.forEach(outbox::refused);
-    wire.passTime();
+    transport.passTime();
   }
 
   private static PendingCall call(String name) {
@@ -128,7 +128,7 @@ class OutboxTest {
     return new PendingCall(
         "child",
         plan,
-        Arguments.of(CODEC, plan, new Object[] {name}),
+        CallArguments.of(CODEC, plan, new Object[] {name}),
         0,
         1_000,
         List.of(),
@@ -136,8 +136,8 @@ class OutboxTest {
         null);
   }
 
-  /** Keeps what is sent, and what is to happen later. */
-  private static final class Wire implements CallTransport {
+  /** Records sent calls and scheduled tasks. */
+  private static final class RecordingTransport implements CallTransport {
 
     private final List<String> sent = new ArrayList<>();
     private final List<CallId> ids = new ArrayList<>();
@@ -171,29 +171,29 @@ class OutboxTest {
     }
 
     @Override
-    public void later(int millis, Runnable what) {
+    public void schedule(int millis, Runnable what) {
       later.add(what);
     }
 
     @Override
-    public void began(long stream, Outbox outbox) {}
+    public void registerStream(long stream, Outbox outbox) {}
 
     @Override
-    public void ended(long stream) {}
+    public void unregisterStream(long stream) {}
 
     @Override
-    public void settled(NodeId host, long stream) {}
+    public void sendSettled(NodeId host, long stream) {}
 
     @Override
-    public void done(Outbox outbox) {}
+    public void removeOutbox(Outbox outbox) {}
 
     @Override
-    public Outcome lost(PendingCall call, NodeId host) {
+    public Outcome nodeLostOutcome(PendingCall call, NodeId host) {
       return () -> "lost";
     }
 
     @Override
-    public Outcome late(PendingCall call, @Nullable NodeId host) {
+    public Outcome timeoutOutcome(PendingCall call, @Nullable NodeId host) {
       return () -> "late";
     }
   }

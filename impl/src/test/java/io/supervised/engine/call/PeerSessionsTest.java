@@ -14,14 +14,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a node does with frames of lives that come and go. */
+/** Handling of frames from incarnations that are evicted and readmitted. */
 class PeerSessionsTest {
 
-  private static final NodeId HERE = new NodeId(new UUID(1, 1));
-  private static final NodeId THERE = new NodeId(new UUID(2, 1));
+  private static final NodeId SELF = new NodeId(new UUID(1, 1));
+  private static final NodeId PEER = new NodeId(new UUID(2, 1));
   private static final UUID ADDRESS = new UUID(9, 9);
 
-  private final Set<NodeId> members = new HashSet<>(Set.of(HERE, THERE));
+  private final Set<NodeId> members = new HashSet<>(Set.of(SELF, PEER));
   private final List<byte[]> sent = new ArrayList<>();
   private final PeerSessions sessions = new PeerSessions(new Members(), this::queue, () -> 0);
 
@@ -29,54 +29,54 @@ class PeerSessionsTest {
     return new SendQueue((address, frame) -> sent.add(frame), Runnable::run, to);
   }
 
-  private boolean takes(long number) {
-    return sessions.receiving(
-            ADDRESS, new Envelope(THERE, HERE, number, 0, new CallFrame.Beacon(false)))
+  private boolean accepts(long number) {
+    return sessions.onFrame(
+            ADDRESS, new Envelope(PEER, SELF, number, 0, new CallFrame.Beacon(false)))
         != null;
   }
 
   private long numberOfNext() throws FrameCodec.MalformedFrameException {
-    sessions.send(requireNonNull(sessions.to(THERE)), new CallFrame.Beacon(false));
+    sessions.send(requireNonNull(sessions.sessionTo(PEER)), new CallFrame.Beacon(false));
     byte[] last = sent.get(sent.size() - 1);
     return FrameCodec.decode(last, 0, last.length).number();
   }
 
-  private void putOut() {
-    members.remove(THERE);
-    sessions.forget(Set.of(THERE));
+  private void evictPeer() {
+    members.remove(PEER);
+    sessions.forget(Set.of(PEER));
   }
 
   @Test
-  void a_frame_is_taken_once() {
-    assertThat(takes(1)).isTrue();
-    assertThat(takes(1)).isFalse();
-    assertThat(takes(2)).isTrue();
+  void a_duplicate_frame_is_dropped() {
+    assertThat(accepts(1)).isTrue();
+    assertThat(accepts(1)).isFalse();
+    assertThat(accepts(2)).isTrue();
   }
 
   @Test
-  void nothing_is_taken_of_a_life_that_is_over() {
-    assertThat(takes(1)).isTrue();
-    putOut();
-    assertThat(takes(2)).isFalse();
-    assertThat(sessions.to(THERE)).isNull();
+  void frames_of_an_ended_incarnation_are_dropped() {
+    assertThat(accepts(1)).isTrue();
+    evictPeer();
+    assertThat(accepts(2)).isFalse();
+    assertThat(sessions.sessionTo(PEER)).isNull();
   }
 
   @Test
-  void a_life_that_is_taken_in_again_is_heard_again() {
-    assertThat(takes(1)).isTrue();
-    putOut();
-    members.add(THERE);
-    assertThat(takes(1)).isFalse(); // it came before
-    assertThat(takes(2)).isTrue();
+  void frames_of_a_readmitted_incarnation_are_accepted() {
+    assertThat(accepts(1)).isTrue();
+    evictPeer();
+    members.add(PEER);
+    assertThat(accepts(1)).isFalse(); // a duplicate
+    assertThat(accepts(2)).isTrue();
   }
 
   @Test
-  void a_life_that_is_taken_in_again_hears_numbers_that_go_on()
+  void sequence_numbers_continue_for_a_readmitted_incarnation()
       throws FrameCodec.MalformedFrameException {
     long first = numberOfNext();
     assertThat(numberOfNext()).isEqualTo(first + 1);
-    putOut();
-    members.add(THERE);
+    evictPeer();
+    members.add(PEER);
     assertThat(numberOfNext()).isEqualTo(first + 2);
   }
 
@@ -84,7 +84,7 @@ class PeerSessionsTest {
 
     @Override
     public NodeId self() {
-      return HERE;
+      return SELF;
     }
 
     @Override
@@ -98,25 +98,25 @@ class PeerSessionsTest {
     }
 
     @Override
-    public boolean lacks(String child) {
+    public boolean isKnownAbsent(String child) {
       return false;
     }
 
     @Override
-    public Optional<String> givenUp(String child) {
+    public Optional<String> givenUpReason(String child) {
       return Optional.empty();
     }
 
     @Override
-    public Optional<String> elsewhere(String child) {
+    public Optional<String> remoteLocation(String child) {
       return Optional.empty();
     }
 
     @Override
-    public void learn(String child, String where) {}
+    public void recordLocation(String child, String where) {}
 
     @Override
-    public void forget(String child) {}
+    public void forgetLocation(String child) {}
 
     @Override
     public boolean hasLostQuorum() {

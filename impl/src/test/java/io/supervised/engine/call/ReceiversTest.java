@@ -40,7 +40,7 @@ class ReceiversTest {
   }
 
   @Test
-  void of_two_methods_of_which_none_takes_less_none_is_chosen() {
+  void a_message_that_matches_two_equally_specific_methods_is_refused() {
     assertThatThrownBy(() -> receivers.find("text"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("SUPV00193")

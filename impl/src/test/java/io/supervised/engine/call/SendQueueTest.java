@@ -44,14 +44,14 @@ class SendQueueTest {
   }
 
   @Test
-  void who_keeps_up_is_sent_to_at_once() {
+  void a_frame_is_sent_immediately_if_the_peer_keeps_up() {
     assertThat(send(1)).isTrue();
     assertThat(sent).containsExactly(1);
     assertThat(drains).isEmpty();
   }
 
   @Test
-  void what_waits_is_overtaken_by_nothing() {
+  void queued_frames_are_not_overtaken() {
     behind = true;
     send(1);
     behind = false;
@@ -63,7 +63,7 @@ class SendQueueTest {
   }
 
   @Test
-  void a_frame_for_which_there_is_no_thread_is_not_sent_later_either() {
+  void a_frame_is_discarded_if_no_draining_thread_can_start() {
     behind = true;
     outOfThreads = true;
     assertThatThrownBy(() -> send(1)).isInstanceOf(OutOfMemoryError.class);

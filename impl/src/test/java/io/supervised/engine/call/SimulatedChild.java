@@ -11,17 +11,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** A child that takes its time for each call, and stops after the one that runs. */
+/** A child that takes a random time for each call, and stops after the running one. */
 final class SimulatedChild implements Callee {
 
-  private final CallWorld world;
+  private final CallSimulation simulation;
   private final Deque<Delivery> waiting = new ArrayDeque<>();
   private boolean busy;
   private boolean dead;
   private @Nullable Runnable stopped;
 
-  SimulatedChild(CallWorld world) {
-    this.world = world;
+  SimulatedChild(CallSimulation simulation) {
+    this.simulation = simulation;
   }
 
   boolean isRunning() {
@@ -31,7 +31,7 @@ final class SimulatedChild implements Callee {
   @Override
   public SupervisedBean bean() {
     return SupervisedBean.of(
-        CallWorld.CHILD, CallWorld.Diary.class, InstanceFactory.of(Object::new));
+        CallSimulation.CHILD, CallSimulation.Diary.class, InstanceFactory.of(Object::new));
   }
 
   @Override
@@ -40,7 +40,7 @@ final class SimulatedChild implements Callee {
   }
 
   @Override
-  public void take(Delivery call) {
+  public void enqueue(Delivery call) {
     waiting.add(call);
     if (!busy) {
       busy = true;
@@ -49,7 +49,7 @@ final class SimulatedChild implements Callee {
   }
 
   private void next() {
-    world.after(world.upTo(0.5), this::step);
+    simulation.after(simulation.upTo(0.5), this::step);
   }
 
   private void step() {
@@ -58,8 +58,8 @@ final class SimulatedChild implements Callee {
     }
     Delivery call = waiting.poll();
     if (call != null && isRunning()) {
-      if (world.random.nextInt(100) == 0) {
-        call.refuse(Refusal.NO_LEASE); // it is back with the next call
+      if (simulation.random.nextInt(100) == 0) {
+        call.refuse(Refusal.NO_LEASE); // the lease is valid again for the next call
       } else {
         call.perform(new Writing());
       }
@@ -97,7 +97,7 @@ final class SimulatedChild implements Callee {
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments) {
       String call = String.valueOf(arguments[0]);
-      world.ran(call);
+      simulation.ran(call);
       return call;
     }
 

@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A node as far as calls go. Its clock shows another time than the others', and runs a little faster or slower. */
+/** The call layer of a node. Its clock has a random offset and drift. */
 final class SimulatedNode implements ChildLocations, FrameChannel {
 
-  private static final double GREATEST_DRIFT = 0.004;
+  private static final double MAX_DRIFT = 0.004;
   private static final CallOptions OPTIONS =
       new CallOptions(Duration.ofSeconds(5), 10_000, 10_000, List.of());
 
-  private final CallWorld world;
+  private final CallSimulation simulation;
   private final int index;
   private final NodeId id;
   private final long offset;
@@ -31,46 +31,46 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
   private final CallExchange calls;
   private final Map<SimulatedNode, Long> lastArrivals = new HashMap<>();
   private final Set<NodeId> known = new HashSet<>();
-  private @Nullable SimulatedNode believed;
-  private long beliefs;
+  private @Nullable SimulatedNode knownHolder;
+  private long locationVersion;
   private @Nullable SimulatedChild child;
   private boolean alive = true;
 
-  SimulatedNode(CallWorld world, int index) {
-    this.world = world;
+  SimulatedNode(CallSimulation simulation, int index) {
+    this.simulation = simulation;
     this.index = index;
     this.id = new NodeId(new UUID((index + 1L) << 32, index));
-    this.offset = world.random.nextLong(1L << 40);
-    this.rate = 1 + (world.random.nextDouble() * 2 - 1) * GREATEST_DRIFT;
+    this.offset = simulation.random.nextLong(1L << 40);
+    this.rate = 1 + (simulation.random.nextDouble() * 2 - 1) * MAX_DRIFT;
     this.calls = new CallExchange(
         OPTIONS,
         this,
         this::running,
-        List.of(CallWorld.Diary.class),
+        List.of(CallSimulation.Diary.class),
         new CallChains(),
         new Codec(
-            AllowList.of(List.of(CallWorld.Diary.class), List.of()),
-            CallWorld.class.getClassLoader(),
+            AllowList.of(List.of(CallSimulation.Diary.class), List.of()),
+            CallSimulation.class.getClassLoader(),
             OPTIONS.maxBytes(),
             References.NONE),
         this,
-        (millis, what) -> world.after(millis * 1_000_000L, () -> whenAlive(what)),
+        (millis, task) -> simulation.after(millis * 1_000_000L, () -> whenAlive(task)),
         Runnable::run,
         Runnable::run,
         this::clock);
   }
 
-  void meet(SimulatedNode other) {
+  void addMember(SimulatedNode other) {
     known.add(other.id);
   }
 
   long clock() {
-    return offset + (long) (world.now() * rate);
+    return offset + (long) (simulation.now() * rate);
   }
 
-  private void whenAlive(Runnable what) {
+  private void whenAlive(Runnable task) {
     if (alive) {
-      what.run();
+      task.run();
     }
   }
 
@@ -97,11 +97,11 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
     if (!alive) {
       return;
     }
-    child = new SimulatedChild(world);
-    world.after(world.upTo(1), () -> whenAlive(() -> calls.started(CallWorld.CHILD)));
+    child = new SimulatedChild(simulation);
+    simulation.after(simulation.upTo(1), () -> whenAlive(() -> calls.onChildStarted(CallSimulation.CHILD)));
   }
 
-  /** Stops it; what it is told to do then happens once it has. */
+  /** Stops the child, and then runs the callback. */
   void stopChild(Runnable then) {
     SimulatedChild stopping = child;
     if (stopping != null) {
@@ -112,15 +112,15 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
     }
   }
 
-  /** Hears where the child is, unless it has heard something newer. */
-  void believe(SimulatedNode holder, long version) {
-    if (version > beliefs) {
-      beliefs = version;
-      believed = holder;
+  /** Records the location of the child, unless a newer one is known. */
+  void updateLocation(SimulatedNode holder, long version) {
+    if (version > locationVersion) {
+      locationVersion = version;
+      knownHolder = holder;
     }
   }
 
-  // ---- ends
+  // ---- death and departure
 
   void die() {
     alive = false;
@@ -130,19 +130,19 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
     child = null;
   }
 
-  /** Leaves; what it is told to do then happens once all others know. */
+  /** Leaves, and runs the callback when all other nodes have acknowledged it. */
   void leave(Runnable then) {
     var unused = calls.leave().thenRun(then);
   }
 
-  void hearOfEnd(SimulatedNode gone) {
+  void onNodeRemoved(SimulatedNode gone) {
     if (alive) {
       known.remove(gone.id);
-      calls.gone(Set.of(gone.id));
+      calls.onNodesRemoved(Set.of(gone.id));
     }
   }
 
-  // ---- what calls know
+  // ---- the view of the cluster
 
   @Override
   public NodeId self() {
@@ -156,31 +156,31 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
 
   @Override
   public @Nullable NodeId hostOf(String name) {
-    return believed == null ? null : believed.id;
+    return knownHolder == null ? null : knownHolder.id;
   }
 
   @Override
-  public boolean lacks(String name) {
-    return !name.equals(CallWorld.CHILD) && id.equals(hostOf(name));
+  public boolean isKnownAbsent(String name) {
+    return !name.equals(CallSimulation.CHILD) && id.equals(hostOf(name));
   }
 
   @Override
-  public Optional<String> givenUp(String name) {
+  public Optional<String> givenUpReason(String name) {
     return Optional.empty();
   }
 
   @Override
-  public Optional<String> elsewhere(String name) {
+  public Optional<String> remoteLocation(String name) {
     return Optional.empty();
   }
 
   @Override
-  public void learn(String name, String where) {
+  public void recordLocation(String name, String where) {
     throw new AssertionError("nothing is elsewhere");
   }
 
   @Override
-  public void forget(String name) {
+  public void forgetLocation(String name) {
     // nothing is elsewhere
   }
 
@@ -199,18 +199,18 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
     return node.toString();
   }
 
-  // ---- the channel: in order between two nodes, now and then something comes twice
+  // ---- the channel: ordered between two nodes, with occasional duplicates
 
   @Override
   public boolean send(UUID to, byte[] frame) {
-    for (SimulatedNode other : world.nodes) {
+    for (SimulatedNode other : simulation.nodes) {
       if (other.id.incarnation().equals(to)) {
         long arrival = Math.max(
-            other.lastArrivals.getOrDefault(this, 0L) + 1, world.now() + world.travelTime());
+            other.lastArrivals.getOrDefault(this, 0L) + 1, simulation.now() + simulation.latency());
         other.lastArrivals.put(this, arrival);
         deliver(other, frame, arrival);
-        if (world.random.nextInt(20) == 0) {
-          long again = arrival + world.upTo(30);
+        if (simulation.random.nextInt(20) == 0) {
+          long again = arrival + simulation.upTo(30);
           deliver(other, frame, again);
         }
         return true;
@@ -220,8 +220,8 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
   }
 
   private void deliver(SimulatedNode other, byte[] frame, long arrival) {
-    world.after(
-        arrival - world.now(),
+    simulation.after(
+        arrival - simulation.now(),
         () -> other.whenAlive(() -> other.calls.receive(id.incarnation(), frame, 0, frame.length)));
   }
 

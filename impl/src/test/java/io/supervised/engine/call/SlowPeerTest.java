@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -33,14 +33,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Calls while one of the other nodes takes nothing more. */
+/** Calls while one peer has stopped receiving. */
 @Tag("proves:callbacks")
 class SlowPeerTest {
 
   private static final NodeId SELF = new NodeId(new UUID(0, 1));
   private static final NodeId HUNG = new NodeId(new UUID(0, 2));
-  private static final NodeId WELL = new NodeId(new UUID(0, 3));
-  private static final Map<String, NodeId> HOSTS = Map.of("hung", HUNG, "well", WELL);
+  private static final NodeId HEALTHY = new NodeId(new UUID(0, 3));
+  private static final Map<String, NodeId> HOSTS = Map.of("hung", HUNG, "well", HEALTHY);
 
   /** The type of the children. */
   interface Diary {
@@ -53,7 +53,7 @@ class SlowPeerTest {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final CallExchange calls = new CallExchange(
       new CallOptions(Duration.ofSeconds(5), 100, 4 << 20, List.of()),
-      new FixedCluster(SELF, List.of(SELF, HUNG, WELL), HOSTS),
+      new FixedCluster(SELF, List.of(SELF, HUNG, HEALTHY), HOSTS),
       child -> null,
       List.of(Diary.class),
       new CallChains(),
@@ -77,7 +77,7 @@ class SlowPeerTest {
     @Override
     public boolean send(UUID to, byte[] frame) {
       if (to.equals(HUNG.incarnation())) {
-        waitForIt();
+        awaitResume();
       }
       try {
         return arrived.add(FrameCodec.decode(frame, 0, frame.length));
@@ -91,7 +91,7 @@ class SlowPeerTest {
       return to.equals(HUNG.incarnation()) && hang.getCount() > 0;
     }
 
-    private void waitForIt() {
+    private void awaitResume() {
       try {
         hang.await();
       } catch (InterruptedException stop) {
@@ -102,10 +102,10 @@ class SlowPeerTest {
 
   @BeforeEach
   void begin() {
-    for (NodeId each : List.of(HUNG, WELL)) {
-      byte[] heard =
+    for (NodeId each : List.of(HUNG, HEALTHY)) {
+      byte[] beacon =
           FrameCodec.encode(new Envelope(each, SELF, 1, System.nanoTime(), new Beacon(false)));
-      calls.receive(each.incarnation(), heard, 0, heard.length);
+      calls.receive(each.incarnation(), beacon, 0, beacon.length);
     }
     Future<?> unused = timer.scheduleWithFixedDelay(calls::sweep, 20, 20, TimeUnit.MILLISECONDS);
   }
@@ -125,7 +125,7 @@ class SlowPeerTest {
     }
   }
 
-  /** Made in a thread of its own, for it must not wait, and if it did the test should end. */
+  /** Calls from a separate thread, so that the test ends even if the call wrongly blocks. */
   private CompletableFuture<?> begin(String child, int size, long millis) {
     CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
     threads.execute(() -> {
@@ -162,7 +162,7 @@ class SlowPeerTest {
   }
 
   @Test
-  void calls_to_it_end_by_their_deadlines_and_so_do_calls_to_others() {
+  void calls_to_a_hung_peer_and_to_others_end_by_their_deadlines() {
     CompletableFuture<?> toHung = begin("hung", 10, 200);
     CompletableFuture<?> waiting = waitFor("hung", 300);
     assertThat(toHung)
@@ -177,11 +177,11 @@ class SlowPeerTest {
         .failsWithin(SOON)
         .withThrowableThat()
         .withCauseInstanceOf(OutcomeUnknownException.class);
-    assertThat(arrived).extracting(Envelope::to).containsOnly(WELL);
+    assertThat(arrived).extracting(Envelope::to).containsOnly(HEALTHY);
   }
 
   @Test
-  void what_waited_arrives_in_order_once_it_goes_on() {
+  void queued_calls_arrive_in_order_when_the_peer_resumes() {
     for (int size = 0; size < 50; size++) {
       var unused = begin("hung", size, 60_000);
     }
@@ -195,7 +195,7 @@ class SlowPeerTest {
   }
 
   @Test
-  void when_too_much_waits_for_it_a_further_call_is_not_sent() {
+  void a_call_is_not_sent_if_the_send_queue_is_full() {
     for (int number = 0; number < 4; number++) {
       var unused = begin("hung", 4_000_000, 60_000);
     }

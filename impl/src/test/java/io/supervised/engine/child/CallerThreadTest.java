@@ -59,7 +59,7 @@ class CallerThreadTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_declined_call_goes_to_the_executor_and_keeps_its_place(boolean concurrent)
+  void a_declined_call_runs_on_the_executor_and_keeps_its_position(boolean concurrent)
       throws InterruptedException {
     CallerThread first = add("unsuitable", concurrent);
     CallerThread second = add("second", false);

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,44 +15,44 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a child hears of the events that it observes. */
+/** Tests the delivery of observed events to a child. */
 @Tag("proves:observers")
 class ChildEventQueueTest {
 
-  private final HandClock time = new HandClock();
+  private final ManualScheduler time = new ManualScheduler();
   private final CountDownLatch mayStart = new CountDownLatch(1);
-  private final List<String> heard = new CopyOnWriteArrayList<>();
+  private final List<String> received = new CopyOnWriteArrayList<>();
 
   @Test
-  void what_happens_while_it_starts_comes_in_order_once_it_is_active() throws Exception {
-    Method hear = Listening.class.getDeclaredMethod("hear", String.class);
+  void events_during_the_start_are_delivered_in_order_once_the_child_is_active() throws Exception {
+    Method hear = EventObserver.class.getDeclaredMethod("hear", String.class);
     hear.setAccessible(true);
-    InstanceFactory factory = InstanceFactory.of(() -> new Listening(mayStart, heard));
-    try (ChildLab lab =
-        new ChildLab(SupervisedBean.of("bean", Listening.class, factory), Map.of(), time)) {
-      lab.start();
-      lab.tell(hear, "first");
+    InstanceFactory factory = InstanceFactory.of(() -> new EventObserver(mayStart, received));
+    try (ChildFixture fixture =
+        new ChildFixture(SupervisedBean.of("bean", EventObserver.class, factory), Map.of(), time)) {
+      fixture.start();
+      fixture.dispatchEvent(hear, "first");
       time.advance(Duration.ofMillis(5));
-      lab.tell(hear, "second");
+      fixture.dispatchEvent(hear, "second");
       time.advance(Duration.ofMillis(2));
-      lab.tell(hear, "third");
+      fixture.dispatchEvent(hear, "third");
       mayStart.countDown();
-      lab.running();
+      fixture.running();
       await().atMost(SOON).until(() -> {
         time.advance(Duration.ofMillis(1));
-        return heard.size() == 3;
+        return received.size() == 3;
       });
     }
-    assertThat(heard).containsExactly("first", "second", "third");
+    assertThat(received).containsExactly("first", "second", "third");
   }
 
-  /** Takes its time to start. */
-  static final class Listening {
+  /** Blocks in its constructor until it may start. */
+  static final class EventObserver {
 
-    private final List<String> heard;
+    private final List<String> received;
 
-    Listening(CountDownLatch mayStart, List<String> heard) {
-      this.heard = heard;
+    EventObserver(CountDownLatch mayStart, List<String> received) {
+      this.received = received;
       try {
         mayStart.await();
       } catch (InterruptedException stop) {
@@ -61,7 +61,7 @@ class ChildEventQueueTest {
     }
 
     void hear(String event) {
-      heard.add(event);
+      received.add(event);
     }
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ChildHostInterleavingsTest {
 
   @Test
-  void the_end_of_an_activation_leaves_the_next_one_in_place() {
+  void the_end_of_an_activation_does_not_remove_its_successor() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(1)
@@ -38,8 +38,8 @@ class ChildHostInterleavingsTest {
         .check(Activations.class);
   }
 
-  /** Two activations of a child, without threads and with a time limit that is over at once. */
-  public static class Activations implements ChildReports {
+  /** Two activations of a child, without threads and with a stop timeout that expires immediately. */
+  public static class Activations implements ActivationListener {
 
     private static final ClusterNode NODE = new ClusterNode("here", new UUID(0, 1));
     private static final Duration FIRST = Duration.ofSeconds(1);
@@ -52,14 +52,14 @@ class ChildHostInterleavingsTest {
         1,
         new ChildThreads(
             "",
-            Activations::none,
+            Activations::noThread,
             Optional.empty(),
             Activations.class.getClassLoader(),
-            new ShortTimer()),
+            new ImmediateScheduler()),
         () -> true,
         this,
         Clock.systemUTC(),
-        ChildLab.codec(Object.class));
+        ChildFixture.codec(Object.class));
     private volatile boolean ended;
     private volatile boolean replaced;
 
@@ -89,15 +89,15 @@ class ChildHostInterleavingsTest {
     }
 
     @Override
-    public void ended(LiveChild child, Ending ending) {
+    public void ended(LiveChild child, ActivationOutcome ending) {
       host.forget(child);
       ended = true;
     }
 
     @Validate
-    public void theNextOneIsThere() {
+    public void nextActivationIsRegistered() {
       Duration expected = replaced ? SECOND : ended ? Duration.ZERO : FIRST;
-      assertEquals(expected, host.longestStop(Duration.ZERO));
+      assertEquals(expected, host.maxStopTimeout(Duration.ZERO));
     }
 
     private static ChildPlan plan(Duration stopTimeout) {
@@ -110,14 +110,14 @@ class ChildHostInterleavingsTest {
 
     /** A pool that gets no thread leaves its tasks in the queue. */
     @SuppressWarnings("NullAway")
-    private static Thread none(String name, Runnable task) {
+    private static Thread noThread(String name, Runnable task) {
       return null;
     }
   }
 
-  private static final class ShortTimer extends ScheduledThreadPoolExecutor {
+  private static final class ImmediateScheduler extends ScheduledThreadPoolExecutor {
 
-    ShortTimer() {
+    ImmediateScheduler() {
       super(0);
     }
 

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildContext;
 import io.supervised.Every;
 import io.supervised.Scheduled;
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.bean.InstanceFactory;
 import io.supervised.engine.bean.SupervisedBean;
 import io.supervised.engine.bean.TimerRules;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What children run by the clock. */
+/** Tests the periodic methods and scheduled tasks of children. */
 @Tag("proves:timers")
 class ChildTimersTest {
 
@@ -33,59 +33,59 @@ class ChildTimersTest {
   private static final Duration LATE = Duration.ofDays(1);
 
   @Test
-  void a_method_that_runs_every_so_often_does_until_the_child_stops() {
+  void a_periodic_method_runs_until_the_child_stops() {
     AtomicInteger runs = new AtomicInteger();
-    HandClock time = new HandClock();
+    ManualScheduler time = new ManualScheduler();
     InstanceFactory factory = InstanceFactory.of(() -> new Ticking(runs));
-    try (ChildLab lab =
-        new ChildLab(SupervisedBean.of("bean", Ticking.class, factory), Map.of(), time)) {
-      lab.start();
-      await().atMost(SOON).until(time::isWaitedFor);
+    try (ChildFixture fixture =
+        new ChildFixture(SupervisedBean.of("bean", Ticking.class, factory), Map.of(), time)) {
+      fixture.start();
+      await().atMost(SOON).until(time::hasPendingTasks);
       for (int run = 1; run <= 5; run++) {
         time.advance(AT_ONCE);
-        lab.call("rest");
+        fixture.call("rest");
         assertThat(runs).hasValue(run);
       }
-      lab.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).endsWith("ended as asked"));
+      fixture.stop();
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
       time.advance(LATE);
     }
     assertThat(runs).hasValue(5);
   }
 
   @Test
-  void it_runs_in_its_turn_and_never_twice_at_a_time() throws Exception {
+  void a_periodic_method_never_runs_during_another_call() throws Exception {
     AtomicInteger runs = new AtomicInteger();
-    try (ChildLab lab = ChildLab.of(Ticking.class, itself -> new Ticking(runs))) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.take(lab.call("hold", Ticking.class.getDeclaredMethod("hold")));
+    try (ChildFixture fixture = ChildFixture.of(Ticking.class, itself -> new Ticking(runs))) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.enqueue(fixture.call("hold", Ticking.class.getDeclaredMethod("hold")));
       await()
           .atMost(SOON)
-          .until(() -> lab.diary.stream().anyMatch(entry -> entry.startsWith("hold")));
-      assertThat(lab.diary).contains("hold: nothing ran meanwhile");
+          .until(() -> fixture.events.stream().anyMatch(entry -> entry.startsWith("hold")));
+      assertThat(fixture.events).contains("hold: nothing ran meanwhile");
     }
   }
 
   @Test
-  void a_crash_in_it_is_a_crash_of_the_child() {
-    try (ChildLab lab = ChildLab.of(Failing.class, itself -> new Failing())) {
-      lab.start();
+  void an_unchecked_exception_in_a_periodic_method_crashes_the_child() {
+    try (ChildFixture fixture = ChildFixture.of(Failing.class, itself -> new Failing())) {
+      fixture.start();
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(lab.diary).endsWith("destroyed", "crashed"));
-      assertThat(lab.cause).hasMessage("sick");
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("destroyed", "crashed"));
+      assertThat(fixture.cause).hasMessage("sick");
     }
   }
 
   @Test
-  void what_it_throws_as_an_answer_is_logged_and_it_runs_again() {
+  void a_checked_exception_is_logged_and_the_periodic_method_runs_again() {
     AtomicInteger runs = new AtomicInteger();
-    LogBook log = new LogBook();
-    try (ChildLab lab = ChildLab.of(Answering.class, itself -> new Answering(runs))) {
-      lab.start();
+    LogCapture log = new LogCapture();
+    try (ChildFixture fixture = ChildFixture.of(ThrowingChecked.class, itself -> new ThrowingChecked(runs))) {
+      fixture.start();
       await().atMost(SOON).until(() -> runs.get() >= 3);
-      assertThat(lab.running().isActive()).isTrue();
+      assertThat(fixture.running().isActive()).isTrue();
       assertThat(log.with("SUPV00158")).isNotEmpty();
     } finally {
       log.close();
@@ -93,14 +93,14 @@ class ChildTimersTest {
   }
 
   @Test
-  void tasks_that_are_scheduled_while_the_child_is_made_run_once_it_is_active() {
+  void tasks_scheduled_during_creation_run_once_the_child_is_active() {
     List<String> ran = new CopyOnWriteArrayList<>();
-    try (ChildLab lab = scheduling(self -> {
+    try (ChildFixture fixture = scheduling(self -> {
       self.schedule(Duration.ZERO, () -> ran.add("once"));
       self.schedule(LATE, () -> ran.add("too late"));
       self.scheduleEvery(AT_ONCE, () -> ran.add("again"));
     })) {
-      lab.start();
+      fixture.start();
       await().atMost(SOON).until(() -> Collections.frequency(ran, "again") >= 3);
       await().atMost(SOON).until(() -> ran.contains("once"));
       assertThat(Collections.frequency(ran, "once")).isEqualTo(1);
@@ -109,21 +109,21 @@ class ChildTimersTest {
   }
 
   @Test
-  void a_task_that_is_cancelled_runs_no_more() {
+  void a_cancelled_task_does_not_run_again() {
     AtomicInteger runs = new AtomicInteger();
     Scheduled[] task = new Scheduled[1];
-    HandClock time = new HandClock();
+    ManualScheduler time = new ManualScheduler();
     InstanceFactory factory = scheduled(self -> task[0] = self.scheduleEvery(AT_ONCE, () -> {
       runs.incrementAndGet();
       task[0].cancel();
     }));
-    try (ChildLab lab =
-        new ChildLab(SupervisedBean.of("bean", Object.class, factory), Map.of(), time)) {
-      lab.start();
-      await().atMost(SOON).until(() -> lab.diary.contains("started"));
+    try (ChildFixture fixture =
+        new ChildFixture(SupervisedBean.of("bean", Object.class, factory), Map.of(), time)) {
+      fixture.start();
+      await().atMost(SOON).until(() -> fixture.events.contains("started"));
       for (int period = 0; period < 3; period++) {
         time.advance(AT_ONCE);
-        lab.call("hashCode");
+        fixture.call("hashCode");
         assertThat(runs).hasValue(1);
       }
       task[0].cancel();
@@ -131,20 +131,20 @@ class ChildTimersTest {
   }
 
   @Test
-  void a_task_that_fails_ends_the_child_as_a_call_does() {
-    try (ChildLab lab = scheduling(self -> self.schedule(AT_ONCE, () -> {
+  void a_failing_task_crashes_the_child_like_a_call() {
+    try (ChildFixture fixture = scheduling(self -> self.schedule(AT_ONCE, () -> {
       throw new IllegalStateException("sick");
     }))) {
-      lab.start();
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).endsWith("crashed"));
+      fixture.start();
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("crashed"));
     }
   }
 
   @Test
-  void what_can_not_be_scheduled_is_refused() {
-    try (ChildLab lab = scheduling(self -> {})) {
-      lab.start();
-      LiveChild self = lab.running();
+  void invalid_delays_and_periods_are_rejected() {
+    try (ChildFixture fixture = scheduling(self -> {})) {
+      fixture.start();
+      LiveChild self = fixture.running();
       Runnable nothing = () -> {};
       assertThatThrownBy(() -> self.schedule(Duration.ofDays(366), nothing))
           .isInstanceOf(IllegalArgumentException.class)
@@ -158,29 +158,29 @@ class ChildTimersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Odd.class, Hidden.class, Asking.class})
-  void annotations_that_can_not_hold_are_objected_to(Class<?> bean) {
-    assertThat(TimerRules.objections(bean)).singleElement().asString().contains("work()", "@Every");
+  @ValueSource(classes = {InvalidPeriod.class, PrivateMethod.class, WithParameter.class})
+  void invalid_annotations_are_definition_errors(Class<?> bean) {
+    assertThat(TimerRules.definitionErrors(bean)).singleElement().asString().contains("work()", "@Every");
   }
 
   @Test
-  void an_overriding_method_says_whether_it_runs() {
-    assertThat(AnnotatedMethods.of(Silent.class, Every.class)).isEmpty();
+  void an_overriding_method_does_not_inherit_the_schedule() {
+    assertThat(AnnotatedMethods.of(Overriding.class, Every.class)).isEmpty();
     assertThat(AnnotatedMethods.of(Inheriting.class, Every.class)).hasSize(1);
   }
 
-  private interface Beginning {
+  private interface StartAction {
     void with(ChildContext self);
   }
 
-  private static ChildLab scheduling(Beginning beginning) {
-    return new ChildLab(Object.class, scheduled(beginning));
+  private static ChildFixture scheduling(StartAction startAction) {
+    return new ChildFixture(Object.class, scheduled(startAction));
   }
 
-  private static InstanceFactory scheduled(Beginning beginning) {
+  private static InstanceFactory scheduled(StartAction startAction) {
     return self -> {
-      beginning.with(self);
-      return ChildLab.instance(new Object(), new CopyOnWriteArrayList<>());
+      startAction.with(self);
+      return ChildFixture.instance(new Object(), new CopyOnWriteArrayList<>());
     };
   }
 
@@ -215,10 +215,10 @@ class ChildTimersTest {
     }
   }
 
-  static class Answering {
+  static class ThrowingChecked {
     private final AtomicInteger runs;
 
-    Answering(AtomicInteger runs) {
+    ThrowingChecked(AtomicInteger runs) {
       this.runs = runs;
     }
 
@@ -228,30 +228,30 @@ class ChildTimersTest {
     }
   }
 
-  static class Odd {
+  static class InvalidPeriod {
     @Every("soon")
     void work() {}
   }
 
-  static class Hidden {
-    @SuppressWarnings("UnusedMethod") // that is the case
+  static class PrivateMethod {
+    @SuppressWarnings("UnusedMethod") // invalid on purpose
     @Every("PT1S")
     private void work() {}
   }
 
-  static class Asking {
+  static class WithParameter {
     @Every("PT1S")
     void work(String what) {}
   }
 
-  static class Inheriting extends Answering {
+  static class Inheriting extends ThrowingChecked {
     Inheriting() {
       super(new AtomicInteger());
     }
   }
 
-  static class Silent extends Answering {
-    Silent() {
+  static class Overriding extends ThrowingChecked {
+    Overriding() {
       super(new AtomicInteger());
     }
 

@@ -17,42 +17,42 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Counts, and is stubborn in many ways. */
+/** A stateful counter with methods that block or fail in various ways. */
 public class Counting implements Stateful<List<Integer>> {
 
   private static final Duration OFTEN = Duration.ofMillis(10);
 
-  static volatile boolean refuses;
+  static volatile boolean restoreFails;
   static volatile CompletableFuture<Boolean> gate = new CompletableFuture<>();
   static final AtomicBoolean waits = new AtomicBoolean();
 
-  static volatile @Nullable Counting made;
+  static volatile @Nullable Counting lastCreated;
 
   private int count;
   private int version = -1;
   private int size;
-  private boolean spoilt;
+  private boolean snapshotFails;
   private boolean cleared;
 
   Counting() {
-    made = this;
+    lastCreated = this;
   }
 
   public int add() {
     return ++count;
   }
 
-  @SuppressWarnings("InterruptedExceptionSwallowed") // how it learns that its time is over
+  @SuppressWarnings("InterruptedExceptionSwallowed") // the interrupt signals the stop timeout
   public int addWhenInterrupted() {
     waits.set(true);
     try {
       return gate.thenApply(open -> 0).get();
-    } catch (InterruptedException | ExecutionException timeIsOver) {
+    } catch (InterruptedException | ExecutionException timedOut) {
       return ++count;
     }
   }
 
-  /** Beside other calls. */
+  /** Waits for the gate, concurrently with other calls. */
   @Concurrent
   public int answerWhenOpen() {
     waits.set(true);
@@ -74,7 +74,7 @@ public class Counting implements Stateful<List<Integer>> {
   }
 
   public boolean spoil() {
-    spoilt = true;
+    snapshotFails = true;
     return true;
   }
 
@@ -94,7 +94,7 @@ public class Counting implements Stateful<List<Integer>> {
 
   @Override
   public @Nullable List<Integer> snapshot() {
-    if (spoilt) {
+    if (snapshotFails) {
       throw new IllegalStateException("spoilt");
     }
     if (cleared) {
@@ -109,7 +109,7 @@ public class Counting implements Stateful<List<Integer>> {
 
   @Override
   public void restore(List<Integer> state) {
-    if (refuses) {
+    if (restoreFails) {
       throw new IllegalArgumentException("not this state");
     }
     count = state.get(0);
@@ -121,30 +121,30 @@ public class Counting implements Stateful<List<Integer>> {
     version = from;
   }
 
-  /** No crash. */
+  /** An exception that does not crash the child. */
   static class AnswerException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
   }
 
-  /** A lab for such a child, whose state is kept so. */
-  static ChildLab lab(Durability durability, int version) {
-    refuses = false;
+  /** Creates a fixture for this bean with the given durability and state version. */
+  static ChildFixture fixture(Durability durability, int version) {
+    restoreFails = false;
     waits.set(false);
     gate = new CompletableFuture<>();
-    return ChildLab.of(bean(Counting.class, durability, version), Counting::new);
+    return ChildFixture.of(bean(Counting.class, durability, version), Counting::new);
   }
 
-  /** A bean whose children are made by a lab. */
+  /** A bean whose instances are created by a fixture. */
   static SupervisedBean bean(Class<?> type, Durability durability, int version) {
     return SupervisedBean.of("bean", type, context -> {
           throw new IllegalStateException("made by the lab");
         })
-        .under(new BeanPolicy(
+        .withPolicy(new BeanPolicy(
             BeanPolicy.DEFAULT.restart(),
             BeanPolicy.DEFAULT.limit(),
             Optional.empty(),
             Set.of(AnswerException.class)))
-        .keeping(StateRules.of(type, durability, OFTEN, version).orElseThrow());
+        .withState(StateRules.of(type, durability, OFTEN, version).orElseThrow());
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a child's code may throw, and what comes of it. */
+/** Tests which exceptions crash a child, and the effects of a crash. */
 @Tag("proves:crashes")
 class CrashRulesTest {
 
@@ -36,38 +36,38 @@ class CrashRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"unchecked", "error", "overflow", "unprintable"})
-  void what_a_called_method_throws_unchecked_is_a_crash_that_its_caller_hears_of_first(
+  void an_unchecked_exception_reaches_the_caller_and_then_crashes_the_child(
       String method) throws Exception {
-    try (ChildLab lab = ChildLab.of(Sick.class, itself -> new Sick())) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.performNow(lab.call("call", Sick.class.getDeclaredMethod(method)));
+    try (ChildFixture fixture = ChildFixture.of(Throwing.class, itself -> new Throwing())) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
       assertThat(child.isActive()).isFalse();
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(lab.diary).endsWith("destroyed", "crashed"));
-      assertThat(lab.diary.get(1)).startsWith("call: ");
-      Throwable cause = Objects.requireNonNull(lab.cause);
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("destroyed", "crashed"));
+      assertThat(fixture.events.get(1)).startsWith("call: ");
+      Throwable cause = Objects.requireNonNull(fixture.cause);
       assertThat(Thrown.text(cause)).contains(cause.getClass().getName());
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"checked", "kept", "alsoKept", "ofACall", "later", "invalid"})
-  void checked_and_invalid_input_those_that_are_kept_on_and_ends_of_calls_are_answers(String method)
+  void checked_validation_keep_on_and_call_exceptions_and_failed_stages_do_not_crash_the_child(String method)
       throws Exception {
-    try (ChildLab lab = ChildLab.of(Sick.class, itself -> new Sick(), KEEPS_ON_BAD_ARGUMENTS)) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.performNow(lab.call("call", Sick.class.getDeclaredMethod(method)));
-      child.performNow(lab.call("next", Sick.class.getDeclaredMethod("well")));
-      assertThat(lab.diary).hasSize(3).endsWith("next: well");
+    try (ChildFixture fixture = ChildFixture.of(Throwing.class, itself -> new Throwing(), KEEPS_ON_BAD_ARGUMENTS)) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
+      child.performNow(fixture.call("next", Throwing.class.getDeclaredMethod("well")));
+      assertThat(fixture.events).hasSize(3).endsWith("next: well");
       assertThat(child.isActive()).isTrue();
     }
   }
 
   @Test
-  void the_reason_shown_is_the_innermost_cause_also_where_causes_go_round_in_circles() {
+  void the_reported_reason_is_the_root_cause_and_cyclic_causes_are_tolerated() {
     Exception refused = new IOException("connection refused");
     Exception wrapper = new IllegalStateException("unable to invoke", refused);
     assertThat(Thrown.text(wrapper)).isEqualTo("java.io.IOException: connection refused");
@@ -76,14 +76,14 @@ class CrashRulesTest {
   }
 
   @Test
-  void what_another_child_has_thrown_to_it_does_not_take_this_one_with_it() throws Exception {
-    try (ChildLab lab = ChildLab.of(Caller.class, Caller::new)) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.performNow(inChain(lab, lab.call("passes", Caller.class.getDeclaredMethod("passes"))));
+  void an_exception_propagated_from_another_child_does_not_crash_the_child() throws Exception {
+    try (ChildFixture fixture = ChildFixture.of(Caller.class, Caller::new)) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.performNow(inChain(fixture, fixture.call("passes", Caller.class.getDeclaredMethod("passes"))));
       assertThat(child.isActive()).isTrue();
-      child.performNow(inChain(lab, lab.call("own", Caller.class.getDeclaredMethod("own"))));
-      lab.becomes(
+      child.performNow(inChain(fixture, fixture.call("own", Caller.class.getDeclaredMethod("own"))));
+      fixture.awaitEvents(
           "started",
           "passes: IllegalStateException",
           "own: IllegalStateException",
@@ -92,16 +92,16 @@ class CrashRulesTest {
     }
   }
 
-  /** As the engine performs calls. */
-  private static Delivery inChain(ChildLab lab, Delivery call) {
+  /** Runs a call within a call chain, as the engine does. */
+  private static Delivery inChain(ChildFixture fixture, Delivery call) {
     return new Delivery() {
       @Override
       public void perform(Instance instance) {
-        CallChains.Link before = lab.chains().enter(List.of(), "child");
+        CallChains.Link before = fixture.chains().enter(List.of(), "child");
         try {
           call.perform(instance);
         } finally {
-          lab.chains().leave(before);
+          fixture.chains().leave(before);
         }
       }
 
@@ -113,59 +113,59 @@ class CrashRulesTest {
   }
 
   @Test
-  void calls_that_wait_while_the_child_crashes_are_not_run_by_it() throws Exception {
-    try (ChildLab lab = ChildLab.of(Slow.class, Slow::new)) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.take(lab.call("first", Slow.class.getDeclaredMethod("crash")));
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).contains("begun"));
-      child.take(lab.call("second", Slow.class.getDeclaredMethod("crash")));
-      lab.release.countDown();
+  void queued_calls_do_not_run_on_a_crashed_instance() throws Exception {
+    try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.enqueue(fixture.call("first", Slow.class.getDeclaredMethod("crash")));
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("begun"));
+      child.enqueue(fixture.call("second", Slow.class.getDeclaredMethod("crash")));
+      fixture.release.countDown();
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(lab.diary).endsWith("destroyed", "crashed"));
-      assertThat(lab.diary).contains("second: NOT_HERE").containsOnlyOnce("begun");
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("destroyed", "crashed"));
+      assertThat(fixture.events).contains("second: NOT_HERE").containsOnlyOnce("begun");
     }
   }
 
   @Test
-  void a_child_that_is_stopped_after_it_has_crashed_has_crashed() throws Exception {
-    try (ChildLab lab = ChildLab.of(Slow.class, Slow::new)) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.take(lab.call("long", Slow.class.getDeclaredMethod("hold")));
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).contains("waiting"));
-      child.performNow(lab.call("crash", Slow.class.getDeclaredMethod("crashBeside")));
-      lab.stop();
-      lab.release.countDown();
+  void a_stop_after_a_crash_is_reported_as_a_crash() throws Exception {
+    try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.enqueue(fixture.call("long", Slow.class.getDeclaredMethod("hold")));
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("waiting"));
+      child.performNow(fixture.call("crash", Slow.class.getDeclaredMethod("crashBeside")));
+      fixture.stop();
+      fixture.release.countDown();
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(lab.diary).endsWith("destroyed", "crashed"));
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("destroyed", "crashed"));
     }
   }
 
   @Test
   void an_error_of_the_work_loop_is_a_crash() {
-    try (ChildLab lab = ChildLab.of(Broken.class, itself -> new Broken())) {
-      lab.start();
-      lab.becomes("started", "destroyed", "crashed");
-      assertThat(lab.cause).isInstanceOf(StackOverflowError.class);
+    try (ChildFixture fixture = ChildFixture.of(Broken.class, itself -> new Broken())) {
+      fixture.start();
+      fixture.awaitEvents("started", "destroyed", "crashed");
+      assertThat(fixture.cause).isInstanceOf(StackOverflowError.class);
     }
   }
 
   @Test
   void a_crash_stops_the_work_loop() throws Exception {
-    try (ChildLab lab = ChildLab.of(Looping.class, Looping::new)) {
-      lab.start();
-      lab.running().performNow(lab.call("call", Looping.class.getDeclaredMethod("crash")));
+    try (ChildFixture fixture = ChildFixture.of(Looping.class, Looping::new)) {
+      fixture.start();
+      fixture.running().performNow(fixture.call("call", Looping.class.getDeclaredMethod("crash")));
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(lab.diary).endsWith("destroyed", "crashed"));
-      assertThat(lab.diary).contains("call: IllegalStateException", "interrupted");
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("destroyed", "crashed"));
+      assertThat(fixture.events).contains("call: IllegalStateException", "interrupted");
     }
   }
 
-  static class Sick {
+  static class Throwing {
 
     String well() {
       return "well";
@@ -179,7 +179,7 @@ class CrashRulesTest {
       throw new AssertionError("sick");
     }
 
-    @SuppressWarnings("InfiniteRecursion") // that is the case
+    @SuppressWarnings("InfiniteRecursion") // overflows the stack on purpose
     void overflow() {
       overflow();
     }
@@ -230,60 +230,60 @@ class CrashRulesTest {
     }
   }
 
-  record Caller(ChildLab lab) {
+  record Caller(ChildFixture fixture) {
 
     void passes() {
       IllegalStateException theirs = new IllegalStateException("theirs");
-      lab.chains().passes(theirs);
+      fixture.chains().markPropagating(theirs);
       throw theirs;
     }
 
     void own() {
-      lab.chains().passes(new IllegalStateException("theirs"));
+      fixture.chains().markPropagating(new IllegalStateException("theirs"));
       throw new IllegalStateException("ours");
     }
   }
 
-  record Slow(ChildLab lab) {
+  record Slow(ChildFixture fixture) {
 
     void hold() {
-      lab.diary.add("waiting");
-      lab.deafly();
+      fixture.events.add("waiting");
+      fixture.awaitReleaseUninterruptibly();
     }
 
     @Concurrent
-    @SuppressWarnings("DoNotCallSuggester") // it is called as a child is
+    @SuppressWarnings("DoNotCallSuggester") // called by reflection
     void crashBeside() {
       throw new IllegalStateException("sick");
     }
 
     void crash() {
-      lab.diary.add("begun");
-      lab.deafly();
+      fixture.events.add("begun");
+      fixture.awaitReleaseUninterruptibly();
       throw new IllegalStateException("sick");
     }
   }
 
   static class Broken {
     @Run
-    @SuppressWarnings("InfiniteRecursion") // that is the case
+    @SuppressWarnings("InfiniteRecursion") // overflows the stack on purpose
     void overflow() {
       overflow();
     }
   }
 
-  record Looping(ChildLab lab) {
+  record Looping(ChildFixture fixture) {
 
     @Run
     void loop() {
       try {
-        lab.release.await();
+        fixture.release.await();
       } catch (InterruptedException stop) {
-        lab.diary.add("interrupted");
+        fixture.events.add("interrupted");
       }
     }
 
-    @SuppressWarnings("DoNotCallSuggester") // it is called as a child is
+    @SuppressWarnings("DoNotCallSuggester") // called by reflection
     void crash() {
       throw new IllegalStateException("sick");
     }

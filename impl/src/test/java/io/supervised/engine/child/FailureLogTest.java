@@ -8,29 +8,29 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** How often failures of children are told of. */
+/** Tests how often failures of children are logged. */
 class FailureLogTest {
 
   private final AtomicLong nanos = new AtomicLong(-5);
   private final FailureLog failures = new FailureLog(nanos::get);
-  private final List<String> told = new ArrayList<>();
+  private final List<String> logged = new ArrayList<>();
 
   @Test
-  void the_same_failure_of_a_child_is_told_of_once_a_minute_whatever_its_message() {
+  void the_same_failure_of_a_child_is_logged_once_a_minute_regardless_of_its_message() {
     for (int second = 0; second < 120; second++) {
       parse("cart", "input " + second);
       nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     }
-    assertThat(told).containsExactly("cart: input 0", "cart: input 60");
+    assertThat(logged).containsExactly("cart: input 0", "cart: input 60");
   }
 
   @Test
-  void other_failures_and_other_children_are_told_of_at_once() {
+  void other_failures_and_failures_of_other_children_are_logged_immediately() {
     parse("cart", "one");
     parse("order", "two");
     fail("cart", new IllegalStateException("three"));
     parse("cart", "four");
-    assertThat(told).containsExactly("cart: one", "order: two", "cart: three", "cart: four");
+    assertThat(logged).containsExactly("cart: one", "order: two", "cart: three", "cart: four");
   }
 
   private void parse(String child, String message) {
@@ -38,6 +38,6 @@ class FailureLogTest {
   }
 
   private void fail(String child, Throwable thrown) {
-    failures.tell(child, thrown, printable -> told.add(child + ": " + printable.getMessage()));
+    failures.report(child, thrown, printable -> logged.add(child + ": " + printable.getMessage()));
   }
 }

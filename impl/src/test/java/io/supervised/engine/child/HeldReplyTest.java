@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,49 +20,49 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock("Counting")
 class HeldReplyTest {
   private final CompletableFuture<Boolean> replicated = new CompletableFuture<>();
-  private ChildLab lab;
+  private ChildFixture fixture;
 
   private void start(Class<?> type, Supplier<Object> constructor) {
-    lab = ChildLab.of(Counting.bean(type, Durability.EACH_CALL, 0), constructor);
-    lab.holdsReplies = true;
-    lab.kept = replicated;
-    lab.start();
+    fixture = ChildFixture.of(Counting.bean(type, Durability.EACH_CALL, 0), constructor);
+    fixture.holdsReplies = true;
+    fixture.replicated = replicated;
+    fixture.start();
   }
 
   @AfterEach
   void stop() {
-    lab.close();
+    fixture.close();
   }
 
   private void awaitNoThread() {
-    await().atMost(SOON).until(() -> lab.present().calls().thread() == null);
+    await().atMost(SOON).until(() -> fixture.activation().calls().thread() == null);
   }
 
   private void eventually(String... entries) {
-    await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).contains(entries));
+    await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains(entries));
   }
 
   @Test
   void the_thread_is_released_but_the_next_call_waits() {
     start(Plain.class, Plain::new);
-    lab.begin("add");
-    lab.begin("add");
-    lab.becomes("started", "kept");
+    fixture.begin("add");
+    fixture.begin("add");
+    fixture.awaitEvents("started", "kept");
     awaitNoThread();
-    assertThat(lab.present().calls().work().waiting()).isEqualTo(1);
+    assertThat(fixture.activation().calls().work().waiting()).isEqualTo(1);
 
     replicated.complete(true);
 
-    lab.becomes("started", "kept", "add: 1", "kept", "add: 2");
+    fixture.awaitEvents("started", "kept", "add: 1", "kept", "add: 2");
   }
 
   @Test
   void pipelined_calls_run_early_and_each_reply_has_the_result_of_its_own_call() {
-    start(Hot.class, () -> new Hot(lab));
-    lab.begin("add");
-    lab.begin("add");
-    lab.begin("size");
-    lab.becomes("started", "kept", "kept");
+    start(Hot.class, () -> new Hot(fixture));
+    fixture.begin("add");
+    fixture.begin("add");
+    fixture.begin("size");
+    fixture.awaitEvents("started", "kept", "kept");
 
     replicated.complete(true);
 
@@ -71,11 +71,11 @@ class HeldReplyTest {
 
   @Test
   void no_reply_reveals_a_state_whose_write_has_failed() {
-    start(Hot.class, () -> new Hot(lab));
-    lab.begin("add");
-    lab.begin("size");
-    lab.begin("crash");
-    await().atMost(SOON).until(() -> !lab.present().isActive());
+    start(Hot.class, () -> new Hot(fixture));
+    fixture.begin("add");
+    fixture.begin("size");
+    fixture.begin("crash");
+    await().atMost(SOON).until(() -> !fixture.activation().isActive());
 
     replicated.complete(false);
 
@@ -84,15 +84,15 @@ class HeldReplyTest {
 
   @Test
   void a_call_to_another_child_waits_for_the_state_of_earlier_calls() throws NoSuchMethodException {
-    start(Hot.class, () -> new Hot(lab));
-    lab.begin("add");
-    lab.tell(Hot.class.getDeclaredMethod("forward", String.class), "forwarded");
+    start(Hot.class, () -> new Hot(fixture));
+    fixture.begin("add");
+    fixture.dispatchEvent(Hot.class.getDeclaredMethod("forward", String.class), "forwarded");
     await()
         .atMost(SOON)
         .ignoreExceptions()
-        .until(() -> lab.diary.contains("at the gate")
-            && lab.present().calls().thread().getState() == Thread.State.WAITING);
-    assertThat(lab.diary).doesNotContain("forwarded");
+        .until(() -> fixture.events.contains("at the gate")
+            && fixture.activation().calls().thread().getState() == Thread.State.WAITING);
+    assertThat(fixture.events).doesNotContain("forwarded");
 
     replicated.complete(true);
 
@@ -110,13 +110,13 @@ class HeldReplyTest {
 
   @Pipelined
   static class Hot {
-    private final ChildLab lab;
+    private final ChildFixture fixture;
 
     @Keep
     private List<Integer> items = new ArrayList<>();
 
-    Hot(ChildLab lab) {
-      this.lab = lab;
+    Hot(ChildFixture fixture) {
+      this.fixture = fixture;
     }
 
     public List<Integer> add() {
@@ -134,9 +134,9 @@ class HeldReplyTest {
     }
 
     public void forward(String message) {
-      lab.diary.add("at the gate");
-      lab.chains().awaitOutputGate();
-      lab.diary.add(message);
+      fixture.events.add("at the gate");
+      fixture.chains().awaitOutputGate();
+      fixture.events.add(message);
     }
   }
 }

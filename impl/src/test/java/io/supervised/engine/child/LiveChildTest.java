@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,41 +18,41 @@ import org.junit.jupiter.api.Test;
 class LiveChildTest {
 
   @Test
-  void it_starts_is_called_and_stops() throws Exception {
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      lab.start();
-      LiveChild child = lab.running();
+  void a_child_starts_handles_a_call_and_stops() throws Exception {
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      fixture.start();
+      LiveChild child = fixture.running();
       assertThat(child.isActive()).isTrue();
-      assertThat(child.performNow(lab.call("call", Quiet.class.getDeclaredMethod("answer"))))
+      assertThat(child.performNow(fixture.call("call", Quiet.class.getDeclaredMethod("answer"))))
           .isTrue();
-      lab.stop();
-      lab.becomes("started", "call: 42", "destroyed", "ended as asked");
+      fixture.stop();
+      fixture.awaitEvents("started", "call: 42", "destroyed", "ended as asked");
       assertThat(child.isActive()).isFalse();
     }
   }
 
   @Test
-  void its_context_tells_name_node_and_token() {
+  void the_context_provides_name_node_and_token() {
     CompletableFuture<ChildContext> seen = new CompletableFuture<>();
-    try (ChildLab lab = new ChildLab(Quiet.class, context -> {
+    try (ChildFixture fixture = new ChildFixture(Quiet.class, context -> {
       assertThat(context.isActive()).isTrue();
       seen.complete(context);
-      return ChildLab.ending(() -> {});
+      return ChildFixture.instanceWithDestroy(() -> {});
     })) {
-      lab.start();
-      lab.running();
+      fixture.start();
+      fixture.running();
       assertThat(seen.join().name()).isEqualTo("child");
-      assertThat(seen.join().node()).isEqualTo(ChildLab.NODE);
-      assertThat(seen.join().token()).isEqualTo(ChildLab.TOKEN);
+      assertThat(seen.join().node()).isEqualTo(ChildFixture.NODE);
+      assertThat(seen.join().token()).isEqualTo(ChildFixture.TOKEN);
     }
   }
 
   @Test
-  void a_stop_by_another_token_is_not_for_this_activation() {
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      lab.start();
-      LiveChild child = lab.running();
-      lab.stop(new Token(1, "p", 2, 0));
+  void a_stop_with_another_token_is_ignored() {
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      fixture.stop(new Token(1, "p", 2, 0));
       assertThat(child.isActive()).isTrue();
     }
   }
@@ -60,76 +60,76 @@ class LiveChildTest {
   @Test
   void a_stopped_child_is_not_called() throws Exception {
     Method answer = Quiet.class.getDeclaredMethod("answer");
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      lab.start();
-      LiveChild child = lab.running();
-      lab.stop();
-      child.take(lab.call("call", answer));
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      fixture.stop();
+      child.enqueue(fixture.call("call", answer));
       await()
           .atMost(SOON)
           .untilAsserted(
-              () -> assertThat(lab.diary).contains("call: NOT_HERE").contains("ended as asked"));
+              () -> assertThat(fixture.events).contains("call: NOT_HERE").contains("ended as asked"));
     }
   }
 
   @Test
-  void a_child_whose_node_has_no_lease_is_not_called_and_says_so() throws Exception {
+  void a_child_without_a_lease_is_inactive_and_refuses_calls() throws Exception {
     Method answer = Quiet.class.getDeclaredMethod("answer");
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      lab.start();
-      LiveChild child = lab.running();
-      lab.permitted.set(false);
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      fixture.permitted.set(false);
       assertThat(child.isActive()).isFalse();
-      child.performNow(lab.call("call", answer));
-      assertThat(lab.diary).containsExactly("started", "call: NO_LEASE");
+      child.performNow(fixture.call("call", answer));
+      assertThat(fixture.events).containsExactly("started", "call: NO_LEASE");
     }
   }
 
   @Test
-  void a_child_whose_node_lost_its_lease_in_the_meantime_is_not_even_made() {
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      lab.permitted.set(false);
-      lab.start();
-      lab.becomes("not tried, never active");
+  void no_instance_is_created_if_the_lease_was_lost_before_the_start() {
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      fixture.permitted.set(false);
+      fixture.start();
+      fixture.awaitEvents("not tried, never active");
     }
   }
 
   @Test
-  void who_stops_all_children_waits_as_long_as_the_slowest_may_take() {
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      Duration less = ChildLab.STOP_TIMEOUT.minusMillis(1);
-      Duration more = ChildLab.STOP_TIMEOUT.plusMillis(1);
-      assertThat(lab.longestStop(less)).isEqualTo(less);
-      lab.start();
-      lab.running();
-      assertThat(lab.longestStop(less)).isEqualTo(ChildLab.STOP_TIMEOUT);
-      assertThat(lab.longestStop(more)).isEqualTo(more);
+  void the_host_reports_the_maximum_stop_timeout_of_its_children() {
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      Duration less = ChildFixture.STOP_TIMEOUT.minusMillis(1);
+      Duration more = ChildFixture.STOP_TIMEOUT.plusMillis(1);
+      assertThat(fixture.maxStopTimeout(less)).isEqualTo(less);
+      fixture.start();
+      fixture.running();
+      assertThat(fixture.maxStopTimeout(less)).isEqualTo(ChildFixture.STOP_TIMEOUT);
+      assertThat(fixture.maxStopTimeout(more)).isEqualTo(more);
     }
   }
 
   @Test
-  void a_work_loop_that_returns_ends_the_child_as_it_should() {
-    try (ChildLab lab = ChildLab.of(Finishing.class, itself -> new Finishing())) {
-      lab.start();
-      lab.becomes("started", "destroyed", "ended by itself");
+  void a_work_loop_that_returns_ends_the_child_normally() {
+    try (ChildFixture fixture = ChildFixture.of(Finishing.class, itself -> new Finishing())) {
+      fixture.start();
+      fixture.awaitEvents("started", "destroyed", "ended by itself");
     }
   }
 
   @Test
-  void a_work_loop_that_throws_ends_the_child() {
-    try (ChildLab lab = ChildLab.of(Crashing.class, itself -> new Crashing())) {
-      lab.start();
-      lab.becomes("started", "destroyed", "crashed");
+  void a_work_loop_that_throws_crashes_the_child() {
+    try (ChildFixture fixture = ChildFixture.of(Crashing.class, itself -> new Crashing())) {
+      fixture.start();
+      fixture.awaitEvents("started", "destroyed", "crashed");
     }
   }
 
   @Test
   void a_work_loop_is_interrupted_and_awaited_before_the_instance_is_destroyed() {
-    try (ChildLab lab = ChildLab.of(Patient.class, Patient::new)) {
-      lab.start();
-      lab.running();
-      lab.stop();
-      lab.becomes("started", "interrupted", "destroyed", "ended as asked");
+    try (ChildFixture fixture = ChildFixture.of(Interruptible.class, Interruptible::new)) {
+      fixture.start();
+      fixture.running();
+      fixture.stop();
+      fixture.awaitEvents("started", "interrupted", "destroyed", "ended as asked");
     }
   }
 
@@ -137,16 +137,16 @@ class LiveChildTest {
   void a_running_call_is_awaited_before_the_instance_is_destroyed_and_waiting_ones_are_refused()
       throws Exception {
     Method slow = Slow.class.getDeclaredMethod("slow");
-    try (ChildLab lab = ChildLab.of(Slow.class, Slow::new)) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.take(lab.call("first", slow));
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).contains("call begins"));
-      child.take(lab.call("second", slow));
-      lab.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).contains("second: NOT_HERE"));
-      lab.release.countDown();
-      lab.becomes(
+    try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.enqueue(fixture.call("first", slow));
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("call begins"));
+      child.enqueue(fixture.call("second", slow));
+      fixture.stop();
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("second: NOT_HERE"));
+      fixture.release.countDown();
+      fixture.awaitEvents(
           "started",
           "call begins",
           "second: NOT_HERE",
@@ -158,29 +158,29 @@ class LiveChildTest {
   }
 
   @Test
-  void a_call_that_can_not_even_be_answered_does_not_keep_the_next_one_from_running()
+  void a_call_whose_reply_fails_does_not_block_the_next_call()
       throws Exception {
     Method answer = Quiet.class.getDeclaredMethod("answer");
-    try (ChildLab lab = ChildLab.of(Quiet.class, itself -> new Quiet())) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.take(lab.broken());
-      child.take(lab.call("next", answer));
-      lab.becomes("started", "next: 42");
+    try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.enqueue(fixture.outOfMemoryCall());
+      child.enqueue(fixture.call("next", answer));
+      fixture.awaitEvents("started", "next: 42");
     }
   }
 
   @Test
-  void a_busy_child_is_not_called_in_the_thread_of_the_caller() throws Exception {
+  void a_busy_child_is_not_called_on_the_caller_thread() throws Exception {
     Method slow = Slow.class.getDeclaredMethod("slow");
-    try (ChildLab lab = ChildLab.of(Slow.class, Slow::new)) {
-      lab.start();
-      LiveChild child = lab.running();
-      child.take(lab.call("first", slow));
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).contains("call begins"));
-      assertThat(child.performNow(lab.call("second", slow))).isFalse();
-      lab.release.countDown();
-      lab.becomes("started", "call begins", "call ends", "first: null");
+    try (ChildFixture fixture = ChildFixture.of(Slow.class, Slow::new)) {
+      fixture.start();
+      LiveChild child = fixture.running();
+      child.enqueue(fixture.call("first", slow));
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("call begins"));
+      assertThat(child.performNow(fixture.call("second", slow))).isFalse();
+      fixture.release.countDown();
+      fixture.awaitEvents("started", "call begins", "call ends", "first: null");
     }
   }
 
@@ -193,7 +193,7 @@ class LiveChildTest {
   static class Finishing {
     @Run
     void loop() {
-      // that was all
+      // returns immediately
     }
   }
 
@@ -204,22 +204,22 @@ class LiveChildTest {
     }
   }
 
-  record Patient(ChildLab lab) {
+  record Interruptible(ChildFixture fixture) {
     @Run
     void loop() {
       try {
         new CountDownLatch(1).await();
       } catch (InterruptedException stop) {
-        lab.diary.add("interrupted");
+        fixture.events.add("interrupted");
       }
     }
   }
 
-  record Slow(ChildLab lab) {
+  record Slow(ChildFixture fixture) {
     void slow() {
-      lab.diary.add("call begins");
-      lab.deafly();
-      lab.diary.add("call ends");
+      fixture.events.add("call begins");
+      fixture.awaitReleaseUninterruptibly();
+      fixture.events.add("call ends");
     }
   }
 }

@@ -2,7 +2,7 @@ package io.supervised.engine.child;
 
 import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
 
-import io.supervised.engine.child.CallLedger.Call;
+import io.supervised.engine.child.CallTracker.Call;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MailboxInterleavingsTest {
 
   @Test
-  void each_call_runs_alone_and_in_order_or_is_refused_once() {
+  void each_call_runs_exclusively_and_in_order_or_is_refused_once() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(2)
@@ -23,14 +23,14 @@ class MailboxInterleavingsTest {
         .actorsAfter(0)
         .iterations(40)
         .invocationsPerIteration(150)
-        .addGuarantee(forClasses(CallLedger.class.getName(), Call.class.getName())
+        .addGuarantee(forClasses(CallTracker.class.getName(), Call.class.getName())
             .allMethods()
             .ignore())
         .check(Traffic.class);
   }
 
   @Test
-  void no_more_calls_are_let_in_than_it_can_hold() {
+  void no_calls_are_accepted_beyond_the_capacity() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(3)
@@ -38,34 +38,34 @@ class MailboxInterleavingsTest {
         .actorsAfter(1)
         .iterations(12)
         .invocationsPerIteration(150)
-        .addGuarantee(forClasses(CallLedger.class.getName(), Call.class.getName())
+        .addGuarantee(forClasses(CallTracker.class.getName(), Call.class.getName())
             .allMethods()
             .ignore())
-        .check(Door.class);
+        .check(Admission.class);
   }
 
-  /** Threads that call a child, and work its calls off, until it ends. */
+  /** Threads that call a child and drain its mailbox until it stops. */
   public static class Traffic {
 
-    private final CallLedger ledger = new CallLedger();
+    private final CallTracker tracker = new CallTracker();
     private final Mailbox mailbox = new Mailbox(2, this::execute, this::perform);
     private volatile boolean noThreads;
-    private final AtomicInteger moments = new AtomicInteger();
+    private final AtomicInteger switchPoints = new AtomicInteger();
 
     @Operation
     public void add() {
-      mailbox.add(ledger.call(false));
+      mailbox.add(tracker.call(false));
     }
 
     @Operation
     public void addConcurrent() {
-      mailbox.add(ledger.call(true));
+      mailbox.add(tracker.call(true));
     }
 
     @Operation
     public void performNow() {
       if (mailbox.enter()) {
-        perform(ledger.call(false));
+        perform(tracker.call(false));
         mailbox.leave();
       }
     }
@@ -73,7 +73,7 @@ class MailboxInterleavingsTest {
     @Operation
     public void hold() {
       mailbox.hold();
-      mailbox.goOn();
+      mailbox.resume();
     }
 
     @Operation(runOnce = true)
@@ -85,12 +85,12 @@ class MailboxInterleavingsTest {
     public void end() throws InterruptedException {
       mailbox.close();
       mailbox.awaitIdle();
-      ledger.close();
+      tracker.close();
     }
 
     @Validate
-    public void allCallsAreOver() {
-      ledger.settle();
+    public void allCallsHaveEnded() {
+      tracker.verifyAllEnded();
       if (mailbox.isBusy()) {
         throw new AssertionError("busy for ever");
       }
@@ -104,30 +104,30 @@ class MailboxInterleavingsTest {
     }
 
     private void perform(Delivery call) {
-      ledger.begin(call);
-      moments.incrementAndGet(); // the only moment at which another thread may go on
-      ledger.end(call);
+      tracker.begin(call);
+      switchPoints.incrementAndGet(); // the only point at which the model checker may switch threads
+      tracker.end(call);
     }
   }
 
-  /** Threads that call a child whose calls take for ever. */
-  public static class Door {
+  /** Threads that call a child whose calls never end. */
+  public static class Admission {
 
-    private final CallLedger ledger = new CallLedger();
+    private final CallTracker tracker = new CallTracker();
     private final Mailbox mailbox = new Mailbox(2, task -> {}, call -> {});
 
     @Operation
     public String add() {
-      Call call = ledger.call(false);
+      Call call = tracker.call(false);
       mailbox.add(call);
-      return ledger.outcome(call);
+      return tracker.outcome(call);
     }
 
     @Operation
     public String addConcurrent() {
-      Call call = ledger.call(true);
+      Call call = tracker.call(true);
       mailbox.add(call);
-      return ledger.outcome(call);
+      return tracker.outcome(call);
     }
 
     @Operation
@@ -136,8 +136,8 @@ class MailboxInterleavingsTest {
     }
 
     @Operation
-    public boolean enterBeside() {
-      return mailbox.enterBeside();
+    public boolean enterConcurrent() {
+      return mailbox.enterConcurrent();
     }
 
     @Operation

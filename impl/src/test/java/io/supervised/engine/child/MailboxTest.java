@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,42 +17,42 @@ import org.junit.jupiter.api.Test;
 
 class MailboxTest {
 
-  private final List<String> diary = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private final Queue<Runnable> threads = new ArrayDeque<>();
   private final Mailbox mailbox =
       new Mailbox(3, threads::add, delivery -> delivery.perform(NO_INSTANCE));
 
   @Test
-  void calls_run_one_after_the_other_on_one_thread_in_the_order_in_which_they_came() {
+  void calls_run_sequentially_on_one_thread_in_arrival_order() {
     mailbox.add(call("one"));
     mailbox.add(call("two"));
     mailbox.add(call("three"));
     assertThat(threads).hasSize(1);
-    assertThat(diary).isEmpty();
+    assertThat(events).isEmpty();
     threads.remove().run();
-    assertThat(diary).containsExactly("one", "two", "three");
+    assertThat(events).containsExactly("one", "two", "three");
   }
 
   @Test
-  void a_call_that_comes_while_another_one_runs_follows_it() {
+  void a_call_that_arrives_during_another_runs_after_it() {
     mailbox.add(new Call("one", () -> mailbox.add(call("two"))));
     threads.remove().run();
-    assertThat(diary).containsExactly("one", "two");
+    assertThat(events).containsExactly("one", "two");
     assertThat(threads).isEmpty();
   }
 
   @Test
-  void it_takes_no_more_than_it_can_hold() {
+  void calls_beyond_the_capacity_are_refused() {
     for (String name : List.of("one", "two", "three", "four")) {
       mailbox.add(call(name));
     }
-    assertThat(diary).containsExactly("four: OVERLOADED");
+    assertThat(events).containsExactly("four: OVERLOADED");
   }
 
   @Test
-  void what_finds_no_thread_is_refused_and_the_next_call_may_find_one() {
+  void a_call_without_a_thread_is_refused_and_the_next_call_can_run() {
     boolean[] full = {true};
-    Mailbox unlucky = new Mailbox(
+    Mailbox rejecting = new Mailbox(
         3,
         task -> {
           if (full[0]) {
@@ -61,17 +61,17 @@ class MailboxTest {
           task.run();
         },
         delivery -> delivery.perform(NO_INSTANCE));
-    unlucky.add(call("one"));
+    rejecting.add(call("one"));
     full[0] = false;
-    unlucky.add(call("two"));
-    assertThat(diary).containsExactly("one: OVERLOADED", "two");
+    rejecting.add(call("two"));
+    assertThat(events).containsExactly("one: OVERLOADED", "two");
   }
 
   @Nested
   class a_caller_that_enters {
 
     @Test
-    void finds_it_idle_and_keeps_others_out() {
+    void gets_exclusive_access_to_an_idle_mailbox() {
       assertThat(mailbox.enter()).isTrue();
       assertThat(mailbox.enter()).isFalse();
       mailbox.leave();
@@ -79,28 +79,28 @@ class MailboxTest {
     }
 
     @Test
-    void does_not_overtake_what_waits() {
+    void does_not_overtake_queued_calls() {
       mailbox.add(call("one"));
       assertThat(mailbox.enter()).isFalse();
     }
 
     @Test
-    void leaves_what_has_come_meanwhile_to_another_thread() {
+    void leaves_calls_that_arrived_meanwhile_to_another_thread() {
       mailbox.enter();
       mailbox.add(call("one"));
       assertThat(threads).isEmpty();
       mailbox.leave();
       assertThat(mailbox.enter()).isFalse();
       threads.remove().run();
-      assertThat(diary).containsExactly("one");
+      assertThat(events).containsExactly("one");
     }
   }
 
   @Nested
-  class calls_that_are_concurrent {
+  class concurrent_calls {
 
     @Test
-    void run_beside_what_runs_and_waits_each_on_a_thread_of_its_own() {
+    void run_alongside_other_calls_each_on_its_own_thread() {
       mailbox.enter();
       mailbox.add(call("waits"));
       mailbox.add(concurrent("one"));
@@ -108,98 +108,98 @@ class MailboxTest {
       assertThat(threads).hasSize(2);
       threads.remove().run();
       threads.remove().run();
-      assertThat(diary).containsExactly("one", "two");
+      assertThat(events).containsExactly("one", "two");
     }
 
     @Test
-    void are_not_more_than_it_can_hold_together_with_those_that_wait() {
+    void share_the_capacity_with_queued_calls() {
       mailbox.enter();
       mailbox.add(call("waits"));
       mailbox.add(concurrent("one"));
-      assertThat(mailbox.enterBeside()).isTrue();
-      assertThat(mailbox.enterBeside()).isFalse();
+      assertThat(mailbox.enterConcurrent()).isTrue();
+      assertThat(mailbox.enterConcurrent()).isFalse();
       mailbox.add(concurrent("two"));
       mailbox.add(call("three"));
-      assertThat(diary).containsExactly("two: OVERLOADED", "three: OVERLOADED");
-      mailbox.leaveBeside();
-      assertThat(mailbox.enterBeside()).isTrue();
+      assertThat(events).containsExactly("two: OVERLOADED", "three: OVERLOADED");
+      mailbox.leaveConcurrent();
+      assertThat(mailbox.enterConcurrent()).isTrue();
     }
 
     @Test
-    void without_a_thread_are_refused_and_leave_room_for_the_next() {
-      Mailbox unlucky = new Mailbox(
+    void without_a_thread_are_refused_and_release_their_capacity() {
+      Mailbox rejecting = new Mailbox(
           1,
           task -> {
             throw new RejectedExecutionException("full");
           },
           delivery -> delivery.perform(NO_INSTANCE));
-      unlucky.add(concurrent("one"));
-      unlucky.add(concurrent("two"));
-      assertThat(diary).containsExactly("one: OVERLOADED", "two: OVERLOADED");
-      assertThat(unlucky.isBusy()).isFalse();
+      rejecting.add(concurrent("one"));
+      rejecting.add(concurrent("two"));
+      assertThat(events).containsExactly("one: OVERLOADED", "two: OVERLOADED");
+      assertThat(rejecting.isBusy()).isFalse();
     }
 
     @Test
-    void are_waited_for_when_it_is_closed_and_refused_from_then_on() throws InterruptedException {
+    void are_awaited_on_close_and_refused_afterwards() throws InterruptedException {
       mailbox.add(concurrent("one"));
       mailbox.close();
       mailbox.add(concurrent("two"));
-      assertThat(mailbox.enterBeside()).isFalse();
+      assertThat(mailbox.enterConcurrent()).isFalse();
       assertThat(mailbox.isBusy()).isTrue();
       threads.remove().run();
       mailbox.awaitIdle();
-      assertThat(diary).containsExactly("two: NOT_HERE", "one");
+      assertThat(events).containsExactly("two: NOT_HERE", "one");
     }
   }
 
   @Test
-  void what_finds_no_memory_for_a_thread_is_refused_and_the_child_is_idle_again() {
-    Mailbox poor = new Mailbox(
+  void a_call_is_refused_and_the_mailbox_is_idle_if_thread_creation_runs_out_of_memory() {
+    Mailbox outOfMemory = new Mailbox(
         3,
         task -> {
           throw new OutOfMemoryError("made up: unable to create native thread");
         },
         delivery -> delivery.perform(NO_INSTANCE));
-    poor.add(call("one"));
-    poor.add(concurrent("two"));
-    assertThat(diary).containsExactly("one: OVERLOADED", "two: OVERLOADED");
-    assertThat(poor.isBusy()).isFalse();
+    outOfMemory.add(call("one"));
+    outOfMemory.add(concurrent("two"));
+    assertThat(events).containsExactly("one: OVERLOADED", "two: OVERLOADED");
+    assertThat(outOfMemory.isBusy()).isFalse();
   }
 
   @Nested
   class on_hold {
 
     @Test
-    void all_that_waits_or_comes_begins_when_the_hold_is_over() {
+    void queued_and_new_calls_start_when_the_hold_ends() {
       mailbox.add(call("one"));
       mailbox.hold();
       threads.remove().run();
       mailbox.add(call("two"));
       mailbox.add(concurrent("beside"));
       assertThat(mailbox.enter()).isFalse();
-      assertThat(mailbox.enterBeside()).isFalse();
+      assertThat(mailbox.enterConcurrent()).isFalse();
       assertThat(mailbox.isBusy()).isFalse();
       assertThat(threads).isEmpty();
-      mailbox.goOn();
+      mailbox.resume();
       threads.forEach(Runnable::run);
-      assertThat(diary).containsExactly("beside", "one", "two");
+      assertThat(events).containsExactly("beside", "one", "two");
       assertThat(mailbox.isBusy()).isFalse();
     }
 
     @Test
-    void for_two_reasons_it_goes_on_when_both_are_over() {
+    void for_two_reasons_the_mailbox_resumes_when_both_have_ended() {
       mailbox.hold();
-      mailbox.holdForEnd();
+      mailbox.holdForStop();
       mailbox.add(call("one"));
-      mailbox.goOn();
+      mailbox.resume();
       assertThat(threads).isEmpty();
-      mailbox.goOnInstead();
+      mailbox.cancelStop();
       threads.forEach(Runnable::run);
-      assertThat(diary).containsExactly("one");
+      assertThat(events).containsExactly("one");
     }
 
     @Test
-    void a_call_that_runs_goes_on_to_its_end() {
+    void a_running_call_completes() {
       mailbox.enter();
       mailbox.add(call("waits"));
       mailbox.hold();
@@ -211,44 +211,44 @@ class MailboxTest {
       });
       mailbox.leave();
       threads.remove().run();
-      assertThat(diary).containsExactly("end");
+      assertThat(events).containsExactly("end");
       assertThat(mailbox.isBusy()).isFalse();
     }
 
     @Test
-    void it_takes_no_more_than_it_can_hold_and_refuses_all_of_it_when_closed() {
+    void the_capacity_applies_and_close_refuses_all_held_calls() {
       mailbox.hold();
       for (String name : List.of("one", "two", "three", "four")) {
         mailbox.add(call(name));
       }
       mailbox.close();
-      assertThat(diary)
+      assertThat(events)
           .containsExactly("four: OVERLOADED", "one: NOT_HERE", "two: NOT_HERE", "three: NOT_HERE");
     }
   }
 
   @Nested
-  class when_it_is_closed {
+  class after_close {
 
     @Test
-    void what_waits_and_what_comes_is_refused_in_order() throws InterruptedException {
+    void queued_and_new_calls_are_refused_in_order() throws InterruptedException {
       mailbox.add(call("one"));
       mailbox.add(call("two"));
       mailbox.close();
       mailbox.add(call("three"));
-      assertThat(diary).containsExactly("one: NOT_HERE", "two: NOT_HERE", "three: NOT_HERE");
+      assertThat(events).containsExactly("one: NOT_HERE", "two: NOT_HERE", "three: NOT_HERE");
       threads.remove().run();
       mailbox.awaitIdle();
       assertThat(mailbox.enter()).isFalse();
     }
 
     @Test
-    void what_runs_is_waited_for() throws InterruptedException {
+    void a_running_call_is_awaited() throws InterruptedException {
       mailbox.enter();
       Thread waiting = new Thread(() -> {
         try {
           mailbox.awaitIdle();
-          diary.add("idle");
+          events.add("idle");
         } catch (InterruptedException never) {
           throw new AssertionError(never);
         }
@@ -256,10 +256,10 @@ class MailboxTest {
       mailbox.close();
       waiting.start();
       await().atMost(SOON).until(() -> waiting.getState() == Thread.State.WAITING);
-      diary.add("leaving");
+      events.add("leaving");
       mailbox.leave();
       waiting.join();
-      assertThat(diary).containsExactly("leaving", "idle");
+      assertThat(events).containsExactly("leaving", "idle");
     }
   }
 
@@ -294,13 +294,13 @@ class MailboxTest {
 
     @Override
     public void perform(Instance instance) {
-      diary.add(name);
+      events.add(name);
       method.run();
     }
 
     @Override
     public void refuse(Refusal reason) {
-      diary.add(name + ": " + reason);
+      events.add(name + ": " + reason);
     }
   }
 

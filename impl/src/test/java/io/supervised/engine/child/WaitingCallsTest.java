@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,60 +8,60 @@ import io.supervised.engine.bean.InstanceFactory.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of calls when another one ends their child. */
+/** Tests queued calls when another call crashes their child. */
 @Tag("proves:crashes")
 class WaitingCallsTest {
 
   @Test
-  void calls_behind_the_one_that_ends_their_child_are_made_by_the_next_instance_in_their_order()
+  void calls_queued_behind_a_crashing_call_run_in_order_on_the_next_instance()
       throws Exception {
-    try (ChildLab lab = crashed()) {
-      lab.callee().take(patient(lab, "third"));
-      lab.start();
-      await().atMost(SOON).untilAsserted(() -> assertThat(lab.diary).hasSize(8));
-      assertThat(lab.diary)
+    try (ChildFixture fixture = crashed()) {
+      fixture.callee().enqueue(transferableCall(fixture, "third"));
+      fixture.start();
+      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).hasSize(8));
+      assertThat(fixture.events)
           .containsSubsequence("crashed", "started", "first: 1", "second: 2", "third: 3");
-      assertThat(lab.callee()).isSameAs(lab.running());
+      assertThat(fixture.callee()).isSameAs(fixture.running());
     }
   }
 
   @Test
-  void they_are_refused_when_the_child_does_not_start_again_here() throws Exception {
-    try (ChildLab lab = crashed()) {
-      lab.rests();
-      assertThat(lab.diary).endsWith("first: NOT_HERE", "second: NOT_HERE");
+  void waiting_calls_are_refused_if_the_child_does_not_restart_on_this_node() throws Exception {
+    try (ChildFixture fixture = crashed()) {
+      fixture.refuseWaitingCalls();
+      assertThat(fixture.events).endsWith("first: NOT_HERE", "second: NOT_HERE");
     }
   }
 
   @Test
-  void they_do_not_wait_for_long() throws Exception {
-    try (ChildLab lab = crashed()) {
+  void waiting_calls_are_refused_after_a_timeout() throws Exception {
+    try (ChildFixture fixture = crashed()) {
       await()
           .atMost(SOON)
           .untilAsserted(
-              () -> assertThat(lab.diary).endsWith("first: NOT_HERE", "second: NOT_HERE"));
+              () -> assertThat(fixture.events).endsWith("first: NOT_HERE", "second: NOT_HERE"));
     }
   }
 
-  /** A child that a call has ended, while two others waited. */
-  private static ChildLab crashed() throws Exception {
-    ChildLab lab = ChildLab.of(Parser.class, Parser::new);
-    lab.start();
-    lab.begin("fail");
-    LiveChild child = lab.running();
-    child.take(patient(lab, "first"));
-    child.take(patient(lab, "second"));
-    lab.release.countDown();
-    lab.becomes("started", "fail: NumberFormatException", "destroyed", "crashed");
-    return lab;
+  /** A child that a call has crashed while two other calls were queued. */
+  private static ChildFixture crashed() throws Exception {
+    ChildFixture fixture = ChildFixture.of(Parser.class, Parser::new);
+    fixture.start();
+    fixture.begin("fail");
+    LiveChild child = fixture.running();
+    child.enqueue(transferableCall(fixture, "first"));
+    child.enqueue(transferableCall(fixture, "second"));
+    fixture.release.countDown();
+    fixture.awaitEvents("started", "fail: NumberFormatException", "destroyed", "crashed");
+    return fixture;
   }
 
-  /** A call that another instance may answer as well. */
-  private static Delivery patient(ChildLab lab, String name) throws Exception {
-    Delivery call = lab.call(name, Parser.class.getDeclaredMethod("count"));
+  /** A call that can also run on the next instance. */
+  private static Delivery transferableCall(ChildFixture fixture, String name) throws Exception {
+    Delivery call = fixture.call(name, Parser.class.getDeclaredMethod("count"));
     return new Delivery() {
       @Override
-      public boolean suitsNextInstance() {
+      public boolean canRunOnNextInstance() {
         return true;
       }
 
@@ -79,11 +79,11 @@ class WaitingCallsTest {
 
   static final class Parser {
 
-    private final ChildLab lab;
+    private final ChildFixture fixture;
     private int calls;
 
-    Parser(ChildLab lab) {
-      this.lab = lab;
+    Parser(ChildFixture fixture) {
+      this.fixture = fixture;
     }
 
     int count() {
@@ -91,7 +91,7 @@ class WaitingCallsTest {
     }
 
     int fail() {
-      lab.deafly();
+      fixture.awaitReleaseUninterruptibly();
       return Integer.parseInt("twelve");
     }
   }

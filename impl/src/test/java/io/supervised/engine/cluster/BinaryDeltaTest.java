@@ -14,27 +14,27 @@ class BinaryDeltaTest {
   private static final int SIZE = 100_000;
 
   @Test
-  void whatever_has_changed_the_difference_makes_the_next_from_the_last() {
-    assertThat(LongStream.range(0, 3_000).filter(BinaryDeltaTest::isMade).count())
+  void a_delta_reproduces_the_target_after_random_changes() {
+    assertThat(LongStream.range(0, 3_000).filter(BinaryDeltaTest::roundTrips).count())
         .as("that were short enough")
         .isGreaterThan(1_500);
   }
 
-  /** Whether there is a difference; fails if it makes anything else. */
-  private static boolean isMade(long seed) {
+  /** Whether there is a delta; fails if applying it does not yield the target. */
+  private static boolean roundTrips(long seed) {
     Random random = new Random(seed);
     byte[] last = bytes(random, random.nextInt(5_000));
     byte[] next = changed(last, random);
     return BinaryDelta.between(last, next)
-        .map(difference -> {
-          assertThat(BinaryDelta.apply(difference, last)).as("seed %d", seed).isEqualTo(next);
-          assertThat(BinaryDelta.apply(difference, next)).as("seed %d", seed).isEqualTo(next);
+        .map(delta -> {
+          assertThat(BinaryDelta.apply(delta, last)).as("seed %d", seed).isEqualTo(next);
+          assertThat(BinaryDelta.apply(delta, next)).as("seed %d", seed).isEqualTo(next);
           return true;
         })
         .orElse(false);
   }
 
-  /** With some places that are longer, shorter or other than before. */
+  /** Returns a copy with a few insertions, deletions and replacements. */
   private static byte[] changed(byte[] last, Random random) {
     ByteArrayOutputStream next = new ByteArrayOutputStream();
     int at = 0;
@@ -55,30 +55,30 @@ class BinaryDeltaTest {
   }
 
   @Test
-  void places_far_from_each_other_cost_some_bytes_each() {
+  void scattered_changes_cost_a_few_bytes_each() {
     byte[] last = bytes(new Random(1), SIZE);
     byte[] next = last.clone();
-    for (int place = 0; place < SIZE; place += SIZE / 10) {
-      next[place]++;
+    for (int offset = 0; offset < SIZE; offset += SIZE / 10) {
+      next[offset]++;
     }
     assertThat(BinaryDelta.between(last, next))
-        .hasValueSatisfying(difference -> assertThat(difference).hasSizeLessThan(200));
+        .hasValueSatisfying(delta -> assertThat(delta).hasSizeLessThan(200));
   }
 
   @Test
-  void there_is_none_if_little_is_the_same() {
+  void there_is_no_delta_between_dissimilar_arrays() {
     assertThat(BinaryDelta.between(bytes(new Random(1), SIZE), bytes(new Random(2), SIZE)))
         .isEmpty();
   }
 
   @Test
-  void it_is_not_applied_to_something_else() {
+  void a_delta_is_not_applied_to_another_base() {
     byte[] last = bytes(new Random(1), SIZE);
     byte[] next = Arrays.copyOf(last, SIZE + 1);
-    byte[] difference = BinaryDelta.between(last, next).orElseThrow();
+    byte[] delta = BinaryDelta.between(last, next).orElseThrow();
     byte[] other = last.clone();
     other[0]++;
-    assertThatThrownBy(() -> BinaryDelta.apply(difference, other))
+    assertThatThrownBy(() -> BinaryDelta.apply(delta, other))
         .isInstanceOf(IllegalStateException.class);
   }
 }

@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
 import java.nio.charset.StandardCharsets;
@@ -25,11 +25,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a write finds in a real data grid. */
+/** Conditional and batched writes in a real data grid. */
 class CacheMapTest {
 
   private static final int LARGE = 100_000;
-  private static final byte[] FORMER = bytes("former");
+  private static final byte[] PREVIOUS = bytes("former");
   private static final byte[] LAST = bytes("last");
   private static final byte[] NEXT = bytes("next");
 
@@ -37,9 +37,9 @@ class CacheMapTest {
 
   @BeforeEach
   void start_two_grids() throws Exception {
-    List<NodePorts> places = FreePlaces.draw(2);
-    for (NodePorts place : places) {
-      TestGrid grid = new TestGrid(place, places, false);
+    List<NodePorts> endpoints = FreeEndpoints.draw(2);
+    for (NodePorts endpoint : endpoints) {
+      TestGrid grid = new TestGrid(endpoint, endpoints, false);
       grid.channel().raw().getProtocolStack().getTransport().enableStats(true);
       grids.add(grid);
     }
@@ -53,32 +53,32 @@ class CacheMapTest {
   }
 
   @Test
-  void a_write_that_expects_what_the_owner_no_longer_has_is_told_what_it_has() throws Exception {
+  void a_replace_with_a_stale_expected_value_returns_the_owners_entry() throws Exception {
     Cache<String, byte[]> here = grids.get(0).cache();
     String key = ownedElsewhere(here);
     here.put(key, LAST);
-    here.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).put(key, FORMER);
+    here.getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL).put(key, PREVIOUS);
     CacheMap map = TestGrid.map(here);
-    assertThat(map.get(key)).isEqualTo(FORMER);
-    assertThat(replace(map, key, FORMER))
+    assertThat(map.get(key)).isEqualTo(PREVIOUS);
+    assertThat(replace(map, key, PREVIOUS))
         .hasValueSatisfying(found -> assertThat(found).isEqualTo(LAST));
     assertThat(replace(map, key, LAST)).isEmpty();
     assertThat(grids).allSatisfy(grid -> assertThat(grid.cache().get(key)).isEqualTo(NEXT));
   }
 
   @Test
-  void of_a_large_entry_that_has_changed_in_a_place_that_place_travels() throws Exception {
+  void a_small_change_of_a_large_entry_is_sent_as_a_delta() throws Exception {
     byte[] last = large();
     byte[] next = changed(last);
     grids.get(0).cache().put("child", last);
     long before = sent();
     assertThat(replace(TestGrid.map(grids.get(0).cache()), "child", last, next)).isEmpty();
     assertThat(sent() - before).isBetween(1L, LARGE / 10L);
-    assertThat(grids).allSatisfy(grid -> assertThat(here(grid).get("child")).isEqualTo(next));
+    assertThat(grids).allSatisfy(grid -> assertThat(localCache(grid).get("child")).isEqualTo(next));
   }
 
   @Test
-  void a_member_that_has_missed_a_write_gets_the_whole_of_the_next_one() throws Exception {
+  void a_member_that_has_missed_a_write_receives_the_next_one_in_full() throws Exception {
     byte[] last = large();
     byte[] next = changed(last);
     grids.get(0).cache().put("child", last);
@@ -86,42 +86,42 @@ class CacheMapTest {
         .filter(grid -> !isOwned(grid.cache(), "child"))
         .findFirst()
         .orElseThrow();
-    here(backup).put("child", FORMER);
+    localCache(backup).put("child", PREVIOUS);
     CacheMap map = TestGrid.map(grids.get(0).cache());
     byte[] found = replace(map, "child", last, next).orElse(next);
     assertThat(found).as("written, but not everywhere").isEqualTo(next);
     assertThat(replace(map, "child", found, next)).isEmpty();
-    assertThat(here(backup).get("child")).isEqualTo(next);
+    assertThat(localCache(backup).get("child")).isEqualTo(next);
   }
 
   @Test
-  void of_many_entries_each_member_keeps_the_newer_one() {
+  void a_batch_does_not_overwrite_newer_entries() {
     List<String> names =
         IntStream.range(0, 50).mapToObj(number -> "child-" + number).toList();
     Map<String, byte[]> next = new HashMap<>();
     names.forEach(name -> next.put(name, TestFrames.running(2)));
     grids.get(1).cache().put("child-7", TestFrames.running(3));
-    assertThat(TestGrid.map(grids.get(0).cache()).writeTogether(next))
+    assertThat(TestGrid.map(grids.get(0).cache()).writeBatch(next))
         .hasSize(49)
         .doesNotContain("child-7");
     next.put("child-7", TestFrames.running(3));
     assertThat(grids)
         .allSatisfy(grid -> assertThat(names)
-            .allSatisfy(name -> assertThat(here(grid).get(name)).isEqualTo(next.get(name))));
+            .allSatisfy(name -> assertThat(localCache(grid).get(name)).isEqualTo(next.get(name))));
   }
 
   @Test
-  void many_entries_cost_a_few_messages_and_who_watches_hears_of_each() {
+  void a_batch_needs_few_messages_and_notifies_observers_of_each_entry() {
     Map<String, byte[]> next = new HashMap<>();
     for (int number = 0; number < 50; number++) {
       next.put("child-" + number, TestFrames.running(1));
     }
-    Set<String> heard = ConcurrentHashMap.newKeySet();
-    TestGrid.map(grids.get(1).cache()).observe((key, entry) -> heard.add(key));
+    Set<String> observed = ConcurrentHashMap.newKeySet();
+    TestGrid.map(grids.get(1).cache()).observe((key, entry) -> observed.add(key));
     long before = messages();
-    TestGrid.map(grids.get(0).cache()).writeTogether(next);
+    TestGrid.map(grids.get(0).cache()).writeBatch(next);
     assertThat(messages() - before).isLessThan(next.size() / 2);
-    await().atMost(SOON).until(() -> heard.equals(next.keySet()));
+    await().atMost(SOON).until(() -> observed.equals(next.keySet()));
   }
 
   private long messages() {
@@ -138,8 +138,8 @@ class CacheMapTest {
         .sum();
   }
 
-  /** What the node has itself. */
-  private static Cache<String, byte[]> here(TestGrid grid) {
+  /** The node's local copy. */
+  private static Cache<String, byte[]> localCache(TestGrid grid) {
     return grid.cache().getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL);
   }
 

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The difference between two entries, which a node replicates in place of a large state. */
+/** The delta between two entries, which a node replicates in place of a large state. */
 @Tag("proves:rolling-upgrade")
 class DeltaGoldenTest {
 
   @Test
-  void a_difference_has_the_released_bytes_and_can_be_applied() {
+  void a_delta_has_the_released_bytes_and_can_be_applied() {
     byte[] from = new byte[10_000];
     new Random(1).nextBytes(from);
     byte[] to = Arrays.copyOf(from, from.length + 3);

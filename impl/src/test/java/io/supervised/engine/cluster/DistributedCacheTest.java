@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.replica.PartitionedCache;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 class DistributedCacheTest implements PartitionedCache.Observer {
 
-  private final List<NodePorts> places = FreePlaces.draw(3);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(3);
   private final List<TestGrid> grids = new ArrayList<>();
   private final Set<String> retained = ConcurrentHashMap.newKeySet();
 
@@ -56,8 +56,8 @@ class DistributedCacheTest implements PartitionedCache.Observer {
 
   private TestGrid start(String zone) throws Exception {
     TestGrid grid = new TestGrid(
-        places.get(grids.size()),
-        places,
+        endpoints.get(grids.size()),
+        endpoints,
         usual -> usual.partitioned(new ReplicaOptions(2, Optional.of(zone))));
     grids.add(grid);
     return grid;

@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -29,7 +29,7 @@ class EvictingContainerTest {
   @TempDir
   private Path directory;
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
   private final List<TestGrid> grids = new ArrayList<>();
   private final List<Store> stores = new ArrayList<>();
 
@@ -67,21 +67,21 @@ class EvictingContainerTest {
     for (TestGrid grid : grids) {
       CacheMap map = TestGrid.map(grid.cache());
       assertThat(map.listAll(false, (key, entry) -> {})).isEqualTo(keys.size());
-      keys.forEach(key -> assertThat(map.getHere(key)).as(key).isEqualTo(expected));
+      keys.forEach(key -> assertThat(map.getLocal(key)).as(key).isEqualTo(expected));
     }
   }
 
   private static byte[] passivated(long grant) {
     ChildEntry started = TestEntries.started(grant, 1);
     DesiredState desired = new DesiredState.Passivated(
-        started.desired().life(), started.storedSpec().orElseThrow());
+        started.desired().startId(), started.storedSpec().orElseThrow());
     return EntryCodec.of(new ChildEntry(desired, started.decided(), started.written(), null));
   }
 
   private TestGrid start() throws Exception {
     Store store = Store.in(directory, "grid-test", TestGrid.SEGMENTS, false, Clock.systemUTC());
     stores.add(store);
-    TestGrid grid = new TestGrid(places.get(grids.size()), places, usual -> usual.with(store));
+    TestGrid grid = new TestGrid(endpoints.get(grids.size()), endpoints, usual -> usual.with(store));
     grids.add(grid);
     return grid;
   }

@@ -8,25 +8,25 @@ import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
 
 /**
- * What members are asked to run has the names that other builds know. If this fails, members of two builds refuse each other, and get whole entries, one by
- * one. A later compiler may choose other names.
+ * The functions that are sent to members keep the names that other versions know. If this fails, members of two versions refuse each other's
+ * functions, and fall back to writing whole entries one by one. A newer compiler may generate other names.
  */
 class FunctionNamesTest {
 
   @Test
-  void of_partial_writes() throws Exception {
+  void the_partial_write_function_keeps_its_serialized_name() throws Exception {
     assertThat(name(PartialWrites.applying(new byte[0])))
         .isEqualTo("io/supervised/engine/cluster/PartialWrites lambda$applying$9b92e996$1");
   }
 
   @Test
-  void of_batched_writes() throws Exception {
+  void the_batched_write_function_keeps_its_serialized_name() throws Exception {
     assertThat(name(BatchedWrites.keepingTheNewer()))
         .isEqualTo("io/supervised/engine/cluster/BatchedWrites lambda$keepingTheNewer$a3ffade1$1");
   }
 
   @Test
-  void of_the_listener_filter() throws Exception {
+  void the_listener_filter_keeps_its_serialized_name() throws Exception {
     assertThat(name(EntryListener.withoutStates()))
         .isEqualTo("io/supervised/engine/cluster/EntryListener lambda$withoutStates$523982e5$1");
   }
@@ -34,7 +34,7 @@ class FunctionNamesTest {
   private static String name(Serializable function) throws Exception {
     Method form = function.getClass().getDeclaredMethod("writeReplace");
     form.setAccessible(true);
-    SerializedLambda travelling = (SerializedLambda) form.invoke(function);
-    return travelling.getImplClass() + " " + travelling.getImplMethodName();
+    SerializedLambda serialized = (SerializedLambda) form.invoke(function);
+    return serialized.getImplClass() + " " + serialized.getImplMethodName();
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -45,7 +45,7 @@ public final class GridPartitions {
   }
 
   /** Waits until all have the same topology, without a rebalance in progress. */
-  public static void together(List<TestGrid> grids) {
+  public static void awaitCommonTopology(List<TestGrid> grids) {
     await().atMost(SOON).untilAsserted(() -> {
       assertThat(grids).allSatisfy(grid -> {
         LocalizedCacheTopology topology =

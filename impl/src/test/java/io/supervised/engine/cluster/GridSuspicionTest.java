@@ -1,16 +1,16 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.jgroups.GridTransport;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.tls.SharedSecret;
-import io.supervised.engine.tls.Sockets;
-import io.supervised.engine.tls.TlsSockets;
+import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.tls.TlsSocketFactory;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -30,17 +30,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** In an encrypted grid the end of a connection is all that tells of a death. */
+/** In an encrypted grid, a closed connection is the only immediate sign of a crash. */
 @Tag("nodes")
 class GridSuspicionTest {
 
   private static final String CLUSTER = "suspicion-test";
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
-  private final Queue<Socket> made = new ConcurrentLinkedQueue<>();
-  private final Suspicions suspicions = new Suspicions();
-  private final GroupChannel observer = channel(places.get(0), "observer");
-  private final GroupChannel other = channel(places.get(1), "other");
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
+  private final Queue<Socket> clientSockets = new ConcurrentLinkedQueue<>();
+  private final SuspicionRecorder suspicions = new SuspicionRecorder();
+  private final GroupChannel observer = channel(endpoints.get(0), "observer");
+  private final GroupChannel other = channel(endpoints.get(1), "other");
 
   GridSuspicionTest() throws Exception {
     observer
@@ -52,11 +52,11 @@ class GridSuspicionTest {
     await().atMost(SOON).until(() -> observer.members().size() == 2);
   }
 
-  private GroupChannel channel(NodePorts place, String name) throws Exception {
-    Sockets sockets =
-        TlsSockets.of(SharedSecret.of("known-to-both-of-them", CLUSTER, Clock.systemUTC()), name);
+  private GroupChannel channel(NodePorts endpoint, String name) throws Exception {
+    NodeSocketFactory sockets =
+        TlsSocketFactory.of(SharedSecret.of("known-to-both-of-them", CLUSTER, Clock.systemUTC()), name);
     return new GroupChannel(
-        Stack.xml(new HostsDiscovery(place, places), place, places), name, new Kept(sockets));
+        JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints), name, new RecordingSocketFactory(sockets));
   }
 
   @AfterEach
@@ -66,25 +66,25 @@ class GridSuspicionTest {
   }
 
   @Test
-  void whose_connection_ends_is_no_suspect_while_the_node_answers() throws Exception {
-    List<Socket> ending = List.copyOf(made);
+  void a_closed_connection_raises_no_suspicion_if_the_node_still_responds() throws Exception {
+    List<Socket> ending = List.copyOf(clientSockets);
     for (Socket socket : ending) {
       socket.close();
     }
-    await().atMost(SOON).until(() -> made.size() > ending.size());
+    await().atMost(SOON).until(() -> clientSockets.size() > ending.size());
     assertThat(observer.members()).hasSize(2);
-    assertThat(suspicions.told).isEmpty();
+    assertThat(suspicions.events).isEmpty();
   }
 
   @Test
-  void a_node_that_has_ended_is_suspected() {
-    other.cut();
-    await().atMost(SOON).until(() -> !suspicions.told.isEmpty());
+  void a_crashed_node_is_suspected() {
+    other.simulateCrash();
+    await().atMost(SOON).until(() -> !suspicions.events.isEmpty());
     await().atMost(SOON).until(() -> observer.members().size() == 1);
   }
 
   @Test
-  void the_connection_to_a_member_stays_whose_address_is_not_known_yet() {
+  void the_connection_to_a_member_is_kept_while_its_address_is_unknown() {
     GridTransport transport = (GridTransport) observer.raw().getProtocolStack().getTransport();
     await().atMost(SOON).until(() -> transport.getOpenConnections() == 1);
     transport.retainAll(List.of());
@@ -102,14 +102,14 @@ class GridSuspicionTest {
     observer.suspect(Set.of(other.self()));
 
     await().atMost(SOON).until(() -> observer.members().size() == 1);
-    other.cut();
+    other.simulateCrash();
   }
 
   @Test
   void a_member_leaves_the_view_when_another_process_takes_its_port() throws Exception {
     disableDetection();
-    other.cut();
-    GroupChannel successor = channel(places.get(1), "other");
+    other.simulateCrash();
+    GroupChannel successor = channel(endpoints.get(1), "other");
     try {
       successor.raw().connect(CLUSTER);
 
@@ -127,33 +127,33 @@ class GridSuspicionTest {
     ((GridTransport) stack.getTransport()).enableSuspectEvents(false);
   }
 
-  /** Hears what the transport tells. */
-  private static final class Suspicions extends Protocol {
+  /** Records the suspicions that the transport raises. */
+  private static final class SuspicionRecorder extends Protocol {
 
-    private final Queue<Object> told = new ConcurrentLinkedQueue<>();
+    private final Queue<Object> events = new ConcurrentLinkedQueue<>();
 
     @Override
     public Object up(Event event) {
       if (event.getType() == Event.SUSPECT) {
-        told.add(event);
+        events.add(event);
       }
       return super.up(event);
     }
   }
 
-  /** Keeps the sockets that call others. */
-  private final class Kept implements Sockets {
+  /** Records the client sockets. */
+  private final class RecordingSocketFactory implements NodeSocketFactory {
 
-    private final Sockets sockets;
+    private final NodeSocketFactory sockets;
 
-    Kept(Sockets sockets) {
+    RecordingSocketFactory(NodeSocketFactory sockets) {
       this.sockets = sockets;
     }
 
     @Override
     public Socket client() {
       Socket socket = sockets.client();
-      made.add(socket);
+      clientSockets.add(socket);
       return socket;
     }
 
@@ -163,17 +163,17 @@ class GridSuspicionTest {
     }
 
     @Override
-    public ServerSocket provingServer() throws IOException {
-      return sockets.provingServer();
+    public ServerSocket authenticatingServer() throws IOException {
+      return sockets.authenticatingServer();
     }
 
     @Override
-    public Optional<String> peer(Socket socket) {
-      return sockets.peer(socket);
+    public Optional<String> peerName(Socket socket) {
+      return sockets.peerName(socket);
     }
 
     @Override
-    public boolean areSecure() {
+    public boolean isSecure() {
       return true;
     }
   }

@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,35 +25,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A member whose channel lives and whose Infinispan does not answer, as that of one that dies in the middle of it. */
+/** Joins a member whose channel is up but whose Infinispan does not respond, as if it died during the join. */
 @Isolated("it looks at all threads")
 @Timeout(value = 60, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("nodes")
 class HangingConnectTest {
 
   private static final String CLUSTER = "hanging-test";
-  private static final List<NodePorts> PLACES = FreePlaces.draw(2);
+  private static final List<NodePorts> ENDPOINTS = FreeEndpoints.draw(2);
 
-  private ServerSocket life;
-  private GroupChannel mute;
+  private ServerSocket lifeSocket;
+  private GroupChannel unresponsive;
 
   @BeforeEach
-  void mute_member() throws Exception {
-    int lifePort = PLACES.get(0).life().port();
-    life = new ServerSocket(lifePort, 5, InetAddress.getLoopbackAddress());
-    mute = new GroupChannel(Stack.xml(discovery(0), PLACES.get(0), PLACES), "mute", Sockets.PLAIN);
-    mute.raw().addAddressGenerator(() -> Address.randomUUID());
-    mute.raw().connect(CLUSTER);
+  void start_an_unresponsive_member() throws Exception {
+    int lifePort = ENDPOINTS.get(0).lifeAddress().port();
+    lifeSocket = new ServerSocket(lifePort, 5, InetAddress.getLoopbackAddress());
+    unresponsive = new GroupChannel(JGroupsStack.xml(discovery(0), ENDPOINTS.get(0), ENDPOINTS), "mute", NodeSocketFactory.PLAIN);
+    unresponsive.raw().addAddressGenerator(() -> Address.randomUUID());
+    unresponsive.raw().connect(CLUSTER);
   }
 
   @AfterEach
   void close() throws IOException {
-    mute.close();
-    life.close();
+    unresponsive.close();
+    lifeSocket.close();
   }
 
   private static HostsDiscovery discovery(int self) {
-    return new HostsDiscovery(PLACES.get(self), PLACES);
+    return new HostsDiscovery(ENDPOINTS.get(self), ENDPOINTS);
   }
 
   private static Cluster joiner(Duration startTimeout) {
@@ -62,24 +62,24 @@ class HangingConnectTest {
   }
 
   @Test
-  void it_is_given_up_when_the_time_is_over() {
+  void connecting_fails_after_the_start_timeout() {
     Cluster joiner = joiner(Duration.ofSeconds(4));
-    assertThatThrownBy(() -> joiner.connect(PLACES.get(1), PLACES, "joiner", Sockets.PLAIN))
+    assertThatThrownBy(() -> joiner.connect(ENDPOINTS.get(1), ENDPOINTS, "joiner", NodeSocketFactory.PLAIN))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("SUPV00202")
         .hasMessageContaining("no answer within 4s");
   }
 
   @Test
-  void nothing_is_left_open() {
+  void a_failed_connect_leaves_no_thread_or_port_open() {
     Cluster joiner = joiner(Duration.ofSeconds(2));
-    assertThatThrownBy(() -> joiner.connect(PLACES.get(1), PLACES, "joiner", Sockets.PLAIN))
+    assertThatThrownBy(() -> joiner.connect(ENDPOINTS.get(1), ENDPOINTS, "joiner", NodeSocketFactory.PLAIN))
         .isInstanceOf(StartupException.class);
     await().atMost(SOON).untilAsserted(() -> {
       assertThat(Thread.getAllStackTraces().keySet())
           .extracting(Thread::getName)
           .doesNotContain("supervised-joiner-connect");
-      new ServerSocket(PLACES.get(1).port(), 5, InetAddress.getLoopbackAddress()).close();
+      new ServerSocket(ENDPOINTS.get(1).port(), 5, InetAddress.getLoopbackAddress()).close();
     });
   }
 }

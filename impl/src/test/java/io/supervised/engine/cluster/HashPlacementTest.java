@@ -1,12 +1,12 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import java.time.Duration;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is predicted for the survivors of a cluster, against what real caches of real nodes do then. */
+/** Compares the placement that is predicted for the survivors with the one that real caches compute. */
 @Tag("nodes")
 class HashPlacementTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(4);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(4);
   private final List<TestGrid> grids = new ArrayList<>();
 
   @AfterEach
@@ -36,17 +36,17 @@ class HashPlacementTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3})
-  void when_a_node_dies_its_segments_go_where_it_was_predicted(int dying) throws Exception {
+  void the_segments_of_a_dead_node_move_as_predicted(int dying) throws Exception {
     start(4, false);
     TestGrid dead = grids.remove(dying);
     List<Member> survivors = grids.stream().map(TestGrid::member).toList();
-    Map<Integer, NodeId> before = wanted(grids.get(0), all(dead));
-    Map<Integer, NodeId> predicted = wanted(grids.get(0), survivors);
-    dead.cut();
-    agreed();
+    Map<Integer, NodeId> before = desiredOwners(grids.get(0), all(dead));
+    Map<Integer, NodeId> predicted = desiredOwners(grids.get(0), survivors);
+    dead.simulateCrash();
+    awaitCommonTopology();
     dead.close();
     for (TestGrid grid : grids) {
-      assertThat(wanted(grid, survivors)).isEqualTo(predicted);
+      assertThat(desiredOwners(grid, survivors)).isEqualTo(predicted);
     }
     before.forEach((segment, owner) -> {
       if (!owner.equals(dead.member().id())) {
@@ -56,38 +56,38 @@ class HashPlacementTest {
   }
 
   @Test
-  void all_nodes_predict_the_same_down_to_the_last() throws Exception {
+  void all_nodes_predict_the_same_placement_for_any_number_of_survivors() throws Exception {
     start(4, true);
     for (int left = 4; left > 0; left--) {
-      List<Member> able = grids.subList(0, left).stream().map(TestGrid::member).toList();
-      Map<Integer, NodeId> predicted = wanted(grids.get(0), able);
+      List<Member> eligible = grids.subList(0, left).stream().map(TestGrid::member).toList();
+      Map<Integer, NodeId> predicted = desiredOwners(grids.get(0), eligible);
       assertThat(predicted).hasSize(TestGrid.SEGMENTS);
       assertThat(predicted.values())
-          .hasSameElementsAs(able.stream().map(Member::id).toList());
+          .hasSameElementsAs(eligible.stream().map(Member::id).toList());
       for (TestGrid grid : grids) {
-        assertThat(wanted(grid, able)).isEqualTo(predicted);
+        assertThat(desiredOwners(grid, eligible)).isEqualTo(predicted);
       }
     }
   }
 
   @Test
-  void without_anybody_of_the_grid_nothing_is_predicted() throws Exception {
+  void members_outside_the_grid_get_no_segments() throws Exception {
     start(1, false);
-    Member elsewhere = stranger();
-    assertThat(wanted(grids.get(0), List.of(elsewhere))).isEmpty();
-    assertThat(wanted(grids.get(0), List.of(elsewhere, grids.get(0).member())).values())
+    Member elsewhere = memberOutsideGrid();
+    assertThat(desiredOwners(grids.get(0), List.of(elsewhere))).isEmpty();
+    assertThat(desiredOwners(grids.get(0), List.of(elsewhere, grids.get(0).member())).values())
         .containsOnly(grids.get(0).member().id());
   }
 
   @Test
-  void a_name_has_the_segment_that_the_cache_gives_it() throws Exception {
+  void a_name_maps_to_the_same_segment_as_in_the_cache() throws Exception {
     start(1, false);
     LocalizedCacheTopology topology =
         grids.get(0).cache().getAdvancedCache().getDistributionManager().getCacheTopology();
     Cluster cluster = new Cluster(
         new ClusterOptions(
             "grid-test",
-            new HostsDiscovery(places.get(0), places),
+            new HostsDiscovery(endpoints.get(0), endpoints),
             TestGrid.SEGMENTS,
             false,
             Duration.ofSeconds(60)),
@@ -98,7 +98,7 @@ class HashPlacementTest {
     }
   }
 
-  private Member stranger() {
+  private Member memberOutsideGrid() {
     Member self = grids.get(0).member();
     NodeId id = new NodeId(new java.util.UUID(7, 7));
     return new Member(id, "stranger", self.address(), id.incarnation(), self.settings());
@@ -108,19 +108,19 @@ class HashPlacementTest {
     return Stream.concat(grids.stream(), Stream.of(more)).map(TestGrid::member).toList();
   }
 
-  private static Map<Integer, NodeId> wanted(TestGrid grid, List<Member> able) {
-    return grid.newest().placement().among(able);
+  private static Map<Integer, NodeId> desiredOwners(TestGrid grid, List<Member> eligible) {
+    return grid.newest().placement().among(eligible);
   }
 
   private void start(int count, boolean distributed) throws Exception {
-    for (NodePorts place : places.subList(0, count)) {
-      grids.add(new TestGrid(place, places, distributed));
+    for (NodePorts endpoint : endpoints.subList(0, count)) {
+      grids.add(new TestGrid(endpoint, endpoints, distributed));
     }
-    agreed();
+    awaitCommonTopology();
   }
 
-  /** Until all have the same topology, with all of them in it and nobody else, and every segment has its owner. */
-  private void agreed() {
+  /** Waits until all grids have the same topology with exactly these members, and every segment has its owner. */
+  private void awaitCommonTopology() {
     await().atMost(SOON).untilAsserted(() -> {
       assertThat(grids).allSatisfy(grid -> {
         assertThat(grid.newest().view().members()).hasSize(grids.size());
@@ -130,7 +130,7 @@ class HashPlacementTest {
                 .getCacheTopology()
                 .getPendingCH())
             .isNull();
-        assertThat(wanted(grid, grids.stream().map(TestGrid::member).toList()).values())
+        assertThat(desiredOwners(grid, grids.stream().map(TestGrid::member).toList()).values())
             .containsAll(grids.stream().map(each -> each.member().id()).toList());
       });
       assertThat(grids.stream().map(grid -> grid.newest().view().topology()).distinct())

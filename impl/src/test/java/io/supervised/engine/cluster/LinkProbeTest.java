@@ -1,11 +1,11 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.jgroups.GridTransport;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
 import java.time.Duration;
@@ -23,16 +23,16 @@ import org.junit.jupiter.api.Test;
 @Tag("proves:broken-link")
 class LinkProbeTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
   private final List<TestGrid> grids = new ArrayList<>();
   private volatile Set<UUID> responding = Set.of();
 
   @BeforeEach
   void start() throws Exception {
-    for (NodePorts place : places) {
-      grids.add(new TestGrid(place, places, false));
+    for (NodePorts endpoint : endpoints) {
+      grids.add(new TestGrid(endpoint, endpoints, false));
     }
-    GridPartitions.together(grids);
+    GridPartitions.awaitCommonTopology(grids);
   }
 
   @AfterEach
@@ -58,7 +58,7 @@ class LinkProbeTest {
   void a_node_whose_transport_has_stopped_does_not_respond() {
     await().atMost(SOON).until(() -> !probeFirstFromSecond().isEmpty());
 
-    grids.get(0).cut();
+    grids.get(0).simulateCrash();
 
     await().atMost(SOON).until(() -> probeFirstFromSecond().isEmpty());
   }

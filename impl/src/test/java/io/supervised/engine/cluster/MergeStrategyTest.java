@@ -1,13 +1,13 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.cluster.GridPartitions.heal;
 import static io.supervised.engine.cluster.GridPartitions.split;
-import static io.supervised.engine.cluster.GridPartitions.together;
+import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 @Tag("nodes")
 class MergeStrategyTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(4);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(4);
   private final List<TestGrid> started = new ArrayList<>();
   private final List<TestGrid> grids = new ArrayList<>();
   private final Queue<CompletableFuture<?>> held = new ConcurrentLinkedQueue<>();
@@ -44,11 +44,11 @@ class MergeStrategyTest {
 
   @BeforeEach
   void mergeUntilTheComparison() throws Exception {
-    for (NodePorts place : places.subList(0, 3)) {
-      started.add(new TestGrid(place, places, false));
+    for (NodePorts endpoint : endpoints.subList(0, 3)) {
+      started.add(new TestGrid(endpoint, endpoints, false));
     }
     grids.addAll(started);
-    together(grids);
+    awaitCommonTopology(grids);
     split(grids);
     for (TestGrid grid : grids) {
       grid.cache().put(key(grid), TestFrames.running(2));
@@ -114,7 +114,7 @@ class MergeStrategyTest {
   @Test
   void the_next_coordinator_repeats_the_comparison_of_one_that_was_killed() {
     holding = false;
-    remove(true).cut();
+    remove(true).simulateCrash();
 
     assertEachHasAllEntries();
   }
@@ -129,10 +129,10 @@ class MergeStrategyTest {
 
   @Test
   void the_comparison_is_repeated_after_another_merge() throws Exception {
-    Grid newcomer = TestGrid.alone(places.get(3));
+    Grid newcomer = TestGrid.alone(endpoints.get(3));
     newcomer.connect();
     try {
-      grids.get(0).channel().reached(places.get(3));
+      grids.get(0).channel().onPeerConnected(endpoints.get(3));
       await().atMost(SOON).until(() -> newcomer.channel().members().size() == 4);
       failComparisons();
 
@@ -145,14 +145,14 @@ class MergeStrategyTest {
 
   @Test
   void no_replica_counts_as_current_when_a_member_leaves_during_the_comparison() {
-    grids.forEach(grid -> grid.told.clear());
+    grids.forEach(grid -> grid.changes.clear());
 
     remove(false).close();
     await().atMost(SOON).until(this::isResolving);
 
     assertThat(grids)
-        .flatMap(grid -> grid.told)
-        .allSatisfy(news -> assertThat(news.view().members()).isEmpty());
+        .flatMap(grid -> grid.changes)
+        .allSatisfy(change -> assertThat(change.view().members()).isEmpty());
     failComparisons();
     assertEachHasAllEntries();
   }

@@ -16,7 +16,7 @@ class NewestWinsMergePolicyTest {
   private final NewestWinsMergePolicy policy = new NewestWinsMergePolicy();
 
   @Test
-  void the_newest_entry_counts_whichever_part_it_comes_from() {
+  void the_newest_entry_wins_from_either_partition() {
     byte[] older = TestFrames.running(1);
     byte[] newer = TestFrames.running(2);
     assertThat(merged(entry(older), List.of(entry(newer)))).isSameAs(newer);
@@ -35,7 +35,7 @@ class NewestWinsMergePolicyTest {
   }
 
   @Test
-  void an_entry_that_one_part_has_and_the_other_has_not_is_kept() {
+  void an_entry_that_only_one_partition_has_is_kept() {
     byte[] only = TestFrames.running(1);
     assertThat(merged(entry(only), List.of())).isSameAs(only);
     assertThat(merged(entry(only), List.of(nothing()))).isSameAs(only);
@@ -44,7 +44,7 @@ class NewestWinsMergePolicyTest {
   }
 
   @Test
-  void an_entry_of_a_newer_build_stays() {
+  void an_entry_in_a_newer_format_is_kept() {
     byte[] unreadable = TestFrames.ofNewerFormat();
     assertThat(merged(entry(unreadable), List.of(entry(TestFrames.running(7)))))
         .isSameAs(unreadable);
@@ -53,7 +53,7 @@ class NewestWinsMergePolicyTest {
   }
 
   @Test
-  void entries_count_whether_they_are_wrapped_or_not() {
+  void wrapped_and_unwrapped_entries_are_compared() {
     CacheEntry<Object, Object> plain = plain(TestFrames.running(2));
     assertThat(policy.merge(entry(TestFrames.running(1)), List.of(plain))).isSameAs(plain);
     assertThat(policy.merge(plain, List.of(entry(TestFrames.running(1))))).isSameAs(plain);
@@ -65,7 +65,7 @@ class NewestWinsMergePolicyTest {
   }
 
   @Test
-  void nothing_comes_of_nothing() {
+  void a_merge_of_no_entries_returns_null() {
     assertThat(policy.merge(null, List.of())).isNull();
   }
 

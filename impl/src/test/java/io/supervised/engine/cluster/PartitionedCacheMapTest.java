@@ -1,11 +1,11 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.format.FormatGate;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.RegistryKey;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class PartitionedCacheMapTest {
   private static final List<String> CHILDREN =
       IntStream.range(0, 50).mapToObj(number -> "child-" + number).toList();
 
-  private final List<NodePorts> places = FreePlaces.draw(3);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(3);
   private final List<TestGrid> grids = new ArrayList<>();
 
   @AfterEach
@@ -68,8 +68,8 @@ class PartitionedCacheMapTest {
     assertThat(read).containsExactlyInAnyOrderElementsOf(CHILDREN);
     assertThat(CHILDREN)
         .allMatch(child -> map.get(child) != null)
-        .anyMatch(child -> map.getHere(child) == null)
-        .anyMatch(child -> map.getHere(child) != null);
+        .anyMatch(child -> map.getLocal(child) == null)
+        .anyMatch(child -> map.getLocal(child) != null);
   }
 
   private static Set<String> observe(Cache<String, byte[]> cache, int level) {
@@ -81,8 +81,8 @@ class PartitionedCacheMapTest {
 
   private Cache<String, byte[]> start() throws Exception {
     TestGrid started = new TestGrid(
-        places.get(grids.size()),
-        places,
+        endpoints.get(grids.size()),
+        endpoints,
         usual -> usual.partitioned(new ReplicaOptions(1, Optional.empty())));
     grids.add(started);
     await()

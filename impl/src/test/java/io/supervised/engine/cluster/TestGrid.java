@@ -10,7 +10,7 @@ import io.supervised.engine.format.FormatGate;
 import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,76 +24,76 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import org.infinispan.Cache;
 
-/** One node's real data grid, and what it told. */
+/** One node's real data grid, which records the changes that it reports. */
 public final class TestGrid implements ClusterEvents, AutoCloseable {
 
   static final int SEGMENTS = 64;
-  private static final long PATIENCE_MILLIS = 30_000;
+  private static final long CONNECT_TIMEOUT_MILLIS = 30_000;
 
-  /** What was told at one moment. */
-  public record News(Placement placement, GridView view) {}
+  /** One reported change. */
+  public record GridChange(Placement placement, GridView view) {}
 
-  final List<News> told = new CopyOnWriteArrayList<>();
-  private final ServerSocket life;
+  final List<GridChange> changes = new CopyOnWriteArrayList<>();
+  private final ServerSocket lifeSocket;
   private final Grid grid;
   private final Cache<String, byte[]> cache;
   private final Member member;
 
-  public TestGrid(NodePorts place, List<NodePorts> places, boolean distributed) throws Exception {
-    this(place, places, usual -> distributed ? usual.partitioned(ReplicaOptions.DEFAULT) : usual);
+  public TestGrid(NodePorts endpoint, List<NodePorts> endpoints, boolean distributed) throws Exception {
+    this(endpoint, endpoints, usual -> distributed ? usual.partitioned(ReplicaOptions.DEFAULT) : usual);
   }
 
-  TestGrid(NodePorts place, List<NodePorts> places, UnaryOperator<ClusterOptions> configured)
+  TestGrid(NodePorts endpoint, List<NodePorts> endpoints, UnaryOperator<ClusterOptions> configured)
       throws Exception {
-    // by this the next one sees that there is somebody to join
-    this.life = new ServerSocket(place.life().port(), 50, InetAddress.getByName(place.host()));
-    HostsDiscovery discovery = new HostsDiscovery(place, places);
-    String name = discovery.nameAt(place);
+    // shows the next node that there is a cluster to join
+    this.lifeSocket = new ServerSocket(endpoint.lifeAddress().port(), 50, InetAddress.getByName(endpoint.host()));
+    HostsDiscovery discovery = new HostsDiscovery(endpoint, endpoints);
+    String name = discovery.nameAt(endpoint);
     ClusterOptions options = configured.apply(options(discovery));
-    grid = connected(options, place, name);
+    grid = connected(options, endpoint, name);
     cache = grid.start();
-    member = member(name, place, grid.channel().self());
-    HashListener listener = new HashListener(cache, Caches.factory(options), this);
+    member = member(name, endpoint, grid.channel().self());
+    HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), this);
     cache.addListener(listener);
-    listener.tell();
+    listener.reportTopology();
   }
 
-  /** A node's grid that is not connected and knows of nobody. */
-  public static Grid alone(NodePorts place) throws Exception {
-    HostsDiscovery discovery = new HostsDiscovery(place, List.of(place));
-    return own(options(discovery), place, "newcomer");
+  /** An unconnected grid that knows no other node. */
+  public static Grid alone(NodePorts endpoint) throws Exception {
+    HostsDiscovery discovery = new HostsDiscovery(endpoint, List.of(endpoint));
+    return own(options(discovery), endpoint, "newcomer");
   }
 
   private static ClusterOptions options(HostsDiscovery discovery) {
     return new ClusterOptions("grid-test", discovery, SEGMENTS, false, Duration.ofSeconds(60));
   }
 
-  private static Grid own(ClusterOptions options, NodePorts place, String name) throws Exception {
+  private static Grid own(ClusterOptions options, NodePorts endpoint, String name) throws Exception {
     return new OwnGrid(
         options,
         TestGrid.class.getClassLoader(),
-        Stack.xml(options.discovery(), place, options.discovery().places()),
+        JGroupsStack.xml(options.discovery(), endpoint, options.discovery().endpoints()),
         name,
-        Sockets.PLAIN);
+        NodeSocketFactory.PLAIN);
   }
 
-  /** As nodes do it: it can hang, and is tried again then. */
-  private static Grid connected(ClusterOptions options, NodePorts place, String name)
+  /** Connects as a node does: an attempt can hang, and is then retried. */
+  private static Grid connected(ClusterOptions options, NodePorts endpoint, String name)
       throws Exception {
     while (true) {
       try {
-        return Connection.open(own(options, place, name), name, PATIENCE_MILLIS).grid();
-      } catch (TimeoutException hangs) {
-        ClusterLog.LOG.debug("once more", hangs);
+        return GridConnection.open(own(options, endpoint, name), name, CONNECT_TIMEOUT_MILLIS).grid();
+      } catch (TimeoutException timedOut) {
+        ClusterLog.LOG.debug("once more", timedOut);
       }
     }
   }
 
-  private static Member member(String name, NodePorts place, UUID data) {
+  private static Member member(String name, NodePorts endpoint, UUID data) {
     return new Member(
         new NodeId(UUID.randomUUID()),
         name,
-        new Address(place.host(), place.port()),
+        new Address(endpoint.host(), endpoint.port()),
         data,
         new ClusterSettings(SEGMENTS, "replicated", 1, 3_000, "any", "none", "safe", "all"));
   }
@@ -122,19 +122,19 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         && topology.getCurrentCH().getMembers().size() == members;
   }
 
-  /** Only for a grid that has told of something, which it does once it has started. */
-  public News newest() {
-    return told.get(told.size() - 1);
+  /** The last reported change. A grid reports the first one when it has started. */
+  public GridChange newest() {
+    return changes.get(changes.size() - 1);
   }
 
   @Override
   public void gridChanged(Placement placement, GridView grid) {
-    told.add(new News(placement, grid));
+    changes.add(new GridChange(placement, grid));
   }
 
-  /** As a killed process. */
-  void cut() {
-    grid.cut();
+  /** Simulates a killed process. */
+  void simulateCrash() {
+    grid.simulateCrash();
   }
 
   @Override
@@ -142,7 +142,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
     grid.stop();
     grid.close();
     try {
-      life.close();
+      lifeSocket.close();
     } catch (IOException unclean) {
       throw new UncheckedIOException(unclean);
     }

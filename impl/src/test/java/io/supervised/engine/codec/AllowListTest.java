@@ -52,7 +52,7 @@ class AllowListTest {
   private final AllowList list = AllowList.of(List.of(Bean.class), List.of());
 
   @Test
-  void an_exception_that_a_bean_keeps_on_is_allowed_with_what_extends_it() {
+  void a_keep_on_exception_and_its_subclasses_are_allowed() {
     AllowList keeping = list.withExceptions(List.of(TestAbortedException.class, Exception.class));
     assertThat(list.allows(TestAbortedException.class)).isFalse();
     assertThat(keeping.allows(TestAbortedException.class)).isTrue();
@@ -124,7 +124,7 @@ class AllowListTest {
   class its_filter {
 
     @Test
-    void guards_a_stream_of_its_user() throws Exception {
+    void restricts_an_external_stream() throws Exception {
       assertThat(read(new ArrayList<>(List.of(1, "a")))).isEqualTo(List.of(1, "a"));
       assertThatThrownBy(() -> read(new Unnamed())).isInstanceOf(InvalidClassException.class);
     }
@@ -139,9 +139,9 @@ class AllowListTest {
   }
 
   @Test
-  void exceptions_in_the_archive_of_a_bean_are_allowed_if_wanted_and_other_classes_there_are_not() {
+  void only_exceptions_in_the_archive_of_a_bean_are_allowed_on_request() {
     AllowList list = AllowList.of(List.of(), List.of());
-    AllowList wider = list.withExceptionsBeside(List.of(AllowListTest.class));
+    AllowList wider = list.withExceptionsInArchivesOf(List.of(AllowListTest.class));
     assertThat(list.allows(BesideException.class)).isFalse();
     assertThat(wider.allows(BesideException.class)).isTrue();
     assertThat(wider.allows(AllowListTest.class)).isFalse();

@@ -44,7 +44,7 @@ class ApplicationLoaderTest {
   }
 
   @Test
-  void its_values_are_objects_of_its_own_classes() throws Exception {
+  void decoded_values_use_the_classes_of_the_application_loader() throws Exception {
     ClassLoader loader = new Application();
     Class<?> order = loader.loadClass(Order.class.getName());
     Codec codec = new Codec(

@@ -57,7 +57,7 @@ class ArrayTest {
   }
 
   @Test
-  void the_array_of_variable_arguments_is_an_argument_like_any_other() {
+  void a_varargs_array_is_an_ordinary_argument() {
     assertThat(Codecs.copy(Codecs.open(), "format", varargs("a", 1, null)))
         .isEqualTo(new Object[] {"format", new Object[] {"a", 1, null}});
   }

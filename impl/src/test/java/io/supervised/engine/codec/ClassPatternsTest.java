@@ -15,34 +15,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClassPatternsTest {
 
   @Test
-  void a_name_matches_that_class_alone() {
+  void a_name_matches_only_that_class() {
     ClassPatterns patterns = patterns("io.supervised.ClusterNode", " java.util.Map$Entry ");
-    assertThat(patterns.match(ClusterNode.class)).isTrue();
-    assertThat(patterns.match(Map.Entry.class)).isTrue();
-    assertThat(patterns.match(Map.class)).isFalse();
-    assertThat(patterns.match(StartupException.class)).isFalse();
+    assertThat(patterns.matches(ClusterNode.class)).isTrue();
+    assertThat(patterns.matches(Map.Entry.class)).isTrue();
+    assertThat(patterns.matches(Map.class)).isFalse();
+    assertThat(patterns.matches(StartupException.class)).isFalse();
   }
 
   @Test
-  void a_star_matches_the_classes_of_a_package_alone() {
+  void a_star_matches_only_the_classes_of_that_package() {
     ClassPatterns patterns = patterns("io.supervised.*", "java.util.*");
-    assertThat(patterns.match(ClusterNode.class)).isTrue();
-    assertThat(patterns.match(Map.Entry.class)).isTrue();
-    assertThat(patterns.match(ChildEvent.class)).isFalse();
+    assertThat(patterns.matches(ClusterNode.class)).isTrue();
+    assertThat(patterns.matches(Map.Entry.class)).isTrue();
+    assertThat(patterns.matches(ChildEvent.class)).isFalse();
   }
 
   @Test
-  void two_stars_match_the_classes_of_a_package_and_of_those_below() {
+  void two_stars_match_a_package_and_its_subpackages() {
     ClassPatterns patterns = patterns("io.supervised.**");
-    assertThat(patterns.match(ClusterNode.class)).isTrue();
-    assertThat(patterns.match(ChildEvent.class)).isTrue();
-    assertThat(patterns.match(ClassPatterns.class)).isTrue();
-    assertThat(patterns.match(String.class)).isFalse();
+    assertThat(patterns.matches(ClusterNode.class)).isTrue();
+    assertThat(patterns.matches(ChildEvent.class)).isTrue();
+    assertThat(patterns.matches(ClassPatterns.class)).isTrue();
+    assertThat(patterns.matches(String.class)).isFalse();
   }
 
   @Test
   void the_name_of_a_package_does_not_match_longer_ones() {
-    assertThat(patterns("io.super.**", "io.supervised.ev.*").match(ChildEvent.class))
+    assertThat(patterns("io.super.**", "io.supervised.ev.*").matches(ChildEvent.class))
         .isFalse();
   }
 

@@ -6,7 +6,7 @@ import java.io.ObjectOutputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Codecs for tests, and frames that no codec would make. */
+/** Codecs for tests, and frames that no codec would write. */
 final class Codecs {
 
   static final int MAX_BYTES = 1_000_000;
@@ -15,18 +15,18 @@ final class Codecs {
 
   private Codecs() {}
 
-  /** A codec that knows all classes of this package. */
+  /** A codec that allows all classes of this package. */
   static Codec open() {
     return allowing("io.supervised.engine.codec.*");
   }
 
-  /** A codec that knows no classes but those of the JDK and these. */
+  /** A codec that allows only JDK classes and these patterns. */
   static Codec allowing(String... patterns) {
     return new Codec(
         AllowList.of(List.of(), List.of(patterns)), LOADER, MAX_BYTES, References.NONE);
   }
 
-  /** A codec that knows what a bean's signatures reach. */
+  /** A codec that allows the classes that a bean's signatures reach. */
   static Codec serving(Class<?> bean) {
     return new Codec(AllowList.of(List.of(bean), List.of()), LOADER, MAX_BYTES, References.NONE);
   }
@@ -40,13 +40,13 @@ final class Codecs {
   }
 
   @SuppressWarnings(
-      "NullAway") // javac 17 does not show it the @Nullable of an array in a class file
+      "NullAway") // javac 17 does not show NullAway the @Nullable of an array in a class file
   static @Nullable Object[] copy(Codec codec, @Nullable Object... values) {
     byte[] bytes = codec.encode(values, "argument");
     return codec.decode(bytes, 0, bytes.length, "argument");
   }
 
-  /** What arrives of one object. */
+  /** Encodes and decodes one object. */
   static <T> T copyOf(T value) {
     @Nullable Object copy = copy(open(), value)[0];
     @SuppressWarnings("unchecked")
@@ -61,7 +61,7 @@ final class Codecs {
     return codec.decode(frame, 0, frame.length, "argument");
   }
 
-  /** The frame of one object, made past all checks of the writing side. */
+  /** The frame of one object, written without the checks of the writer. */
   static byte[] forged(Object value) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.write(1);

@@ -50,7 +50,7 @@ class CollectionTest {
     BLUE
   }
 
-  @SuppressWarnings("JdkObsolete") // not new code's choice, but it may come
+  @SuppressWarnings("JdkObsolete") // applications may still send these classes
   static Stream<Collection<?>> lists() {
     return Stream.of(
         new ArrayList<>(NUMBERS),
@@ -188,7 +188,7 @@ class CollectionTest {
   }
 
   @Test
-  void a_view_that_is_larger_than_a_call_is_not_even_copied() {
+  void a_view_above_the_size_limit_is_refused_before_it_is_copied() {
     assertThatThrownBy(() -> Codecs.open()
             .encode(new Object[] {Collections.nCopies(Integer.MAX_VALUE, 1)}, "result"))
         .isInstanceOf(SerializationException.class)
@@ -196,7 +196,7 @@ class CollectionTest {
   }
 
   @Test
-  void an_order_that_the_jdk_defines_arrives() {
+  void a_jdk_comparator_is_preserved() {
     TreeMap<String, Integer> map = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     map.put("a", 1);
     assertThat(Codecs.copyOf(map)).containsEntry("A", 1);
@@ -206,14 +206,14 @@ class CollectionTest {
   }
 
   @Test
-  void collections_within_collections_arrive() {
+  void nested_collections_arrive() {
     Map<String, List<Map<Color, Set<String>>>> nested =
         Map.of("a", List.of(new EnumMap<>(Map.of(Color.RED, Set.of("x")))));
     assertThat(Codecs.copyOf(nested)).isEqualTo(nested);
   }
 
   @Test
-  void hash_tables_much_larger_than_their_entries_need_arrive() {
+  void sparse_hash_tables_arrive() {
     Map<Byte, Boolean> sparse = new HashMap<>(16, 0.1f);
     Set<Byte> sparseSet = new HashSet<>(1 << 12, 0.25f);
     for (byte i = 0; i < 100; i++) {

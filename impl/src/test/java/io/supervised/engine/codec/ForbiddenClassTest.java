@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that name classes which the reading side does not allow: nothing of them may run. */
+/** Frames that name classes which the reader does not allow; no code of those classes may run. */
 @Tag("proves:allowed-classes")
 class ForbiddenClassTest {
 
-  /** How often code of the forbidden classes ran. Static, for there is no object to ask. */
+  /** How often code of the forbidden classes ran. Static, because no instance is available. */
   static int runs;
 
   private final Codec reader = Codecs.allowing(Base.class.getName(), Holder.class.getName());
@@ -95,7 +95,7 @@ class ForbiddenClassTest {
 
     transient @Nullable Object content;
 
-    @SuppressWarnings("serial") // written in its place
+    @SuppressWarnings("serial") // the tests put serializable values here
     Object sent;
 
     Holder(Object sent) {
@@ -142,7 +142,7 @@ class ForbiddenClassTest {
   }
 
   @Nested
-  class its_objects_are_not_made {
+  class is_not_instantiated {
 
     @Test
     void if_it_is_serializable() {
@@ -174,7 +174,7 @@ class ForbiddenClassTest {
     }
 
     @Test
-    void if_they_are_inside_of_others() {
+    void if_it_is_nested_in_other_objects() {
       refusalOf(written(new ArrayList<>(List.of(1, new Gadget()))));
       refusalOf(written(Map.of("a", new Gadget())));
       refusalOf(written((Object) new Base[] {new Gadget()}));
@@ -183,7 +183,7 @@ class ForbiddenClassTest {
     }
 
     @Test
-    void if_there_is_but_an_array_for_them() {
+    void if_it_is_only_the_element_type_of_an_array() {
       assertThat(refusalOf(written((Object) new Gadget[3])).typeName())
           .isEqualTo(Gadget.class.getName() + "[]");
     }
@@ -196,7 +196,7 @@ class ForbiddenClassTest {
   }
 
   @Test
-  void a_class_that_is_forbidden_is_not_even_initialized() throws Exception {
+  void a_forbidden_class_is_not_initialized() throws Exception {
     // it can't be written without initializing it
     byte[] frame =
         renamed(Codecs.forged(new Gadget()), Gadget.class.getName(), Initialized.class.getName());
@@ -220,7 +220,7 @@ class ForbiddenClassTest {
   }
 
   @Test
-  void a_surrogate_makes_no_objects_of_other_classes_than_records() throws Exception {
+  void a_record_surrogate_instantiates_only_records() throws Exception {
     RecordShape shape = new RecordShape(Base.class, new String[0]);
     byte[] frame = Codecs.forged(new RecordSurrogate(shape, new Object[0]));
     assertThat(refusalOf(frame).typeName()).isEqualTo(Base.class.getName());
@@ -243,7 +243,7 @@ class ForbiddenClassTest {
     return text.replace(prefixed(from), prefixed(to)).getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** A short name as it stands in a stream, after its length. */
+  /** A short name as a stream encodes it, prefixed with its length. */
   private static String prefixed(String name) {
     return "\0" + (char) name.length() + name;
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a call within a node hands over. */
+/** The values that a local call shares or copies. */
 class IsolationTest {
 
   record Pair<A extends @Nullable Object, B extends @Nullable Object>(A first, B second) {}
@@ -70,7 +70,7 @@ class IsolationTest {
         new Pair<@Nullable Object, Object>(null, 1));
   }
 
-  @SuppressWarnings("JavaUtilDate") // it is the mutable one
+  @SuppressWarnings("JavaUtilDate") // tested because it is mutable
   static Stream<Arguments> mutables() {
     return Stream.<Object>of(
             new ArrayList<>(List.of(1)),
@@ -92,36 +92,36 @@ class IsolationTest {
   @ParameterizedTest
   @MethodSource("immutables")
   void an_immutable_value_is_the_same_object(Object value) {
-    assertThat(codec.isolated(value, "argument")).isSameAs(value);
+    assertThat(codec.isolate(value, "argument")).isSameAs(value);
   }
 
   @ParameterizedTest
   @MethodSource("mutables")
   void any_other_value_is_an_equal_copy(Object value) {
-    Object copy = codec.isolated(value, "argument");
+    Object copy = codec.isolate(value, "argument");
     assertThat(copy).isNotSameAs(value).hasSameClassAs(value).isEqualTo(value);
   }
 
   @Test
   void null_stays_null() {
-    assertThat(codec.isolated(null, "argument")).isNull();
+    assertThat(codec.isolate(null, "argument")).isNull();
   }
 
   @Test
-  void a_change_of_the_copy_is_not_seen() {
+  void a_change_of_the_copy_does_not_affect_the_original() {
     Mutable mine = new Mutable();
-    Mutable theirs = (Mutable) codec.isolated(mine, "argument");
+    Mutable theirs = (Mutable) codec.isolate(mine, "argument");
     assertThat(theirs).isNotNull();
     mine.value = 6;
     assertThat(theirs == null ? 0 : theirs.value).isEqualTo(5);
   }
 
   @Test
-  void what_could_not_travel_to_another_node_is_refused_here_too() {
-    assertThatThrownBy(() -> codec.isolated(new Pair<>("a", new Object()), "result"))
+  void an_unserializable_value_is_refused_in_a_local_call_too() {
+    assertThatThrownBy(() -> codec.isolate(new Pair<>("a", new Object()), "result"))
         .isInstanceOf(SerializationException.class)
         .hasMessageStartingWith("SUPV00330: result -> second cannot");
-    assertThatThrownBy(() -> Codecs.allowing().isolated(new Mutable(), "result"))
+    assertThatThrownBy(() -> Codecs.allowing().isolate(new Mutable(), "result"))
         .isInstanceOf(SerializationException.class)
         .hasMessageStartingWith("SUPV00335: result ");
   }

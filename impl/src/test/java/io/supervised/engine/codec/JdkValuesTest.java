@@ -102,7 +102,7 @@ class JdkValuesTest {
         List.class);
   }
 
-  /** A signature can name their classes, but not those that they are objects of. */
+  /** A signature can name the public types of these values, but not their implementation classes. */
   static Stream<Object> valuesOfHiddenClasses() throws UnknownHostException {
     return Stream.of(
         InetAddress.getByAddress("server", new byte[] {127, 0, 0, 1}),
@@ -117,13 +117,13 @@ class JdkValuesTest {
 
   @ParameterizedTest
   @MethodSource({"times", "values", "valuesOfHiddenClasses"})
-  void a_value_arrives_as_it_was(Object value) {
+  void a_value_arrives_unchanged(Object value) {
     Object copy = Codecs.copy(Codecs.allowing(), value)[0];
     assertThat(copy).isEqualTo(value).hasSameClassAs(value);
   }
 
   @Test
-  void a_constant_of_an_enum_that_nothing_names_is_refused() {
+  void a_constant_of_an_unlisted_enum_is_refused() {
     assertThat(AllowList.of(List.of(), List.of()).allows(State.class)).isFalse();
   }
 }

@@ -30,7 +30,7 @@ class LimitsTest {
     }
   }
 
-  /** Takes no notice of being stopped. */
+  /** Ignores the exception that stops it. */
   static final class Deaf implements Serializable {
     private static final long serialVersionUID = 1L;
 
@@ -39,7 +39,7 @@ class LimitsTest {
         try {
           out.writeLong(i);
         } catch (IOException ignored) {
-          // that is its nature
+          // deliberately ignored
         }
       }
     }
@@ -79,7 +79,7 @@ class LimitsTest {
   }
 
   @Test
-  void a_call_just_as_large_as_the_limit_passes() {
+  void a_call_of_exactly_the_limit_passes() {
     for (Object value : List.of("x".repeat(500), new byte[500], new int[500], List.of("a"))) {
       Object[] values = {value};
       byte[] frame = codec.encode(values, "argument");
@@ -97,7 +97,7 @@ class LimitsTest {
   }
 
   @Test
-  void a_limit_below_one_byte_is_a_mistake() {
+  void a_limit_below_one_byte_is_rejected() {
     assertThatThrownBy(() -> Codecs.limitedTo(0)).isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -66,7 +66,7 @@ class ObjectGraphTest {
   }
 
   @Test
-  void what_two_arguments_share_stays_shared() {
+  void an_object_that_two_arguments_share_stays_shared() {
     List<Integer> shared = new ArrayList<>(List.of(1));
     @Nullable Object[] copies = Codecs.copy(Codecs.open(), shared, "between", shared);
     assertThat(copies[0]).isEqualTo(shared).isNotSameAs(shared).isSameAs(copies[2]);
@@ -93,7 +93,7 @@ class ObjectGraphTest {
   }
 
   @Test
-  void a_transient_field_stays_behind() {
+  void a_transient_field_is_not_copied() {
     assertThat(Codecs.copyOf(new Node("a")).forgotten).isNull();
   }
 
@@ -104,7 +104,7 @@ class ObjectGraphTest {
   }
 
   @Test
-  void a_class_may_write_itself() {
+  void an_externalizable_class_is_supported() {
     Custom custom = new Custom();
     custom.value = 5;
     assertThat(Codecs.copyOf(custom).value).isEqualTo(5);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Frames with bits that were changed, lost or added on the way, drawn from a seed. */
+/** Frames that are corrupted by random changes, deletions and insertions, from a seed. */
 @Tag("proves:allowed-classes")
 class RandomBytesTest {
 
@@ -40,7 +40,7 @@ class RandomBytesTest {
 
   record Line(int count, long price, @Nullable Object more) {}
 
-  /** What is done to a frame. */
+  /** Decodes a frame. */
   private interface Reading {
     @Nullable
     Object of(byte[] frame);
@@ -49,7 +49,7 @@ class RandomBytesTest {
   private final Codec codec = Codecs.open();
 
   @Test
-  void changed_frames_of_values_are_read_or_refused() {
+  void corrupted_frames_of_values_are_read_or_refused() {
     List<byte[]> frames = new ArrayList<>();
     for (Object value : values()) {
       frames.add(codec.encode(new Object[] {value}, "argument"));
@@ -59,7 +59,7 @@ class RandomBytesTest {
   }
 
   @Test
-  void changed_frames_of_exceptions_are_read_or_refused() {
+  void corrupted_frames_of_exceptions_are_read_or_refused() {
     Exception cause = new IOException("disk", new IllegalStateException("inner"));
     cause.addSuppressed(new UnsupportedOperationException());
     List<byte[]> frames = List.of(

@@ -39,7 +39,7 @@ class RecordTest {
 
   private record Hidden(String text) {}
 
-  @SuppressWarnings("serial") // that it holds what is not serializable is the point
+  @SuppressWarnings("serial") // the components are deliberately not serializable
   record Stamped(Pair<String, Integer> pair, Optional<Hidden> hidden) implements Serializable {}
 
   record Positive(int value) {
@@ -67,7 +67,7 @@ class RecordTest {
     }
 
     @Test
-    void arrives_with_nothing_in_it() {
+    void arrives_without_components() {
       assertThat(Codecs.copyOf(new Nothing())).isEqualTo(new Nothing());
     }
 
@@ -144,14 +144,14 @@ class RecordTest {
   class another_version_of_the_record {
 
     @Test
-    void gets_zero_false_and_null_for_what_it_has_more() throws Exception {
+    void gets_default_values_for_added_components() throws Exception {
       All made =
           (All) RecordType.of(All.class).create(new String[] {"i", "b"}, new Object[] {5, true});
       assertThat(made).isEqualTo(new All(true, (byte) 0, '\0', (short) 0, 5, 0, 0, 0, null, null));
     }
 
     @Test
-    void does_without_what_it_has_no_more() throws Exception {
+    void ignores_removed_components() throws Exception {
       Object made =
           RecordType.of(Hidden.class).create(new String[] {"old", "text"}, new Object[] {1, "a"});
       assertThat(made).isEqualTo(new Hidden("a"));
@@ -159,7 +159,7 @@ class RecordTest {
   }
 
   @Test
-  void values_that_the_constructor_refuses_make_no_record() {
+  void decoding_fails_if_the_constructor_rejects_the_values() {
     RecordType type = RecordType.of(Positive.class);
     assertThatThrownBy(() -> type.create(new String[] {"value"}, new Object[] {-1}))
         .isInstanceOf(InvalidObjectException.class)

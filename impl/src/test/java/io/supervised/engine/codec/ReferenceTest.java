@@ -31,19 +31,19 @@ class ReferenceTest {
       AllowList.of(List.of(), List.of()), ReferenceTest.class.getClassLoader(), 10_000, HANDLES);
 
   @Test
-  void what_stands_for_a_child_travels_as_the_name_of_the_child() {
+  void a_child_reference_is_serialized_as_the_name_of_the_child() {
     assertThat(Codecs.copy(codec, new Handle("cart"), List.of(new Handle("order"))))
         .containsExactly(new Handle("cart there"), List.of(new Handle("order there")));
   }
 
   @Test
-  void it_is_shared_within_a_node() {
+  void a_child_reference_is_shared_within_a_node() {
     Handle handle = new Handle("cart");
-    assertThat(codec.isolated(handle, "argument")).isSameAs(handle);
+    assertThat(codec.isolate(handle, "argument")).isSameAs(handle);
   }
 
   @Test
-  void a_type_by_which_no_child_is_called_is_refused() throws IOException {
+  void a_reference_of_an_unknown_child_type_is_refused() throws IOException {
     byte[] forged =
         Codecs.forged(new References.Reference("cart", "java.lang.Runtime", true, null));
     assertThatThrownBy(() -> Codecs.decode(codec, forged))
@@ -52,7 +52,7 @@ class ReferenceTest {
   }
 
   @Test
-  void that_its_class_was_made_once_does_not_allow_the_stream_to_name_it() throws IOException {
+  void resolving_a_reference_does_not_allow_its_class_in_the_stream() throws IOException {
     List<Object> both = new ArrayList<>(
         List.of(new References.Reference("cart", "handle", true, null), new Handle("smuggled")));
     byte[] forged = Codecs.forged(both);

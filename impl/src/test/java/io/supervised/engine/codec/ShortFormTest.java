@@ -49,21 +49,21 @@ class ShortFormTest {
 
   @ParameterizedTest
   @MethodSource("frequentValues")
-  void a_frequent_value_arrives_as_it_was(Object value) {
+  void a_common_value_arrives_unchanged(Object value) {
     Object copy = Codecs.copyOf(value);
     assertThat(copy).isEqualTo(value).hasSameClassAs(value);
   }
 
   @ParameterizedTest
   @MethodSource("frequentValues")
-  void a_frequent_value_is_as_long_as_its_content(Object value) {
+  void a_common_value_has_little_overhead(Object value) {
     int content = value instanceof String text ? 2 * text.length() : 16;
     assertThat(Codecs.open().encode(new Object[] {value}, "result").length)
         .isLessThanOrEqualTo(content + 8);
   }
 
   @Test
-  void no_values_are_one_byte() {
+  void an_empty_argument_list_takes_one_byte() {
     byte[] bytes = Codecs.open().encode(new Object[0], "argument");
     assertThat(bytes).hasSize(1);
     assertThat(Codecs.decode(Codecs.open(), bytes)).isEmpty();
@@ -75,7 +75,7 @@ class ShortFormTest {
   }
 
   @Test
-  void bytes_beside_frequent_values_need_no_stream() {
+  void a_byte_array_among_common_values_needs_no_stream() {
     byte[] array = {1, 2, 3};
     byte[] frame = Codecs.open().encode(new Object[] {"a", array, 5}, "argument");
     assertThat(frame).hasSizeLessThan(20).doesNotContain(STREAM);
@@ -83,7 +83,7 @@ class ShortFormTest {
   }
 
   @Test
-  void a_frame_may_lie_within_an_array() {
+  void a_frame_may_be_a_slice_of_an_array() {
     byte[] frame = Codecs.open().encode(new Object[] {"a", new int[] {7}}, "argument");
     byte[] message = new byte[frame.length + 10];
     System.arraycopy(frame, 0, message, 4, frame.length);

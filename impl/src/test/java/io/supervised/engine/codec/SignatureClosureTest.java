@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings({"serial", "unused"}) // classes that are only looked at
+@SuppressWarnings({"serial", "unused"}) // the classes are only inspected by reflection
 class SignatureClosureTest {
 
   static class Parameter {}
@@ -78,13 +78,13 @@ class SignatureClosureTest {
   }
 
   @Test
-  void what_nobody_can_call_reaches_nothing() {
+  void members_that_cannot_be_called_reach_nothing() {
     assertThat(reachedBy(Bean.class))
         .doesNotContain(OfSecret.class, OfClassMethod.class, OfBean.class, Bean.class, Base.class);
   }
 
   @Test
-  void an_interface_does_not_reach_who_implements_it() {
+  void an_interface_does_not_reach_its_implementations() {
     assertThat(reachedBy(Bean.class)).contains(Shape.class).doesNotContain(Circle.class);
   }
 
@@ -149,7 +149,7 @@ class SignatureClosureTest {
       PLANNED(new Detail()),
       UNPLANNED(new Detail()) {};
 
-      @SuppressWarnings("ImmutableEnumChecker") // it is never looked at
+      @SuppressWarnings("ImmutableEnumChecker") // the field is never read
       final Detail detail;
 
       Reason(Detail detail) {
@@ -186,7 +186,7 @@ class SignatureClosureTest {
     }
 
     @Test
-    void is_reached_with_its_superclasses_but_not_entered() {
+    void is_reached_with_its_superclasses_but_not_its_fields() {
       assertThat(reachedBy(UseOfJdk.class))
           .contains(GregorianCalendar.class, java.util.Calendar.class, URL.class)
           .doesNotContain(java.util.TimeZone.class, java.net.InetAddress.class);

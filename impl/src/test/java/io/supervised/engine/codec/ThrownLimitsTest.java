@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Exceptions that are large, circular or of ill will: something always arrives. */
+/** Large, circular or misbehaving exceptions still produce a reply. */
 class ThrownLimitsTest {
 
   static final class Circular extends RuntimeException {
@@ -44,7 +44,7 @@ class ThrownLimitsTest {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // that is the nasty thing about it
+    @SuppressWarnings("NullAway") // deliberately returns null
     public StackTraceElement[] getStackTrace() {
       return null;
     }
@@ -81,10 +81,10 @@ class ThrownLimitsTest {
   }
 
   @Nested
-  class too_much {
+  class truncation {
 
     @Test
-    void of_a_stack_trace_loses_its_end() {
+    void drops_the_end_of_a_stack_trace() {
       Exception thrown = new IllegalStateException("deep");
       StackTraceElement[] frames = new StackTraceElement[100_000];
       Arrays.setAll(frames, i -> new StackTraceElement("com.acme.Deep", "down" + i, "D.java", i));
@@ -98,7 +98,7 @@ class ThrownLimitsTest {
     }
 
     @Test
-    void of_a_message_loses_its_end_and_not_the_class() {
+    void drops_the_end_of_a_message_but_keeps_the_class() {
       Throwable received = received(100_000, new IllegalStateException("m".repeat(5_000_000)));
       assertThat(received).isExactlyInstanceOf(IllegalStateException.class);
       assertThat(received.getMessage())
@@ -108,7 +108,7 @@ class ThrownLimitsTest {
     }
 
     @Test
-    void of_causes_loses_the_last() {
+    void drops_the_last_causes() {
       Throwable thrown = new IOException("0");
       for (int i = 1; i < 1_000; i++) {
         thrown = new IOException(String.valueOf(i), thrown);
@@ -123,7 +123,7 @@ class ThrownLimitsTest {
     }
 
     @Test
-    void of_suppressed_ones_loses_the_last() {
+    void drops_the_last_suppressed_exceptions() {
       Exception thrown = new IOException("outer");
       for (int i = 0; i < 1_000; i++) {
         thrown.addSuppressed(new IOException(String.valueOf(i)));
@@ -135,7 +135,7 @@ class ThrownLimitsTest {
   }
 
   @Test
-  void the_smaller_the_limit_the_less_is_said() {
+  void a_smaller_limit_gives_less_detail() {
     Exception thrown = new IOException("m".repeat(10_000), new IOException("cause"));
     assertThat(received(20_000, thrown))
         .isInstanceOf(IOException.class)
@@ -151,7 +151,7 @@ class ThrownLimitsTest {
   }
 
   @Test
-  void an_exception_whose_methods_throw_is_described_all_the_same() {
+  void an_exception_whose_methods_throw_is_still_described() {
     Throwable received = received(100_000, new Nasty());
     assertThat(received).isInstanceOf(Nasty.class);
     Codec narrow = Codecs.allowing();
@@ -163,7 +163,7 @@ class ThrownLimitsTest {
   }
 
   @Test
-  void bytes_that_are_no_exception_are_refused() {
+  void bytes_that_encode_no_exception_are_refused() {
     Codec codec = Codecs.open();
     byte[] bytes = codec.encode(new Object[] {1, "a"}, "result");
     assertThatThrownBy(() -> codec.decodeThrown(bytes, 0, bytes.length, "b"))

@@ -23,7 +23,7 @@ class ThrownTest {
   static final class OutOfStock extends Exception {
     private static final long serialVersionUID = 1L;
 
-    @SuppressWarnings("serial") // a record needs not be
+    @SuppressWarnings("serial") // the codec also writes non-serializable records
     final Item item;
 
     OutOfStock(Item item, @Nullable Throwable cause) {
@@ -58,7 +58,7 @@ class ThrownTest {
   static final class Bound extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    @SuppressWarnings("serial") // that it is not serializable is the point
+    @SuppressWarnings("serial") // deliberately not serializable
     final Thread thread = Thread.currentThread();
 
     Bound() {
@@ -115,7 +115,7 @@ class ThrownTest {
     }
 
     @Test
-    void arrives_with_those_that_it_suppressed() {
+    void arrives_with_its_suppressed_exceptions() {
       Exception thrown = new IllegalStateException("outer");
       thrown.addSuppressed(new IOException("one"));
       thrown.addSuppressed(new OutOfStock(new Item("two"), null));
@@ -132,7 +132,7 @@ class ThrownTest {
     }
 
     @Test
-    void arrives_whole_if_it_keeps_its_cause_in_its_own_way() {
+    void arrives_intact_if_it_stores_its_cause_itself() {
       Throwable received = received(new ExecutionException(new IOException("disk")));
       assertThat(received)
           .isExactlyInstanceOf(ExecutionException.class)
@@ -146,7 +146,7 @@ class ThrownTest {
     }
 
     @Test
-    void arrives_whole_if_its_cause_is_not_the_one_of_throwable() {
+    void arrives_intact_if_its_cause_is_not_the_one_of_throwable() {
       Codec generous = Codecs.allowing(InvocationTargetException.class.getName());
       Throwable received =
           received(generous, generous, new InvocationTargetException(new IOException("disk"), "a"));
@@ -181,7 +181,7 @@ class ThrownTest {
     }
 
     @Test
-    void is_replaced_by_one_that_tells_its_class_and_message() {
+    void is_replaced_by_one_that_reports_its_class_and_message() {
       assertStandIn(received(new Foreign("broken", null)), Foreign.class, "broken");
     }
 
@@ -210,7 +210,7 @@ class ThrownTest {
     }
 
     @Test
-    void replaces_the_whole_if_it_is_in_a_field() {
+    void causes_its_holder_to_be_replaced_if_it_is_in_a_field() {
       Throwable received = received(new Keeping(new IOException("a"), new Foreign("b", null)));
       assertStandIn(received, Keeping.class, "java.io.IOException: a");
       assertThat(received).hasCauseExactlyInstanceOf(IOException.class);
@@ -229,7 +229,7 @@ class ThrownTest {
     }
 
     @Test
-    void can_travel_on_as_what_replaced_it() {
+    void has_a_replacement_that_can_be_serialized_again() {
       Throwable first = received(new Foreign("broken", null));
       assertThat(received(first))
           .isExactlyInstanceOf(ChildFailedException.class)

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What can't be written, and how the exception leads to it. */
-@SuppressWarnings("serial") // that classes hold what is not serializable is the point
+/** Values that cannot be serialized, and the path to them that the exception reports. */
+@SuppressWarnings("serial") // the fields are deliberately not serializable
 class UnserializableTest {
 
   static final class Engine {}
@@ -98,17 +98,17 @@ class UnserializableTest {
   }
 
   private static SerializationException refusal(
-      Codec codec, String what, @Nullable Object... values) {
+      Codec codec, String label, @Nullable Object... values) {
     SerializationException refusal =
-        catchThrowableOfType(SerializationException.class, () -> encode(codec, what, values));
+        catchThrowableOfType(SerializationException.class, () -> encode(codec, label, values));
     assertThat(refusal).as("the refusal").isNotNull();
     return refusal;
   }
 
   @SuppressWarnings(
-      "NullAway") // javac 17 does not show it the @Nullable of an array in a class file
-  private static void encode(Codec codec, String what, @Nullable Object[] values) {
-    codec.encode(values, what);
+      "NullAway") // javac 17 does not show NullAway the @Nullable of an array in a class file
+  private static void encode(Codec codec, String label, @Nullable Object[] values) {
+    codec.encode(values, label);
   }
 
   @Nested
@@ -130,7 +130,7 @@ class UnserializableTest {
     }
 
     @Test
-    void begins_without_a_number_at_a_value_alone() {
+    void begins_without_a_number_for_a_single_value() {
       assertThat(refusal(Codecs.open(), "result", new Engine()).path()).isEqualTo("result");
       assertThat(refusal(Codecs.open(), "result", new Line(new Engine())).path())
           .isEqualTo("result -> engine");
@@ -274,13 +274,13 @@ class UnserializableTest {
     }
 
     @Test
-    void does_not_pass_by_swallowing_the_refusal() {
+    void is_refused_even_if_it_swallows_the_exception() {
       assertThat(refusal(new Swallowing()).typeName()).isEqualTo(Engine.class.getName());
     }
   }
 
   @Test
-  void an_exception_may_be_a_value_beside_an_obstacle() {
+  void an_exception_among_the_values_is_not_mistaken_for_the_failure() {
     assertThat(refusal(new IOException("sent"), new Engine()))
         .hasMessageStartingWith("SUPV00330: argument 2 cannot");
     assertThat(refusal(List.of(new IOException("sent"), new Engine())))

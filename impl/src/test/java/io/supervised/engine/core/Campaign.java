@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
-/** Many schedules, on several threads. */
+/** Runs many schedules on several threads. */
 final class Campaign {
 
   private static final int ENOUGH_FAILURES = 20;
@@ -19,22 +19,22 @@ final class Campaign {
   private final long first;
   private final long end;
   private final long begun = System.nanoTime();
-  private final int mostFailures;
+  private final int maxFailures;
   private final AtomicLong next;
   private final AtomicLong schedules = new AtomicLong();
   private final AtomicLong events = new AtomicLong();
   private final AtomicLong slowest = new AtomicLong();
   private final List<Failure> failures = Collections.synchronizedList(new ArrayList<>());
 
-  private Campaign(LongFunction<Plan> plans, long first, long count, int mostFailures) {
+  private Campaign(LongFunction<Plan> plans, long first, long count, int maxFailures) {
     this.plans = plans;
     this.first = first;
     this.next = new AtomicLong(first);
     this.end = first + count;
-    this.mostFailures = mostFailures;
+    this.maxFailures = maxFailures;
   }
 
-  /** A schedule that went wrong. */
+  /** A failed schedule. */
   record Failure(Plan plan, String violation) {
     @Override
     public String toString() {
@@ -42,7 +42,7 @@ final class Campaign {
     }
   }
 
-  /** What a campaign found. */
+  /** The result of a campaign. */
   record Result(
       long first,
       long schedules,
@@ -108,7 +108,7 @@ final class Campaign {
     return result();
   }
 
-  /** What was found up to now. */
+  /** The result so far. */
   private Result result() {
     double seconds = (System.nanoTime() - begun) / 1e9;
     return new Result(
@@ -117,7 +117,7 @@ final class Campaign {
 
   private void work() {
     for (long seed = next.getAndIncrement();
-        seed < end && failures.size() < mostFailures;
+        seed < end && failures.size() < maxFailures;
         seed = next.getAndIncrement()) {
       Plan plan = plans.apply(seed);
       Outcome outcome = Schedule.run(plan);
@@ -136,7 +136,7 @@ final class Campaign {
   }
 
   /**
-   * From the command line: {@code first-seed count} runs a campaign and prints what it found; {@code seed} alone shrinks that
+   * From the command line: {@code first-seed count} runs a campaign and prints its result; {@code seed} alone shrinks that
    * schedule if it fails, and prints every event of it. {@code -Dfamily} selects one family, or with {@code ELASTIC} all that change the membership.
    */
   public static void main(String[] arguments) {

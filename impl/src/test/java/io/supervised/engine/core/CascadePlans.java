@@ -4,7 +4,7 @@ import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.Fault;
 import io.supervised.engine.core.Plan.Kind;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,7 +25,7 @@ final class CascadePlans {
         hosts / 2 + 1,
         false,
         false,
-        Weather.FAIR,
+        NetworkConditions.RELIABLE,
         Adversary.NONE,
         newcomers ? newcomers(start, random) : minorities(start, hosts, random));
   }
@@ -34,7 +34,7 @@ final class CascadePlans {
     return seed % 4 == 0;
   }
 
-  /** The least time that a view of the data grid takes, so that a newcomer can lose its membership before it has caught up. */
+  /** The minimum delay of a data grid view, so that a newcomer can lose its membership before it has caught up. */
   static int viewDelay(Plan plan) {
     return plan.family() == Family.CASCADE && hasNewcomers(plan.seed()) ? 800 : 0;
   }

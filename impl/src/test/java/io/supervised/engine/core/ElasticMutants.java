@@ -30,7 +30,7 @@ final class ElasticMutants {
       never("forgotten list changes", "S2 S4").foundBy(RELISTING),
       never("lists that retire early", "S2 S4 L1").foundBy(RELISTING),
       never("two lists that can bootstrap", "S2 S4").foundBy(RELISTING),
-      without("lists of the dead", "S2 S4 L1").foundBy(RELISTING),
+      without("lists of dead processes", "S2 S4 L1").foundBy(RELISTING),
       always("founders with different lists", "S2 S4").foundBy(RELISTING),
       // ---- the database
       never("leases without a claim", "S2 S4").foundBy(CLAIMS),

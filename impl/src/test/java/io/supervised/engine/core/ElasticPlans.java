@@ -4,7 +4,7 @@ import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.Fault;
 import io.supervised.engine.core.Plan.Kind;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +103,7 @@ final class ElasticPlans {
         listed,
         family.hasDatabase(),
         family == Family.DATABASE && random.nextInt(16) == 0,
-        fair ? Weather.FAIR : new Weather(random.nextInt(5), 5, random.nextInt(20), "", 0),
+        fair ? NetworkConditions.RELIABLE : new NetworkConditions(random.nextInt(5), 5, random.nextInt(20), "", 0),
         fair ? Adversary.NONE : PlanGenerator.adversary(random),
         faults);
   }

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every order of messages, deaths, cuts and the passing of time, from a cluster that has settled: breadth first, up to a number
- * of steps, each situation once.
+ * Explores every order of messages, crashes, partitions and clock ticks from a settled cluster. The search is breadth first,
+ * has a bounded depth, and visits each snapshot once.
  */
 @Isolated("it keeps all cores busy")
 @Tag("proves:one-node")
@@ -26,13 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExhaustiveTest {
 
   private static final int FOR_SIX_STEPS = 3_000;
-  private static final int MOST_SITUATIONS =
+  private static final int MAX_SNAPSHOTS =
       Integer.getInteger("situations", Math.max(FOR_SIX_STEPS, SimulationSize.of(60_000)));
 
   @ParameterizedTest
   @CsvSource({"2, 1", "2, 2", "3, 1", "3, 2"})
-  void no_order_of_events_makes_two_of_a_child(int nodes, int faults) {
-    Situation start = settled(nodes, nodes);
+  void no_order_of_events_duplicates_a_child(int nodes, int faults) {
+    ClusterSnapshot start = settled(nodes, nodes);
     Search search = new Search(start, faults);
     search.run();
     System.out.println(nodes + " nodes, " + faults + " faults: " + search);
@@ -41,26 +41,26 @@ class ExhaustiveTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "3, 2"})
-  void nor_does_one_in_which_somebody_joins(int nodes, int faults) {
-    Situation start = settled(nodes, nodes - 1);
-    Search search = new Search(meet(start, nodes), faults);
+  void no_order_of_events_duplicates_a_child_during_a_join(int nodes, int faults) {
+    ClusterSnapshot start = settled(nodes, nodes - 1);
+    Search search = new Search(connectLastNode(start, nodes), faults);
     search.run();
     System.out.println("join to " + nodes + " nodes, " + faults + " faults: " + search);
     assertThat(search.depth).as("%s", search).isGreaterThanOrEqualTo(6);
   }
 
   @Test
-  void the_search_begins_from_a_cluster_that_runs() {
+  void the_search_starts_from_a_running_cluster() {
     assertThat(settled(3, 3).runsEverythingOnce()).isTrue();
     assertThat(settled(3, 3).state(1).members()).hasSize(3);
   }
 
-  /** A cluster of the first nodes; the others are not there yet. */
-  private static Situation settled(int nodes, int members) {
-    Situation now = new Situation(nodes);
+  /** A cluster of the first nodes; the others have not started. */
+  private static ClusterSnapshot settled(int nodes, int members) {
+    ClusterSnapshot now = new ClusterSnapshot(nodes);
     for (int at = 0; at < members; at++) {
       for (int other = 0; other < nodes; other++) {
-        now = meetOrMiss(now, at, other, other < members);
+        now = connectOrRefuse(now, at, other, other < members);
       }
     }
     now = now.placing(Set.copyOf(IntStream.range(0, nodes).boxed().toList()));
@@ -68,31 +68,31 @@ class ExhaustiveTest {
       if (members < nodes) {
         now = stillVacant(now, nodes, members);
       }
-      now = now.laterFor(members).quiet();
+      now = now.laterFor(members).deliverAll();
     }
     return now;
   }
 
-  private static Situation stillVacant(Situation now, int nodes, int members) {
-    Situation after = now;
+  private static ClusterSnapshot stillVacant(ClusterSnapshot now, int nodes, int members) {
+    ClusterSnapshot after = now;
     for (int at = 0; at < members; at++) {
       for (int other = members; other < nodes; other++) {
-        after = meetOrMiss(after, at, other, false);
+        after = connectOrRefuse(after, at, other, false);
       }
     }
     return after;
   }
 
-  private static Situation meet(Situation now, int nodes) {
-    Situation after = now;
+  private static ClusterSnapshot connectLastNode(ClusterSnapshot now, int nodes) {
+    ClusterSnapshot after = now;
     for (int at = 0; at < nodes - 1; at++) {
-      after = meetOrMiss(after, at, nodes - 1, true);
-      after = meetOrMiss(after, nodes - 1, at, true);
+      after = connectOrRefuse(after, at, nodes - 1, true);
+      after = connectOrRefuse(after, nodes - 1, at, true);
     }
     return after;
   }
 
-  private static Situation meetOrMiss(Situation now, int at, int other, boolean there) {
+  private static ClusterSnapshot connectOrRefuse(ClusterSnapshot now, int at, int other, boolean there) {
     if (at == other) {
       return now;
     }
@@ -100,7 +100,7 @@ class ExhaustiveTest {
     return now.with(
         at,
         there
-            ? new Input.Met(address, now.state(other).id())
+            ? new Input.Connected(address, now.state(other).id())
             : new Input.Refused(address, now.state(at).now()));
   }
 
@@ -108,21 +108,21 @@ class ExhaustiveTest {
 
     private final int faults;
     private final Set<Long> seen = new HashSet<>();
-    private Queue<Situation> level = new ArrayDeque<>();
+    private Queue<ClusterSnapshot> level = new ArrayDeque<>();
     private int depth;
     private boolean complete;
 
-    Search(Situation start, int faults) {
+    Search(ClusterSnapshot start, int faults) {
       this.faults = faults;
       level.add(start);
       seen.add(start.fingerprint());
     }
 
     void run() {
-      while (seen.size() < MOST_SITUATIONS && !level.isEmpty()) {
-        Queue<Situation> deeper = new ArrayDeque<>();
-        for (Situation situation : level) {
-          for (Situation next : situation.next(faults)) {
+      while (seen.size() < MAX_SNAPSHOTS && !level.isEmpty()) {
+        Queue<ClusterSnapshot> deeper = new ArrayDeque<>();
+        for (ClusterSnapshot snapshot : level) {
+          for (ClusterSnapshot next : snapshot.next(faults)) {
             if (seen.add(next.fingerprint())) {
               deeper.add(next);
             }

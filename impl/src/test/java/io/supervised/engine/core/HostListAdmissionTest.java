@@ -46,9 +46,9 @@ class HostListAdmissionTest {
     List<Member> members =
         Stream.of(present.split(" ")).map(HostListAdmissionTest::member).toList();
     HostList list = HostList.heldBy(members.get(0)).orElseThrow();
-    Setup setup = new Setup(
+    ProtocolConfig setup = new ProtocolConfig(
         World.TIMING,
-        new Hosts(list.addresses(), list.quorum(), 0),
+        new ClusterHosts(list.addresses(), list.quorum(), 0),
         false,
         false,
         false,
@@ -72,6 +72,6 @@ class HostListAdmissionTest {
         new Address(host, 18_000),
         id,
         new ClusterSettings(4, "replicated", 1, 300, quorum, "none", "safe", "all"),
-        written.startsWith(host) ? Set.of(HostLists.ELASTIC) : Set.of());
+        written.startsWith(host) ? Set.of(HostListTracker.ELASTIC) : Set.of());
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold after every step, and what must hold once faults have ended. */
+/** Checks the safety invariants after every step, and liveness once faults have ended. */
 final class Invariants {
 
   private final World world;
@@ -40,7 +40,7 @@ final class Invariants {
     }
   }
 
-  /** S2, when a lease is renewed over segments that are open still. */
+  /** S2, when a lease is renewed over segments that are still open. */
   void leased(SimulatedProcess renewed) {
     if (!renewed.isLeased() || world.isAvailable()) {
       return;
@@ -64,7 +64,7 @@ final class Invariants {
     return one.state().base() + " and " + other.state().base();
   }
 
-  /** L3: a database outage evicts nobody, and a short one stops nothing. */
+  /** L3: a database outage evicts no member, and a short one stops nothing. */
   void disturbed(SimulatedProcess at, boolean evicted) {
     if (world.plan.family() == Plan.Family.OUTAGE
         && (evicted
@@ -77,25 +77,25 @@ final class Invariants {
 
   /** S9. */
   void membersChanged(SimulatedProcess at, MembersChanged change) {
-    change.gone().forEach(gone -> {
-      if (!at.up().remove(gone.id())) {
-        throw new Violation("S9", at + " hears of the end of " + gone.id() + ", never up");
+    change.removed().forEach(removed -> {
+      if (!at.up().remove(removed.id())) {
+        throw new Violation("S9", at + " hears of the end of " + removed.id() + ", never up");
       }
     });
-    change.come().forEach(come -> {
-      if (!at.up().add(come.id())) {
-        throw new Violation("S9", at + " hears twice of " + come.id());
+    change.added().forEach(added -> {
+      if (!at.up().add(added.id())) {
+        throw new Violation("S9", at + " hears twice of " + added.id());
       }
     });
   }
 
-  /** L1: everything is open, once, where it should, and everybody knows. */
+  /** L1: every segment is open exactly once, on its destination, and all nodes route to it. */
   boolean settled() {
-    return whatIsMissing() == null;
+    return describeMissing() == null;
   }
 
   @Nullable
-  String whatIsMissing() {
+  String describeMissing() {
     Epoch epoch = null;
     List<SimulatedProcess> nodes = world.living();
     if (nodes.size() < world.nodes()) {
@@ -123,16 +123,16 @@ final class Invariants {
         return World.segment(segment) + " is open on " + holders;
       }
       for (SimulatedProcess process : nodes) {
-        NodeId told = process.state().routes().holder(segment).orElse(null);
-        if (!owner.id().equals(told)) {
-          return process + " looks for " + World.segment(segment) + " at " + told;
+        NodeId routedTo = process.state().routes().holder(segment).orElse(null);
+        if (!owner.id().equals(routedTo)) {
+          return process + " looks for " + World.segment(segment) + " at " + routedTo;
         }
       }
     }
     return null;
   }
 
-  /** Who should have the segment; if all nodes are drained, whoever has it. */
+  /** The node that should hold the segment; if all nodes are drained, its current holder. */
   private @Nullable SimulatedProcess owner(int segment) {
     List<SimulatedProcess> taking = world.living().stream()
         .filter(process -> !world.plan.isDrainedInTheEnd(process.host()))

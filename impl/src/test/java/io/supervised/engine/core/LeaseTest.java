@@ -5,25 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long children may run when nobody renews the lease any more. */
+/** The time for which children may run once the lease is not renewed. */
 class LeaseTest {
 
   private static final long STEP = 10;
   private static final long SHORT = 50;
   private static final int MANY = 13;
 
-  private static final Weather SLOW = new Weather(0, 0, 60, "", 0);
+  private static final NetworkConditions SLOW = new NetworkConditions(0, 0, 60, "", 0);
 
-  private World world = world(Weather.FAIR);
+  private World world = world(NetworkConditions.RELIABLE);
   private long now;
 
   @Test
-  void they_may_run_as_long_as_was_said_and_not_much_longer() {
+  void children_may_run_for_the_promised_time_and_not_much_longer() {
     world.heal();
     pass(5_000);
     assertThat(state().mayRunFor(SHORT)).isTrue();
@@ -38,7 +38,7 @@ class LeaseTest {
   }
 
   @Test
-  void where_answers_are_slow_a_quorum_that_is_there_lasts_until_the_next_answer_can_come() {
+  void with_slow_replies_a_quorum_lasts_until_the_next_reply_can_arrive() {
     world = world(SLOW);
     world.boot(0);
     world.boot(1);
@@ -57,8 +57,8 @@ class LeaseTest {
   }
 
   @Test
-  void a_cluster_of_more_hosts_than_usual_witnesses_has_a_quorum_while_one_of_them_is_silent() {
-    world = world(MANY, MANY / 2 + 1, Weather.FAIR);
+  void a_cluster_with_more_than_five_voters_keeps_quorum_while_one_host_is_unresponsive() {
+    world = world(MANY, MANY / 2 + 1, NetworkConditions.RELIABLE);
     world.heal();
     pass(5_000);
     assertThat(state().hasQuorum()).isTrue();
@@ -69,13 +69,13 @@ class LeaseTest {
     }
   }
 
-  private static World world(Weather weather) {
-    return world(2, 2, weather);
+  private static World world(NetworkConditions conditions) {
+    return world(2, 2, conditions);
   }
 
-  private static World world(int hosts, int quorum, Weather weather) {
+  private static World world(int hosts, int quorum, NetworkConditions conditions) {
     Plan plan =
-        new Plan(0, Family.ANY, hosts, quorum, false, false, weather, Adversary.NONE, List.of());
+        new Plan(0, Family.ANY, hosts, quorum, false, false, conditions, Adversary.NONE, List.of());
     return new World(plan, null);
   }
 

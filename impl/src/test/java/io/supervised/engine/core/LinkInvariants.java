@@ -38,7 +38,7 @@ final class LinkInvariants {
 
   private void check() {
     List<SimulatedProcess> members = world.living().stream()
-        .filter(process -> process.state().standing() == State.Standing.MEMBER)
+        .filter(process -> process.state().status() == State.MemberStatus.MEMBER)
         .toList();
     Set<NodeId> ids = members.stream().map(SimulatedProcess::id).collect(Collectors.toSet());
     require(founders.containsAll(ids), "an evicted node has returned");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +25,7 @@ class LinkWatcherTest {
   void one_of_two_unlisted_nodes_stays_out_until_their_link_is_repaired() {
     start(Family.UNLISTED_LINKS, 3, 1);
 
-    world.wire.cutLink(1, 2, EVERYTHING);
+    world.network.cutLink(1, 2, EVERYTHING);
     passLeases(3);
     assertThat(members()).hasSize(2).contains(0);
     passLeases(5);
@@ -36,7 +36,7 @@ class LinkWatcherTest {
             .extracting(Member::name)
             .containsExactlyInAnyOrder("node-1", "node-2"));
 
-    world.wire.heal();
+    world.network.heal();
     passLeases(1);
     assertThat(members()).hasSize(3);
     assertThat(world.living()).noneMatch(SimulatedProcess::isIsolated);
@@ -47,7 +47,7 @@ class LinkWatcherTest {
   void a_new_process_is_not_admitted_over_a_broken_link() {
     start(Family.UNLISTED_LINKS, 3, 1);
     world.kill(2, "killed");
-    world.wire.cutLink(1, 2, GRID_ONLY);
+    world.network.cutLink(1, 2, GRID_ONLY);
 
     world.boot(2);
     passLeases(3);
@@ -61,11 +61,11 @@ class LinkWatcherTest {
     start(Family.LINKS, 5, 3);
     List<Integer> byAge = members();
     int faulty = byAge.get(0);
-    world.wire.cutLink(faulty, byAge.get(4), GRID_ONLY);
+    world.network.cutLink(faulty, byAge.get(4), GRID_ONLY);
     passLeases(3);
     assertThat(members()).hasSize(4).contains(faulty);
 
-    world.wire.cutLink(faulty, byAge.get(3), GRID_ONLY);
+    world.network.cutLink(faulty, byAge.get(3), GRID_ONLY);
     passLeases(3);
 
     assertThat(members()).hasSize(4).doesNotContain(faulty);
@@ -75,7 +75,7 @@ class LinkWatcherTest {
   void a_node_that_bridges_two_groups_keeps_one_of_them() {
     start(Family.LINKS, 5, 3);
 
-    world.wire.cut((from, to) -> from != 2 && to != 2 && (from < 2) != (to < 2));
+    world.network.cut((from, to) -> from != 2 && to != 2 && (from < 2) != (to < 2));
     passLeases(4);
 
     assertThat(world.living().stream()
@@ -91,7 +91,7 @@ class LinkWatcherTest {
     start(Family.UNLISTED_LINKS, 3, 1);
     process(2).pause((int) World.TIMING.lease() * 2 / 5, false);
 
-    world.wire.cutLink(1, 2, GRID_ONLY);
+    world.network.cutLink(1, 2, GRID_ONLY);
     for (int times = 0; times < 5; times++) {
       passLeases(1);
       process(2).pause((int) World.TIMING.lease() * 2 / 5, false);
@@ -106,7 +106,7 @@ class LinkWatcherTest {
   void either_of_two_nodes_continues_if_only_their_data_grid_is_cut() {
     start(Family.LINKS, 2, 2);
 
-    world.wire.cutLink(0, 1, GRID_ONLY);
+    world.network.cutLink(0, 1, GRID_ONLY);
     passLeases(3);
 
     assertThat(members()).hasSize(1);
@@ -116,7 +116,7 @@ class LinkWatcherTest {
   void members_that_need_each_other_for_a_lease_stay_and_are_reported() {
     start(Family.LINKS, 2, 1);
 
-    world.wire.cutLink(0, 1, GRID_ONLY);
+    world.network.cutLink(0, 1, GRID_ONLY);
     passLeases(5);
 
     assertThat(members()).hasSize(2);
@@ -136,7 +136,7 @@ class LinkWatcherTest {
 
   private static Plan plan(Family family, int hosts, int quorum) {
     return new Plan(
-        0, family, hosts, quorum, false, false, Weather.FAIR, Adversary.NONE, List.of());
+        0, family, hosts, quorum, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of());
   }
 
   private void start(Family family, int hosts, int quorum) {

@@ -40,10 +40,10 @@ final class ListOperator {
     }
   }
 
-  Hosts hosts(int host) {
+  ClusterHosts hosts(int host) {
     List<Integer> list = configured.get(host);
-    return new Hosts(
-        list.stream().map(World::address).toList(), list.size() / 2 + 1, world.patience());
+    return new ClusterHosts(
+        list.stream().map(World::address).toList(), list.size() / 2 + 1, world.bootstrapTimeout());
   }
 
   String describe(int host) {
@@ -77,7 +77,7 @@ final class ListOperator {
     if (areAllMembers()) {
       if (plan.isEmpty() && mistaken) {
         mistaken = false;
-        divide(configured.get(1));
+        partition(configured.get(1));
         return;
       }
       if (plan.isEmpty()) {
@@ -87,14 +87,14 @@ final class ListOperator {
       configured.set(next.host(), next.list());
       restart(next.host(), world.random.nextInt(4) > 0);
       if (world.random.nextInt(5) == 0) {
-        divide(next.list());
+        partition(next.list());
       }
     }
     world.after(30, this::proceed);
   }
 
   /** Separates the nodes by their lists, which gives both lists their best chance to bootstrap. */
-  private void divide(List<Integer> newest) {
+  private void partition(List<Integer> newest) {
     int at = (int) world.now() + world.random.nextInt(250);
     int crashes = world.random.nextInt(3);
     long side = 0;
@@ -103,13 +103,13 @@ final class ListOperator {
       if (list.contains(host) ? list.equals(newest) : world.random.nextBoolean()) {
         side |= 1L << host;
       } else if (crashes == 1) {
-        world.strikes.schedule(new Plan.Fault(at, Plan.Kind.KILL, host, 0, 200, 1));
+        world.faultInjector.schedule(new Plan.Fault(at, Plan.Kind.KILL, host, 0, 200, 1));
         at += 60;
       }
     }
-    world.strikes.schedule(new Plan.Fault(at, Plan.Kind.SPLIT, 0, 0, 0, side));
+    world.faultInjector.schedule(new Plan.Fault(at, Plan.Kind.SPLIT, 0, 0, 0, side));
     if (crashes == 2) {
-      world.strikes.schedule(new Plan.Fault(at, Plan.Kind.KILL_ALL, 0, 0, 50, 0));
+      world.faultInjector.schedule(new Plan.Fault(at, Plan.Kind.KILL_ALL, 0, 0, 50, 0));
     }
   }
 
@@ -155,7 +155,7 @@ final class ListOperator {
         && living.stream()
             .allMatch(process -> process.isLeased()
                 && !process.isPaused()
-                && !process.state().holdings().leaving()
+                && !process.state().heldSegments().leaving()
                 && process.state().isIn(living.get(0).state().base()));
   }
 

@@ -15,7 +15,7 @@ import static io.supervised.engine.core.Plan.Family.UNLISTED_LINKS;
 
 import java.util.List;
 
-/** Who is a member, who leads, and who has a lease: each rule broken once. */
+/** The rules for membership, leadership and leases, each broken once. */
 final class MembershipMutants {
 
   private MembershipMutants() {}
@@ -25,14 +25,14 @@ final class MembershipMutants {
       instead("slow answers", "state.now().plus($2, $3)", "S2 S4"),
       always("running without a lease", "S2 S4"),
       instead("holders with slow clocks", "$1 + 5 * $2", "S2 S4"),
-      instead("witnesses with fast clocks", "($1) / 2", "S2 S4"),
+      instead("voters with fast clocks", "($1) / 2", "S2 S4"),
       without("leases that outlive a suspended machine", "S2 S4"),
       instead("leases from half", "$1 >= $2", "S2 S4"),
       without("leases from too few hosts", "S2 S4"),
-      without("lone witnesses of many hosts", "S2 S4"),
+      without("lone voters of many hosts", "S2 S4"),
       without("leases beside the next epoch", "S2 S4").foundBy(STRAGGLERS),
       without("leases for suspects", "S2 S4"),
-      always("witnesses that are alone no more", "S2 S4").foundBy(JOINERS),
+      always("voters that are no longer alone", "S2 S4").foundBy(JOINERS),
 
       // ---- the agreement on the next epoch
       instead("two records on one base", "$1.filter(accepted -> false)", "S2 S4"),
@@ -41,21 +41,21 @@ final class MembershipMutants {
       always("records that are not decided", "S2 S4"),
       instead("rounds used twice", "0", "S2 S4 L1"),
       instead("decisions of a minority", "$1 > 1", "S2 S4"),
-      without("decisions against the silent", "S2 S4"),
+      without("decisions without silent voters", "S2 S4"),
       without("decisions of both halves", "S2 S4").foundBy(TIES),
-      instead("forgotten votes", "$1.promising(asked.ballot())", "S2 S4").foundBy(TIES),
+      instead("forgotten votes", "$1.promising(request.ballot())", "S2 S4").foundBy(TIES),
       without("survivors without a lease", "S2 S4"),
       without("survivors bound to another", "S2 S4").foundBy(SWAYED_SURVIVOR),
-      never("witnesses missing without proof", "S2 S4 L1").foundBy(SWAYED_SURVIVOR),
+      never("voters missing without proof", "S2 S4 L1").foundBy(SWAYED_SURVIVOR),
 
-      // ---- leaving nodes out
+      // ---- evictions
       without("suspects with a lease", "S2 S4"),
       instead("suspects with a lease from others", "$1 >= 2", "S2 S4"),
       always("silence taken for death", "S2 S4"),
-      without("members that were left out in between", "S2 S4").foundBy(FOUNDING),
-      without("two lives at once", "S2 S4"),
+      without("members that were evicted in between", "S2 S4").foundBy(FOUNDING),
+      without("overlapping incarnations", "S2 S4"),
       never("growth without a quorum", "S2 S4").foundBy(FOUNDING),
-      never("refusals from before", "S2 S4").foundBy(FOUNDING),
+      never("stale refusals", "S2 S4").foundBy(FOUNDING),
       without("ghosts that are back", "L1").foundBy(REGISTRY),
       // ---- broken links
       always("broken links", "L4").foundBy(UNLISTED_LINKS),

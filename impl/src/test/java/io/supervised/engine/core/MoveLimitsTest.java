@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.core.Assignment.Stage;
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,56 +19,56 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How fast the leader moves what runs well, by the clock of a simulated world: one of two nodes comes back, and gets its share. */
+/** The rate at which the leader moves running segments, in simulated time: one of two nodes rejoins and receives its share. */
 @Tag("proves:short-silence")
 class MoveLimitsTest {
 
-  private static final long PATIENCE = 100;
+  private static final long MOVE_TIMEOUT = 100;
   private static final long LONG = 10_000;
   private static final int STAYS = 0;
-  private static final int COMES = 1;
+  private static final int REJOINS = 1;
   private static final int SHARE = World.SEGMENTS / 2;
 
   private World world = world();
   private long now;
 
-  /** When each segment was asked for, and when it ran elsewhere. */
-  private final Map<Integer, Long> asked = new HashMap<>();
+  /** When each segment was recalled, and when it ran on the other node. */
+  private final Map<Integer, Long> recalled = new HashMap<>();
 
   private final Map<Integer, Long> arrived = new HashMap<>();
-  private int mostSilent;
+  private int maxUnavailable;
 
   private static World world() {
     return new World(
-        new Plan(0, Family.ANY, 2, 2, false, false, Weather.FAIR, Adversary.NONE, List.of()), null);
+        new Plan(0, Family.ANY, 2, 2, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of()), null);
   }
 
   @Test
-  void as_many_segments_are_silent_at_a_time_as_may_move_at_a_time() {
-    for (int most : new int[] {1, 2}) {
-      comesBack(new MoveLimits(most, 0, 0, LONG));
-      process(STAYS).take(new Input.Drain(true));
+  void the_move_limit_bounds_the_number_of_unavailable_segments() {
+    for (int max : new int[] {1, 2}) {
+      rejoin(new MoveLimits(max, 0, 0, LONG));
+      process(STAYS).deliver(new Input.Drain(true));
       watch(1_000);
       assertThat(arrived).hasSize(World.SEGMENTS);
-      assertThat(mostSilent).isEqualTo(most);
+      assertThat(maxUnavailable).isEqualTo(max);
     }
   }
 
   @Test
   void a_node_that_runs_nothing_is_given_one_segment_and_the_others_when_that_one_runs() {
-    comesBack(new MoveLimits(SHARE, 0, 0, LONG));
+    rejoin(new MoveLimits(SHARE, 0, 0, LONG));
     watchUntilSettled();
-    List<Long> begun = new ArrayList<>(new TreeSet<>(asked.values()));
-    assertThat(asked).hasSize(SHARE);
-    assertThat(asked.values()).filteredOn(begun.get(0)::equals).hasSize(1);
+    List<Long> begun = new ArrayList<>(new TreeSet<>(recalled.values()));
+    assertThat(recalled).hasSize(SHARE);
+    assertThat(recalled.values()).filteredOn(begun.get(0)::equals).hasSize(1);
     assertThat(begun.get(1)).isGreaterThanOrEqualTo(Collections.min(arrived.values()));
   }
 
   @Test
   void there_is_a_pause_between_two_moves() {
-    comesBack(new MoveLimits(1, 300, 0, LONG));
+    rejoin(new MoveLimits(1, 300, 0, LONG));
     watchUntilSettled();
-    List<Long> begun = new ArrayList<>(new TreeSet<>(asked.values()));
+    List<Long> begun = new ArrayList<>(new TreeSet<>(recalled.values()));
     List<Long> ended = new ArrayList<>(new TreeSet<>(arrived.values()));
     assertThat(begun).hasSize(SHARE);
     assertThat(begun.get(1)).isGreaterThanOrEqualTo(ended.get(0) + 280); // by the leader's clock
@@ -76,96 +76,96 @@ class MoveLimitsTest {
 
   @Test
   void nothing_moves_to_a_newcomer_before_the_delay_is_over() {
-    comesBack(new MoveLimits(SHARE, 0, 1_000, LONG));
+    rejoin(new MoveLimits(SHARE, 0, 1_000, LONG));
     long joined = now;
     watchUntilSettled();
-    assertThat(asked.values()).hasSize(SHARE).allMatch(at -> at >= joined + 950);
+    assertThat(recalled.values()).hasSize(SHARE).allMatch(at -> at >= joined + 950);
   }
 
   @Test
-  void a_user_ends_the_delay() {
-    comesBack(new MoveLimits(SHARE, 0, LONG, LONG));
+  void a_rebalance_request_ends_the_delay() {
+    rejoin(new MoveLimits(SHARE, 0, LONG, LONG));
     watch(1_000);
-    assertThat(asked).isEmpty();
-    process(COMES).take(new Input.Rebalance());
+    assertThat(recalled).isEmpty();
+    process(REJOINS).deliver(new Input.Rebalance());
     watch(1_000);
     assertThat(arrived).hasSize(SHARE);
   }
 
   @Test
-  void nothing_moves_for_balance_while_the_data_grid_has_somebody_who_is_no_member() {
-    comesBack(new MoveLimits(SHARE, 0, 0, LONG));
+  void rebalancing_waits_while_the_data_grid_contains_a_non_member() {
+    rejoin(new MoveLimits(SHARE, 0, 0, LONG));
     Placement placement = process(STAYS).state().placement();
     Set<UUID> members = process(STAYS).state().grid().members();
     Set<UUID> withStranger = new HashSet<>(members);
     withStranger.add(new UUID(0, 0));
-    see(placement, withStranger);
+    changeGrid(placement, withStranger);
     watch(1_000);
-    assertThat(asked).isEmpty();
-    see(placement, members);
+    assertThat(recalled).isEmpty();
+    changeGrid(placement, members);
     watch(1_000);
     assertThat(arrived).hasSize(SHARE);
   }
 
   @Test
-  void nothing_moves_for_balance_while_the_data_grid_lacks_a_member() {
-    comesBack(new MoveLimits(SHARE, 0, 1_000, LONG));
+  void rebalancing_waits_while_the_data_grid_lacks_a_member() {
+    rejoin(new MoveLimits(SHARE, 0, 1_000, LONG));
     watch(500);
     Placement placement = process(STAYS).state().placement();
     Set<UUID> members = process(STAYS).state().grid().members();
-    see(placement, Set.of(process(STAYS).state().self().data()));
+    changeGrid(placement, Set.of(process(STAYS).state().self().data()));
     watch(1_500);
-    assertThat(asked).isEmpty();
-    see(placement, members);
+    assertThat(recalled).isEmpty();
+    changeGrid(placement, members);
     watch(1_000);
     assertThat(arrived).hasSize(SHARE);
   }
 
-  private void see(Placement placement, Set<UUID> members) {
-    process(STAYS).take(new Input.GridChanged(placement, new GridView(1_000_000, members)));
+  private void changeGrid(Placement placement, Set<UUID> members) {
+    process(STAYS).deliver(new Input.GridChanged(placement, new GridView(1_000_000, members)));
   }
 
   @Test
-  void what_is_drained_moves_to_a_newcomer_without_delay() {
-    comesBack(new MoveLimits(World.SEGMENTS, 0, LONG, LONG));
-    process(STAYS).take(new Input.Drain(true));
+  void drained_segments_move_to_a_newcomer_without_delay() {
+    rejoin(new MoveLimits(World.SEGMENTS, 0, LONG, LONG));
+    process(STAYS).deliver(new Input.Drain(true));
     watch(1_000);
     assertThat(arrived).hasSize(World.SEGMENTS);
     assertThat(process(STAYS).state().isDrained()).isTrue();
   }
 
   @Test
-  void a_move_that_does_not_end_holds_up_the_others_for_a_while_only() {
-    comesBack(new MoveLimits(1, 0, 0, PATIENCE));
+  void a_stuck_move_blocks_other_moves_only_until_its_timeout() {
+    rejoin(new MoveLimits(1, 0, 0, MOVE_TIMEOUT));
     for (int segment = 0; segment < World.SEGMENTS; segment++) {
-      process(STAYS).stick(segment);
+      process(STAYS).preventClosing(segment);
     }
     watch(LONG);
-    List<Long> begun = new ArrayList<>(new TreeSet<>(asked.values()));
+    List<Long> begun = new ArrayList<>(new TreeSet<>(recalled.values()));
     assertThat(begun).hasSize(SHARE);
-    assertThat(begun.get(1) - begun.get(0)).isBetween(PATIENCE - 10, PATIENCE + 100);
+    assertThat(begun.get(1) - begun.get(0)).isBetween(MOVE_TIMEOUT - 10, MOVE_TIMEOUT + 100);
   }
 
   @Test
-  void what_nobody_holds_is_granted_at_once_whatever_the_limits() {
-    comesBack(new MoveLimits(1, 300, 0, LONG));
+  void unheld_segments_are_granted_immediately_regardless_of_the_limits() {
+    rejoin(new MoveLimits(1, 300, 0, LONG));
     watchUntilSettled();
-    world.kill(COMES, "for good");
+    world.kill(REJOINS, "for good");
     watch(40);
     assertThat(process(STAYS).open()).hasSize(World.SEGMENTS + 1); // and its own
   }
 
-  /** Two nodes; one has died, so that the other one has everything, and has just become a member again. */
-  private void comesBack(MoveLimits limits) {
+  /** Starts two nodes and kills one, so that the other holds all segments. Returns as soon as the killed one has rejoined. */
+  private void rejoin(MoveLimits limits) {
     world = world();
     now = 0;
-    asked.clear();
+    recalled.clear();
     arrived.clear();
-    mostSilent = 0;
+    maxUnavailable = 0;
     world.limit(limits);
     world.heal();
     pass(5_000);
-    world.kill(COMES, "it is to come back");
+    world.kill(REJOINS, "it is to come back");
     while (process(STAYS).state().members().size() == 2) {
       pass(1);
     }
@@ -188,36 +188,36 @@ class MoveLimitsTest {
     while (!world.invariants.settled() && now < end) {
       watch(1);
     }
-    assertThat(world.invariants.whatIsMissing()).isNull();
+    assertThat(world.invariants.describeMissing()).isNull();
   }
 
   private void watch(long millis) {
     for (long end = now + millis; now < end; ) {
       pass(1);
-      look();
+      sample();
     }
   }
 
-  private void look() {
-    int silent = 0;
+  private void sample() {
+    int unavailable = 0;
     for (int segment = 0; segment < World.SEGMENTS; segment++) {
       Assignment.Entry entry = process(STAYS).state().assignment().table().get(segment);
       if (entry != null && entry.stage() == Stage.MOVING) {
-        asked.putIfAbsent(segment, now);
+        recalled.putIfAbsent(segment, now);
       }
-      if (runs(COMES, segment)) {
+      if (runs(REJOINS, segment)) {
         arrived.putIfAbsent(segment, now);
       }
-      silent += runs(COMES, segment) || runs(STAYS, segment) ? 0 : 1;
+      unavailable += runs(REJOINS, segment) || runs(STAYS, segment) ? 0 : 1;
     }
-    mostSilent = Math.max(mostSilent, silent);
+    maxUnavailable = Math.max(maxUnavailable, unavailable);
   }
 
   private boolean runs(int host, int segment) {
     if (world.processes[host] == null) {
       return false;
     }
-    Holdings.Segment held = process(host).state().holdings().segment(segment);
-    return held != null && held.phase() == Holdings.Phase.OPEN;
+    HeldSegments.Segment held = process(host).state().heldSegments().segment(segment);
+    return held != null && held.phase() == HeldSegments.Phase.OPEN;
   }
 }

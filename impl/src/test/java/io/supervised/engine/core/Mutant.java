@@ -7,9 +7,9 @@ import java.util.TreeMap;
 /**
  * The protocol with one of its rules broken.
  *
- * @param rules what stands in the place of each {@link Rule}, by what the rule is against
- * @param breaks what may break, as the simulator calls it
- * @param family the schedules that are to find it
+ * @param rules the replacement code for each {@link Rule}, by the failure that the rule prevents
+ * @param breaks the invariants that may be violated, by their ids
+ * @param family the schedules that are expected to find it
  *
  */
 record Mutant(Map<String, String> rules, String breaks, Family family) {

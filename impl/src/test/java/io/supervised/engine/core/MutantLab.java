@@ -24,8 +24,8 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles the files of the protocol in which a {@link Rule} is broken, and runs the simulator against these and the others as they
- * are, in a class loader of its own; so the protocol itself has no switches.
+ * Compiles the files of the protocol in which a {@link Rule} is broken, and runs the simulator against these and the
+ * unchanged ones in a separate class loader, so that the protocol itself needs no switches.
  */
 final class MutantLab {
 
@@ -38,24 +38,24 @@ final class MutantLab {
     this.rules = Rule.in(SOURCES);
   }
 
-  /** Runs so many schedules at most until one fails; what it found, or the empty string. */
-  String hunt(Mutant mutant, long first, long most, Path folder)
+  /** Runs schedules up to the limit until one fails. Returns the violation, or the empty string. */
+  String findViolation(Mutant mutant, long first, long maxSchedules, Path folder)
       throws IOException, ReflectiveOperationException {
     Path classes = compile(mutant, folder);
-    URL[] places = {url(classes), placeOf(Protocol.class), placeOf(MutantLab.class)};
-    try (Loader loader = new Loader(places)) {
+    URL[] locations = {url(classes), locationOf(Protocol.class), locationOf(MutantLab.class)};
+    try (Loader loader = new Loader(locations)) {
       if (ReplicaMutants.ALL.contains(mutant)) {
         Method replicas = loader
             .loadClass(PACKAGE + "ReplicaWorld")
             .getDeclaredMethod("firstViolation", long.class, long.class);
         replicas.setAccessible(true);
-        return (String) replicas.invoke(null, first, most);
+        return (String) replicas.invoke(null, first, maxSchedules);
       }
-      Method hunt = loader
+      Method campaign = loader
           .loadClass(PACKAGE + "Campaign")
           .getDeclaredMethod("firstViolation", String.class, long.class, long.class);
-      hunt.setAccessible(true);
-      return (String) hunt.invoke(null, mutant.family().name(), first, most);
+      campaign.setAccessible(true);
+      return (String) campaign.invoke(null, mutant.family().name(), first, maxSchedules);
     } catch (InvocationTargetException failed) {
       throw new IllegalStateException(mutant.toString(), failed.getCause());
     }
@@ -77,7 +77,7 @@ final class MutantLab {
     return classes;
   }
 
-  /** The files in which a rule is broken, as they are then. */
+  /** The mutated source of each file in which a rule is broken. */
   private Map<Path, String> sources(Mutant mutant) throws IOException {
     Map<Path, String> sources = new HashMap<>();
     Set<String> missing = new TreeSet<>(mutant.rules().keySet());
@@ -99,11 +99,11 @@ final class MutantLab {
   /** Only what the protocol needs, since the compiler opens every jar for every mutant. */
   private static String classPath() {
     return Stream.of(Protocol.class, Token.class, Nullable.class)
-        .map(type -> Path.of(URI.create(placeOf(type).toString())).toString())
+        .map(type -> Path.of(URI.create(locationOf(type).toString())).toString())
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static URL placeOf(Class<?> type) {
+  private static URL locationOf(Class<?> type) {
     return type.getProtectionDomain().getCodeSource().getLocation();
   }
 
@@ -114,8 +114,8 @@ final class MutantLab {
   /** Loads the protocol and its simulator itself, and everything else as usual. */
   private static final class Loader extends URLClassLoader {
 
-    Loader(URL[] places) {
-      super(places, MutantLab.class.getClassLoader());
+    Loader(URL[] locations) {
+      super(locations, MutantLab.class.getClassLoader());
     }
 
     @Override

@@ -10,7 +10,7 @@ final class Mutants {
 
   static final List<Mutant> ALL = Stream.of(
           MembershipMutants.ALL,
-          FoundingMutants.ALL,
+          BootstrapMutants.ALL,
           SegmentMutants.ALL,
           ElasticMutants.ALL,
           ReplicaMutants.ALL)

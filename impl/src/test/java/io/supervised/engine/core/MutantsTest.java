@@ -16,14 +16,14 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The simulator finds every rule of the protocol that is broken, so each rule is needed, and none is broken unseen. */
+/** The simulator detects every broken rule of the protocol, which shows that each rule is both needed and tested. */
 @Isolated("it keeps all cores busy")
 @Tag("proves:one-node")
 @Tag("proof")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MutantsTest {
 
-  private static final long MOST_SCHEDULES = Long.getLong("mutants.schedules", 40_000);
+  private static final long MAX_SCHEDULES = Long.getLong("mutants.schedules", 40_000);
 
   static final List<Mutant> MUTANTS = Mutants.ALL;
 
@@ -51,7 +51,7 @@ class MutantsTest {
   @FieldSource("MUTANTS")
   void a_broken_rule_is_found(Mutant mutant, @TempDir Path folder) throws Exception {
     String violation =
-        lab.hunt(mutant, seeds.getOrDefault(mutant.toString(), 0L), MOST_SCHEDULES, folder);
+        lab.findViolation(mutant, seeds.getOrDefault(mutant.toString(), 0L), MAX_SCHEDULES, folder);
     assertThat(violation)
         .as("violation of %s", mutant)
         .containsPattern("(" + mutant.breaks().replace(' ', '|') + "): ");

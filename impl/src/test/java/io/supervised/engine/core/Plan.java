@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What a seed makes of a schedule: the cluster, the weather of the network, and the faults with their times. Each seed
- * switches on some kinds of faults and leaves out the others.
+ * The schedule derived from a seed: the cluster, the network conditions, and the faults with their times. Each seed enables
+ * only some kinds of faults.
  */
 record Plan(
     long seed,
@@ -16,11 +16,11 @@ record Plan(
     int quorum,
     boolean tieBreaker,
     boolean strict,
-    Weather weather,
+    NetworkConditions conditions,
     Adversary adversary,
     List<Fault> faults) {
 
-  /** Whether the host is to hold nothing when everything has settled, if that can be. */
+  /** Whether the host should hold no segment once the cluster has settled, if that is possible. */
   boolean isDrainedInTheEnd(int host) {
     return family == Family.DRAINS && ((seed >> host) & 1) == 1;
   }
@@ -45,21 +45,21 @@ record Plan(
     };
   }
 
-  /** Percentages of messages; of one kind, more get lost. */
-  record Weather(int lost, int doubled, int slow, String starved, int starvedLost) {
-    static final Weather FAIR = new Weather(0, 0, 0, "", 0);
+  /** Percentages of lost, duplicated and delayed messages. One message type may have a higher loss. */
+  record NetworkConditions(int lost, int duplicated, int slow, String starved, int starvedLost) {
+    static final NetworkConditions RELIABLE = new NetworkConditions(0, 0, 0, "", 0);
   }
 
   /**
-   * Strikes at a node in the middle of what it does: when it sends a message of some kind.
+   * Injects a fault at a node just as it sends a message of a given type.
    *
-   * @param bits of every strike, or 0 for random ones
+   * @param bits of every injected fault, or 0 for random ones
    */
-  record Adversary(Set<Kind> strikes, String onMessage, int percent, int most, long bits) {
+  record Adversary(Set<Kind> strikes, String onMessage, int percent, int maxStrikes, long bits) {
     static final Adversary NONE = new Adversary(Set.of(), "", 0, 0, 0);
   }
 
-  /** What can go wrong. */
+  /** The kinds of faults. */
   enum Kind {
     KILL,
     KILL_TWO,
@@ -84,32 +84,32 @@ record Plan(
     VANISH,
     /** The hosts in the fault's bits cannot reach the database. */
     LOSE_DATABASE,
-    /** The link between two hosts breaks, in the way that the bits select: see {@link Wire#cutLink}. */
+    /** The link between two hosts breaks, in the way that the bits select: see {@link SimulatedNetwork#cutLink}. */
     CUT_LINK
   }
 
-  /** What random schedules seldom come to: patterns of faults, with times and places by chance. */
+  /** Fault patterns that random schedules rarely produce, with random times and hosts. */
   enum Family {
     ANY,
-    /** Several nodes join at once while the old ones go, and messages stop between two rounds. */
+    /** Several nodes join at once while the old ones stop, and messages are cut off between two rounds. */
     JOINERS,
-    /** Clusters die out and begin anew, while hosts stand still and links fail. */
+    /** Clusters die and bootstrap again, while hosts pause and links fail. */
     FOUNDING,
     /** Halves of a cluster that have a tie-breaker. */
     TIES,
-    /** Segments are always on the move, and what is said about them gets lost. */
+    /** Segments move constantly, and messages about them are lost. */
     MOVES,
-    /** Nodes are drained, some for good, and what is said about it gets lost. */
+    /** Nodes are drained, some permanently, and messages about it are lost. */
     DRAINS,
-    /** Users start and stop names while everything else goes wrong. */
+    /** Users start and stop names during faults of all kinds. */
     REGISTRY,
-    /** The same, while all nodes but one die and start anew. */
+    /** The same, while all nodes but one crash and restart. */
     REFOUNDING,
-    /** All nodes may die, and each finds on its disk what it knew. */
+    /** All nodes may crash, and each restores its data from its disk. */
     STORED,
-    /** Every part of a divided cluster goes on, and all must become one again. */
+    /** Every partition keeps running, and all must merge again. */
     AVAILABLE,
-    /** Pods: half as many as there are hosts, that come back at other addresses, which they learn one by one. */
+    /** Half as many pods as hosts. They restart at other addresses, which they discover one by one. */
     PODS,
     SWAYED_SURVIVOR,
     STRAGGLERS,
@@ -173,36 +173,36 @@ record Plan(
     return faults.stream().noneMatch(fault -> fault.kind() == Kind.BOOT && fault.host() == host);
   }
 
-  /** The same, with only these faults: what is left after shrinking. */
+  /** The same plan with only these faults, as left by shrinking. */
   Plan keeping(int... indexes) {
     return with(IntStream.of(indexes).mapToObj(faults::get).toList());
   }
 
   Plan with(List<Fault> fewer) {
-    return new Plan(seed, family, hosts, quorum, tieBreaker, strict, weather, adversary, fewer);
+    return new Plan(seed, family, hosts, quorum, tieBreaker, strict, conditions, adversary, fewer);
   }
 
-  /** How many nodes there are at a time. */
+  /** The number of nodes at a time. */
   int nodes() {
     return family == Family.PODS ? hosts / 2 : hosts;
   }
 
-  Plan with(Weather other) {
+  Plan with(NetworkConditions other) {
     return new Plan(seed, family, hosts, quorum, tieBreaker, strict, other, adversary, faults);
   }
 
   Plan with(Adversary other) {
-    return new Plan(seed, family, hosts, quorum, tieBreaker, strict, weather, other, faults);
+    return new Plan(seed, family, hosts, quorum, tieBreaker, strict, conditions, other, faults);
   }
 
-  /** This plan as the code that makes it again. */
+  /** The code that recreates this plan. */
   String asCode() {
     Plan original = of(seed, family);
     String kept = faults.stream()
         .map(fault -> Integer.toString(original.faults.indexOf(fault)))
         .collect(Collectors.joining(", "));
     return "Plan.of(" + seed + "L, Family." + family + ").keeping(" + kept + ")"
-        + (weather.equals(original.weather) ? "" : ".with(Weather.FAIR)")
+        + (conditions.equals(original.conditions) ? "" : ".with(NetworkConditions.RELIABLE)")
         + (adversary.equals(original.adversary) ? "" : ".with(Adversary.NONE)");
   }
 }

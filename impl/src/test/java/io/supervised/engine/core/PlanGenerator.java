@@ -4,7 +4,7 @@ import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
 import io.supervised.engine.core.Plan.Fault;
 import io.supervised.engine.core.Plan.Kind;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Makes a plan of a seed: the same one each time. */
+/** Derives a plan from a seed, deterministically. */
 final class PlanGenerator {
 
   private static final String[] MESSAGES = {
@@ -65,7 +65,7 @@ final class PlanGenerator {
       case PODS -> pods(seed, random);
       case MOVES -> moves(seed, random);
       case DRAINS -> drains(seed, random);
-      case SWAYED_SURVIVOR, STRAGGLERS -> changingOfTheGuard(seed, family, random);
+      case SWAYED_SURVIVOR, STRAGGLERS -> leaveDuringJoins(seed, family, random);
     };
   }
 
@@ -108,13 +108,13 @@ final class PlanGenerator {
         random.nextInt(4) == 0 ? hosts / 2 + 1 : hosts,
         false,
         false,
-        Weather.FAIR,
+        NetworkConditions.RELIABLE,
         adversary,
         faults);
   }
 
   /** One of three nodes leaves while others join. */
-  private static Plan changingOfTheGuard(long seed, Family family, SplittableRandom random) {
+  private static Plan leaveDuringJoins(long seed, Family family, SplittableRandom random) {
     List<Fault> faults = new ArrayList<>();
     int joining = 400 + random.nextInt(50);
     for (int host = 3; host < 6; host++) {
@@ -122,7 +122,7 @@ final class PlanGenerator {
     }
     faults.add(new Fault(joining + random.nextInt(80), Kind.STOP, random.nextInt(3), 0, 5_000, 0));
     faults.sort(Comparator.comparingInt(Fault::at));
-    return new Plan(seed, family, 6, 6, false, false, Weather.FAIR, Adversary.NONE, faults);
+    return new Plan(seed, family, 6, 6, false, false, NetworkConditions.RELIABLE, Adversary.NONE, faults);
   }
 
   /** Faults from {@code first} on, each at least {@code gap} after the one before and up to {@code spread} later still. */
@@ -166,11 +166,11 @@ final class PlanGenerator {
     };
     List<Fault> faults = draw(random, hosts, kinds, 300, 20, 400, 900);
     return new Plan(
-        seed, Family.TIES, hosts, hosts, true, false, Weather.FAIR, adversary(random), faults);
+        seed, Family.TIES, hosts, hosts, true, false, NetworkConditions.RELIABLE, adversary(random), faults);
   }
 
   private static Plan pods(long seed, SplittableRandom random) {
-    int quorum = random.nextInt(8) == 0 ? 4 : 2; // with 7 witnesses, or with 3
+    int quorum = random.nextInt(8) == 0 ? 4 : 2; // with 7 voters, or with 3
     int hosts = 2 * (2 * quorum - 1);
     Kind[] kinds = {
       Kind.KILL,
@@ -192,7 +192,7 @@ final class PlanGenerator {
         quorum,
         false,
         false,
-        new Weather(random.nextInt(5), 0, random.nextInt(30), "", 0),
+        new NetworkConditions(random.nextInt(5), 0, random.nextInt(30), "", 0),
         adversary(random),
         faults);
   }
@@ -220,24 +220,24 @@ final class PlanGenerator {
         random.nextBoolean() ? hosts : hosts / 2 + 1,
         false,
         false,
-        new Weather(random.nextInt(5), 0, random.nextInt(30), "", 0),
+        new NetworkConditions(random.nextInt(5), 0, random.nextInt(30), "", 0),
         Adversary.NONE,
         faults);
   }
 
-  /** One host is cut off, or none is, and all others die and start anew meanwhile. */
+  /** At most one host is cut off, and all others crash and restart meanwhile. */
   private static Plan refounding(long seed, SplittableRandom random) {
     int hosts = 3 + random.nextInt(2);
     List<Fault> faults = new ArrayList<>();
     for (int at = 400 + random.nextInt(400); at < Plan.HEAL; at += 900 + random.nextInt(900)) {
-      int witness = random.nextInt(hosts);
+      int survivor = random.nextInt(hosts);
       int length = 300 + random.nextInt(900);
       if (random.nextInt(4) > 0) {
-        faults.add(new Fault(at, Kind.ISOLATE, witness, 0, 0, 0));
+        faults.add(new Fault(at, Kind.ISOLATE, survivor, 0, 0, 0));
         faults.add(new Fault(at + length, Kind.JOIN_UP, 0, 0, 0, 0));
       }
       for (int host = 0; host < hosts; host++) {
-        if (host != witness) {
+        if (host != survivor) {
           int dies = at + random.nextInt(length);
           faults.add(new Fault(dies, Kind.KILL, host, 0, random.nextInt(200), random.nextInt(2)));
         }
@@ -251,7 +251,7 @@ final class PlanGenerator {
         hosts / 2 + 1,
         false,
         false,
-        Weather.FAIR,
+        NetworkConditions.RELIABLE,
         Adversary.NONE,
         faults);
   }
@@ -275,7 +275,7 @@ final class PlanGenerator {
         hosts / 2 + 1,
         false,
         false,
-        Weather.FAIR,
+        NetworkConditions.RELIABLE,
         Adversary.NONE,
         faults);
   }
@@ -284,7 +284,7 @@ final class PlanGenerator {
     int hosts = 2 + random.nextInt(3);
     Kind[] kinds = {Kind.REHASH, Kind.REHASH, Kind.REHASH, Kind.KILL, Kind.STOP, Kind.PAUSE};
     List<Fault> faults = draw(random, hosts, kinds, 300, 10, 120, 300);
-    String[] said = {"Release", "Grant", "Move", "Held", "Report"};
+    String[] messageTypes = {"Release", "Grant", "Move", "Held", "Report"};
     return new Plan(
         seed,
         Family.MOVES,
@@ -292,8 +292,8 @@ final class PlanGenerator {
         hosts,
         false,
         false,
-        new Weather(
-            0, 20, random.nextInt(20), said[random.nextInt(said.length)], 20 + random.nextInt(60)),
+        new NetworkConditions(
+            0, 20, random.nextInt(20), messageTypes[random.nextInt(messageTypes.length)], 20 + random.nextInt(60)),
         Adversary.NONE,
         faults);
   }
@@ -314,7 +314,7 @@ final class PlanGenerator {
       Kind.JOIN_UP
     };
     List<Fault> faults = draw(random, hosts, kinds, 300, 10, 150, 500);
-    String[] said = {"Drain", "Drain", "Release", "Grant", "Move", "Held", "Report"};
+    String[] messageTypes = {"Drain", "Drain", "Release", "Grant", "Move", "Held", "Report"};
     return new Plan(
         seed,
         Family.DRAINS,
@@ -322,8 +322,8 @@ final class PlanGenerator {
         hosts,
         false,
         false,
-        new Weather(
-            0, 20, random.nextInt(20), said[random.nextInt(said.length)], 20 + random.nextInt(60)),
+        new NetworkConditions(
+            0, 20, random.nextInt(20), messageTypes[random.nextInt(messageTypes.length)], 20 + random.nextInt(60)),
         Adversary.NONE,
         faults);
   }
@@ -333,7 +333,7 @@ final class PlanGenerator {
     int quorum = random.nextBoolean() ? hosts : hosts / 2 + 1;
     boolean tieBreaker = hosts % 2 == 0 && random.nextInt(4) == 0;
     boolean strict = random.nextInt(16) == 0;
-    Weather weather = new Weather(
+    NetworkConditions conditions = new NetworkConditions(
         random.nextBoolean() ? random.nextInt(12) : 0,
         random.nextBoolean() ? 20 : 0,
         random.nextBoolean() ? random.nextInt(10) : 0,
@@ -355,7 +355,7 @@ final class PlanGenerator {
         quorum,
         tieBreaker,
         strict,
-        weather,
+        conditions,
         adversary(random),
         faults(random, hosts, List.copyOf(kinds)));
   }

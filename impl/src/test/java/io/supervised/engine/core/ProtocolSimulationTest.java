@@ -28,13 +28,13 @@ class ProtocolSimulationTest {
   private static final int THREADS = 2;
 
   @Test
-  void no_schedule_of_faults_makes_two_of_a_child_or_none_for_ever() {
+  void no_fault_schedule_duplicates_or_permanently_loses_a_child() {
     assertAllGood(Campaign.run(seed -> Plan.of(atEitherLevel(seed)), FIRST, SCHEDULES, THREADS));
   }
 
   @ParameterizedTest
   @EnumSource(Family.class)
-  void nor_does_one_that_is_made_for_it(Family family) {
+  void no_schedule_of_a_targeted_family_violates_an_invariant(Family family) {
     int schedules = SimulationSize.of(family.cutsLinks() ? 500 : 2_000);
     assertAllGood(
         Campaign.run(seed -> Plan.of(atEitherLevel(seed), family), FIRST, schedules, THREADS));
@@ -48,35 +48,35 @@ class ProtocolSimulationTest {
   /** Schedules that failed once, in long campaigns. */
   static List<Plan> failedOnce() {
     return List.of(
-        // a new life waited for its former one to go, and epoch after epoch began that could not
-        // take it in
+        // a new incarnation waited for the removal of its previous one, and triggered a series of
+        // epochs that could not admit it
         Plan.of(237801L, Family.JOINERS).keeping(0, 1, 2, 3, 4, 5),
-        // the leader of the later part was dead, and nobody else told the earlier part of it
+        // the later partition's leader was dead, and no other member notified the earlier one
         Plan.of(314800L, Family.AVAILABLE),
-        // a cluster that was begun anew noted something of a name of which a hanging node knew more
+        // a newly bootstrapped cluster wrote an entry of which a hung node had a later operation
         Plan.of(216735L, Family.REGISTRY),
-        // two that voted on a first epoch went over to a cluster of before, whose news came late
+        // two voters on a first epoch joined a previous cluster, whose decision arrived late
         Plan.of(1064362L, Family.ANY),
         Plan.of(1092309L, Family.FOUNDING),
-        // a node kept on going over to a dead leader
+        // a node kept requesting a merge from a dead leader
         Plan.of(1230518L, Family.AVAILABLE),
-        // a node that was left out before it knew that it was in came again, and stayed a ghost
+        // a node that was evicted before it learned of its admission rejoined, and stayed a ghost
         Plan.of(1355143L, Family.REGISTRY).keeping(2),
-        // the only one that knew everything left before the newcomer had heard of any of it
+        // the only in-sync member left before the newcomer had received any data
         Plan.of(2610926L, Family.REGISTRY),
-        // the epoch listed no informed member, and a non-voter never learned of one
+        // the epoch listed no in-sync member, and a non-voter never learned of one
         Plan.of(47029L, Family.UNLISTED),
-        // newcomers took the only informed node for dead when it began a new incarnation
+        // newcomers took the only in-sync node for dead when it began a new incarnation
         Plan.of(52L, Family.CASCADE).keeping(0, 2),
         // a delayed request of a refused node retired the list that two hosts still had
         Plan.of(1039320L, Family.RELISTING).keeping(4),
-        // members of the earlier part asked only the leader, so the others never reported a link
+        // members of the earlier partition asked only the leader, so the others never reported a link
         Plan.of(1000000098L, Family.AVAILABLE).keeping());
   }
 
   @ParameterizedTest
   @MethodSource("failedOnce")
-  void nor_does_one_that_once_did(Plan plan) {
+  void schedules_that_once_failed_pass(Plan plan) {
     assertThat(Schedule.run(plan).violation()).isNull();
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.core.Plan.Adversary;
 import io.supervised.engine.core.Plan.Family;
-import io.supervised.engine.core.Plan.Weather;
+import io.supervised.engine.core.Plan.NetworkConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +93,7 @@ class QuorumRecoveryTest {
     world.boot(2);
     pass(world, 10 * LEASE);
 
-    assertThat(world.invariants.whatIsMissing()).isNull();
+    assertThat(world.invariants.describeMissing()).isNull();
     assertThat(trace)
         .anyMatch(line -> line.contains("Grant["))
         .noneMatch(line -> line.contains("Move["));
@@ -109,7 +109,7 @@ class QuorumRecoveryTest {
     world.kill(others.get(3), "it joins during the partition");
     pass(world, LEASE);
 
-    world.wire.cut(
+    world.network.cut(
         (from, to) -> from != leader && to != leader && left.contains(from) != left.contains(to));
     world.after(World.TIMING.silentAfter(), () -> world.boot(others.get(3)));
     pass(world, 2 * LEASE);
@@ -128,7 +128,7 @@ class QuorumRecoveryTest {
   void members_are_not_evicted_for_a_lease_that_nobody_has(long seed) {
     World world = cluster(seed, 7);
     List<Integer> voters =
-        process(world, 0).state().witnesses().stream().map(world::host).toList();
+        process(world, 0).state().voters().stream().map(world::host).toList();
     List<NodeId> staying = new ArrayList<>();
     world.living().stream()
         .filter(process -> !voters.subList(0, 2).contains(process.host()))
@@ -158,11 +158,11 @@ class QuorumRecoveryTest {
             hosts / 2 + 1,
             false,
             false,
-            Weather.FAIR,
+            NetworkConditions.RELIABLE,
             Adversary.NONE,
             List.of()),
         trace);
-    assertThat(world.patience()).isEqualTo(Long.MAX_VALUE);
+    assertThat(world.bootstrapTimeout()).isEqualTo(Long.MAX_VALUE);
     for (int host = 0; host < hosts; host++) {
       world.boot(host);
     }
@@ -174,7 +174,7 @@ class QuorumRecoveryTest {
   /** Cuts each of these hosts off from all others, and restores the remaining links. */
   private static void isolate(World world, Integer... hosts) {
     Set<Integer> isolated = Set.of(hosts);
-    world.wire.cut((from, to) -> isolated.contains(from) || isolated.contains(to));
+    world.network.cut((from, to) -> isolated.contains(from) || isolated.contains(to));
   }
 
   private static List<Integer> leased(World world) {

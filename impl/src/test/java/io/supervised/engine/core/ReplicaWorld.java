@@ -156,14 +156,14 @@ final class ReplicaWorld {
       formView(members);
       coordinate(any());
     }
-    SimulatedReplica heir = any();
-    if (heir.view().members().contains(node.address)) {
-      heir = running.containsKey(successor.address) ? successor : start();
+    SimulatedReplica recipient = any();
+    if (recipient.view().members().contains(node.address)) {
+      recipient = running.containsKey(successor.address) ? successor : start();
     }
     InSyncTable table = any().state.active();
     for (int segment : new TreeSet<>(node.state.retained().keySet())) {
       if (!node.state.mayDrop(segment, table, node.address)) {
-        heir.retain(segment, node.held(segment), node.state.identities(segment));
+        recipient.retain(segment, node.held(segment), node.state.identities(segment));
       }
     }
   }

@@ -42,7 +42,7 @@ record Rule(String against, Path file, int start, int end, List<String> parts) {
   private static final Set<Kind> JOINING =
       Set.of(Kind.CONDITIONAL_AND, Kind.CONDITIONAL_OR, Kind.CONDITIONAL_EXPRESSION);
 
-  /** All rules in the files of a folder; of each file the last one first, so that one after the other can be replaced. */
+  /** All rules in the files of a folder, from the end of each file, so that replacing one does not shift the next. */
   static List<Rule> in(Path folder) throws IOException {
     List<Rule> rules = new ArrayList<>();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -77,7 +77,7 @@ record Rule(String against, Path file, int start, int end, List<String> parts) {
     return source.substring(0, start) + result + source.substring(end);
   }
 
-  /** Looks for what ends at a mark, from the outside in. */
+  /** Finds the outermost tree that ends at a mark. */
   private static final class Search extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     private final CompilationUnitTree unit;

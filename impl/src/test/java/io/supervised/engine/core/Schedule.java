@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Runs a plan: faults for a while, then none, until everything has settled. */
 final class Schedule {
 
-  private static final int PATIENCE = 8_000;
+  private static final int SETTLE_TIMEOUT = 8_000;
   private static final int SETTLED_FOR = 150;
 
   private Schedule() {}
 
-  /** How a schedule went. */
+  /** The result of a schedule. */
   record Outcome(@Nullable String violation, int events, long settledAfter) {
     boolean isGood() {
       return violation == null;
@@ -50,14 +50,14 @@ final class Schedule {
         world.after(world.random.nextInt(60), () -> world.boot(booting));
       }
     }
-    plan.faults().forEach(world.strikes::schedule);
+    plan.faults().forEach(world.faultInjector::schedule);
     if (plan.family().cutsLinks()) {
       new LinkInvariants(world).run();
     }
     world.run(plan.heal());
     world.heal();
     long since = -1;
-    for (long at = plan.heal(); at < plan.heal() + PATIENCE; at += 25) {
+    for (long at = plan.heal(); at < plan.heal() + SETTLE_TIMEOUT; at += 25) {
       world.run(at);
       if (!world.invariants.settled()) {
         since = -1;
@@ -68,15 +68,15 @@ final class Schedule {
         return since - plan.heal();
       }
     }
-    throw new Violation("L1", "not settled: " + world.invariants.whatIsMissing());
+    throw new Violation("L1", "not settled: " + world.invariants.describeMissing());
   }
 
-  /** The smallest part of the plan that still breaks the same invariant, found by leaving out one thing after the other. */
+  /** The smallest part of the plan that still violates the same invariant, found by removing one element at a time. */
   static Plan shrink(Plan failing) {
     String invariant = run(failing).invariant();
     Plan smallest = failing;
     for (Plan calmer :
-        List.of(smallest.with(Plan.Weather.FAIR), smallest.with(Plan.Adversary.NONE))) {
+        List.of(smallest.with(Plan.NetworkConditions.RELIABLE), smallest.with(Plan.Adversary.NONE))) {
       smallest = run(calmer).invariant().equals(invariant) ? calmer : smallest;
     }
     boolean smaller = true;

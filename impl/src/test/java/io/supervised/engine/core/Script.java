@@ -8,20 +8,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A schedule that waits for its moment: it looks at what is sent, and strikes between two rounds where chance would hardly
- * ever do.
- */
+/** Watches the messages, and injects a fault between two rounds at a moment that random schedules rarely hit. */
 interface Script {
 
   Script NONE = (world, sender, message) -> false;
 
-  /** Called before a message is sent; true if it does not get out. */
+  /** Called before a message is sent; returns true to drop it. */
   boolean onSend(World world, SimulatedProcess sender, Message message);
 
   /**
-   * A survivor that has promised the ballot of another: it does not hear that an epoch with three newcomers was decided. Then
-   * the others die at once, and it sees no more of the newcomers. They have a quorum; it must not go on alone.
+   * A survivor has promised another node's ballot, and does not learn that an epoch with three newcomers was decided. The other
+   * old members then die at once, and it cannot reach the newcomers. They have a quorum, so it must not continue alone.
    */
   final class SwayedSurvivor implements Script {
 
@@ -37,13 +34,13 @@ interface Script {
     public boolean onSend(World world, SimulatedProcess sender, Message message) {
       if (!begun) {
         begun = true;
-        world.wire.cut(
+        world.network.cut(
             (from, to) -> Math.min(from, to) == SURVIVOR && Math.max(from, to) >= FIRST_NEWCOMER);
       }
       if (next == null) {
-        if (message instanceof Accept accept && isTheMoment(world, sender, accept.epoch())) {
+        if (message instanceof Accept accept && isTargetProposal(world, sender, accept.epoch())) {
           next = accept.epoch();
-          world.wire.cut((from, to) -> to == SURVIVOR);
+          world.network.cut((from, to) -> to == SURVIVOR);
         }
       } else if (!done && message instanceof Renew renew && renew.epoch().equals(next.epoch())) {
         installed.add(sender.id());
@@ -56,7 +53,7 @@ interface Script {
     }
 
     /** One of three leaves and three join, in one ballot of another node than the survivor. */
-    private static boolean isTheMoment(
+    private static boolean isTargetProposal(
         World world, SimulatedProcess proposer, EpochRecord proposed) {
       EpochRecord base = proposer.state().epoch();
       return base != null
@@ -67,7 +64,7 @@ interface Script {
     }
 
     private static void end(World world) {
-      world.wire.cut((from, to) -> (from >= FIRST_NEWCOMER) != (to >= FIRST_NEWCOMER));
+      world.network.cut((from, to) -> (from >= FIRST_NEWCOMER) != (to >= FIRST_NEWCOMER));
       for (int host = SURVIVOR + 1; host < FIRST_NEWCOMER; host++) {
         world.kill(host, "the script wants it");
       }
@@ -75,8 +72,8 @@ interface Script {
   }
 
   /**
-   * Two witnesses that miss the news: one of them was let go by the epoch they do not hear of, the other is a member of it.
-   * They must not lease each other for longer than the members of the new epoch wait.
+   * Two voters miss the decision on an epoch that removes one of them and keeps the other. They must not grant each other
+   * leases for longer than the members of the new epoch wait.
    */
   final class Stragglers implements Script {
 
@@ -92,7 +89,7 @@ interface Script {
         done = true;
         Set<Integer> hosts = new HashSet<>();
         behind.forEach(id -> hosts.add(world.host(id)));
-        world.wire.cut((from, to) -> hosts.contains(from) != hosts.contains(to));
+        world.network.cut((from, to) -> hosts.contains(from) != hosts.contains(to));
       }
       return false;
     }

@@ -79,7 +79,7 @@ final class SimulatedDatabase {
   private void answer(SimulatedProcess to, Input.TableRead read) {
     world.after(isReachable(to) ? 0 : TOLERANCE, () -> {
       read.rows().forEach(row -> to.learn(List.of(row.address())));
-      to.take(read);
+      to.deliver(read);
     });
   }
 
@@ -93,7 +93,7 @@ final class SimulatedDatabase {
 
   private int delay() {
     boolean slow =
-        !world.healed() && world.random.nextInt(200) < world.plan.weather().slow();
+        !world.healed() && world.random.nextInt(200) < world.plan.conditions().slow();
     return world.random.nextInt(slow ? 800 : 4);
   }
 }

@@ -5,7 +5,7 @@ import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.Effect.CloseSegment;
 import io.supervised.engine.core.Effect.LeaseValid;
 import io.supervised.engine.core.Effect.MembersChanged;
-import io.supervised.engine.core.Effect.NewLife;
+import io.supervised.engine.core.Effect.NewIncarnation;
 import io.supervised.engine.core.Effect.OpenSegment;
 import io.supervised.engine.core.Effect.Reach;
 import io.supervised.engine.core.Effect.RetryAfter;
@@ -15,7 +15,7 @@ import io.supervised.engine.core.Input.RetryDue;
 import io.supervised.engine.core.Input.SegmentClosed;
 import io.supervised.engine.core.Input.SegmentIdle;
 import io.supervised.engine.core.Input.SegmentOpened;
-import io.supervised.engine.core.State.Standing;
+import io.supervised.engine.core.State.MemberStatus;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -28,20 +28,20 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A process on a host: a node, its clocks, its segments, and the adapter's part of watching others. */
+/** A process on a host: a node, its clocks, its segments, and the adapter's monitoring of other nodes. */
 final class SimulatedProcess {
 
   private final World world;
   private final int host;
   private final double rate;
-  private final long born;
+  private final long startedAt;
   private final long behind;
   private final @Nullable SimulatedProcess[] connections;
   private final int[] attempts;
   private final BitSet known = new BitSet();
   private final Map<String, Token> open = new TreeMap<>();
   private final Set<NodeId> up = new HashSet<>();
-  private final Queue<Runnable> asleep = new ArrayDeque<>();
+  private final Queue<Runnable> deferred = new ArrayDeque<>();
   private final Set<String> stuck = new HashSet<>();
   private final Map<UUID, Long> probeAnswered = new HashMap<>();
   private State state;
@@ -58,7 +58,7 @@ final class SimulatedProcess {
   SimulatedProcess(World world, int host) {
     this.world = world;
     this.host = host;
-    this.born = world.now();
+    this.startedAt = world.now();
     this.behind = world.haveDisks() ? world.random.nextInt(10_000) : 0;
     this.connections = new SimulatedProcess[world.plan.hosts()];
     this.attempts = new int[world.plan.hosts()];
@@ -80,32 +80,32 @@ final class SimulatedProcess {
             "safe",
             "all"),
         FormatLevels.announce(
-            elastic ? Set.of(HostLists.ELASTIC) : Set.of(), world.plan.formatLevel()));
-    Setup setup = new Setup(
+            elastic ? Set.of(HostListTracker.ELASTIC) : Set.of(), world.plan.formatLevel()));
+    ProtocolConfig config = new ProtocolConfig(
         World.TIMING,
         hosts(),
         world.plan.tieBreaker(),
         world.isAvailable(),
         world.haveDisks(),
         world.limits());
-    this.state = new State(setup, self, time());
+    this.state = new State(config, self, time());
     world.register(id, this);
   }
 
-  private Hosts hosts() {
+  private ClusterHosts hosts() {
     known.set(host);
     if (world.plan.family().hasDatabase()) {
-      return new Hosts(addresses(), 1, world.patience(), true, SimulatedDatabase.TOLERANCE);
+      return new ClusterHosts(addresses(), 1, world.bootstrapTimeout(), true, SimulatedDatabase.TOLERANCE);
     }
     if (world.plan.family().hasElasticList()) {
-      Hosts listed = world.operator.hosts(host);
+      ClusterHosts listed = world.operator.hosts(host);
       listed.addresses().forEach(address -> known.set(World.host(address)));
       return listed;
     }
-    return new Hosts(knownAtFirst(), world.plan.quorum(), world.patience(), world.havePods(), 0);
+    return new ClusterHosts(knownAtFirst(), world.plan.quorum(), world.bootstrapTimeout(), world.havePods(), 0);
   }
 
-  /** Of pods, the DNS knows some at first, and all after a while. */
+  /** With pods, DNS returns some addresses at first, and all after a while. */
   private List<Address> knownAtFirst() {
     if (world.havePods()) {
       for (int other = 0; other < world.plan.hosts(); other++) {
@@ -122,20 +122,20 @@ final class SimulatedProcess {
     return known.stream().mapToObj(World::address).toList();
   }
 
-  /** Nodes may be there. */
+  /** Adds addresses at which nodes may be. */
   void learn(List<Address> addresses) {
     int before = known.cardinality();
     for (Address address : addresses) {
       known.set(World.host(address));
     }
     if (known.cardinality() > before) {
-      take(new Input.HostsFound(addresses()));
+      deliver(new Input.HostsFound(addresses()));
     }
   }
 
-  /** What a segment is called here: each host has one of its own. */
+  /** The name of a segment. Each host has its own local segment. */
   private String name(int segment) {
-    return segment == Holdings.LOCAL ? World.own(host) : World.segment(segment);
+    return segment == HeldSegments.LOCAL ? World.own(host) : World.segment(segment);
   }
 
   NodeId id() {
@@ -154,22 +154,22 @@ final class SimulatedProcess {
     return state;
   }
 
-  /** A disk has what there was up to that round. */
-  void remember(long round) {
-    state = state.remembering(round);
+  /** Marks the node as having stored data up to that round. */
+  void setStoredRound(long round) {
+    state = state.withStoredRound(round);
   }
 
-  /** The state as it would be if something happened now. */
+  /** The state at the current time. */
   State stateNow() {
     return state.at(time());
   }
 
   /** From now on that segment never closes. */
-  void stick(int segment) {
+  void preventClosing(int segment) {
     stuck.add(name(segment));
   }
 
-  /** Answers others from now on. */
+  /** Starts to answer connections. */
   void beginToAnswer() {
     answers = true;
   }
@@ -187,7 +187,7 @@ final class SimulatedProcess {
     return pausedUntil > world.now();
   }
 
-  /** The tokens of what is open here, by {@link #name}. */
+  /** The tokens of the open segments, by {@link #name}. */
   Map<String, Token> open() {
     return open;
   }
@@ -201,7 +201,7 @@ final class SimulatedProcess {
   }
 
   private Time timeAt(long moment) {
-    long mono = (long) ((moment - born - suspended) * rate) + 1_000;
+    long mono = (long) ((moment - startedAt - suspended) * rate) + 1_000;
     return new Time(mono, 1_000_000 + moment - behind);
   }
 
@@ -214,13 +214,13 @@ final class SimulatedProcess {
     return "n" + host + "#" + id();
   }
 
-  // ---- life
+  // ---- lifecycle
 
-  void every(int period, int jitter, Runnable what) {
+  void every(int period, int jitter, Runnable task) {
     world.after(period + world.random.nextInt(2 * jitter) - jitter, () -> {
       if (alive) {
-        what.run();
-        every(period, jitter, what);
+        task.run();
+        every(period, jitter, task);
       }
     });
   }
@@ -230,30 +230,30 @@ final class SimulatedProcess {
     open.clear();
   }
 
-  /** Stands still; a suspended one does not even see its monotonic clock go on. */
+  /** Pauses the process. If it is suspended, its monotonic clock stops too. */
   void pause(int millis, boolean clocksToo) {
     if (!isPaused()) {
       pausedUntil = world.now() + millis;
       if (clocksToo) {
         suspendedAt = world.now();
       }
-      world.after(millis, this::goOn);
+      world.after(millis, this::resume);
     }
   }
 
   void wake() {
     pausedUntil = Math.min(pausedUntil, world.now());
-    goOn();
+    resume();
   }
 
-  /** Takes what has come in the meantime, in its order. */
-  private void goOn() {
+  /** Handles the input that arrived during the pause, in order. */
+  private void resume() {
     if (suspendedAt >= 0 && !isPaused()) {
       suspended += world.now() - suspendedAt;
       suspendedAt = -1;
     }
-    while (alive && !isPaused() && !asleep.isEmpty()) {
-      asleep.remove().run();
+    while (alive && !isPaused() && !deferred.isEmpty()) {
+      deferred.remove().run();
     }
   }
 
@@ -261,14 +261,14 @@ final class SimulatedProcess {
     crashAfterEffects = count;
   }
 
-  void whenAwake(Runnable what) {
+  void whenRunning(Runnable task) {
     if (!alive) {
       return;
     }
-    if (isPaused() || !asleep.isEmpty()) {
-      asleep.add(what);
+    if (isPaused() || !deferred.isEmpty()) {
+      deferred.add(task);
     } else {
-      what.run();
+      task.run();
     }
   }
 
@@ -282,20 +282,20 @@ final class SimulatedProcess {
     connections[there.host] = there;
   }
 
-  /** Begins an attempt, which takes the place of one that is under way: each address has one at a time. */
+  /** Begins a connection attempt, which replaces any in flight: each address has one at a time. */
   void dial(int to) {
     if (!known.get(to)) {
       return;
     }
-    whenAwake(() -> {
+    whenRunning(() -> {
       attempts[to]++;
-      world.wire.dial(this, to, attempts[to]);
+      world.network.dial(this, to, attempts[to]);
     });
   }
 
-  /** The end of an attempt, if it is still the present one. */
+  /** Completes an attempt, unless a later one has replaced it. */
   void dialled(int to, int attempt, Event found) {
-    whenAwake(() -> {
+    whenRunning(() -> {
       if (attempts[to] == attempt) {
         attempts[to]++;
         step(found);
@@ -311,12 +311,12 @@ final class SimulatedProcess {
     }
   }
 
-  /** Dials whoever is not connected, or has not been heard for a while. */
+  /** Dials the host if it is not connected, or has been silent for a while. */
   void dialIfNeeded(int to) {
     SimulatedProcess there = connections[to];
     boolean silent = there == null
         || !there.isAlive()
-        || state.mono() - state.peers().lastHeard(there.id()) > World.TIMING.renewEvery() * 3 / 2;
+        || state.mono() - state.peers().lastSeenAt(there.id()) > World.TIMING.renewEvery() * 3 / 2;
     if (silent) {
       dial(to);
     }
@@ -324,10 +324,10 @@ final class SimulatedProcess {
 
   // ---- inputs and effects
 
-  /** A message to one life of this process. Who is sent one by a life it has not met looks who is there. */
-  void takeFor(NodeId life, NodeId sender, Message message) {
-    whenAwake(() -> {
-      if (!id().equals(life)) {
+  /** Delivers a message to one incarnation of this process. An unknown sender makes it dial that address. */
+  void deliverTo(NodeId incarnation, NodeId sender, Message message) {
+    whenRunning(() -> {
+      if (!id().equals(incarnation)) {
         return;
       }
       step(new Input.Received(sender, message));
@@ -340,17 +340,17 @@ final class SimulatedProcess {
     });
   }
 
-  void take(Event event) {
-    if (alive && !isPaused() && asleep.isEmpty()) {
+  void deliver(Event event) {
+    if (alive && !isPaused() && deferred.isEmpty()) {
       step(event);
     } else {
-      whenAwake(() -> step(event));
+      whenRunning(() -> step(event));
     }
   }
 
-  /** The grid never tells of an older state after a newer one. */
-  void takeIfNewer(long version, Event event) {
-    whenAwake(() -> {
+  /** The grid never reports an older state after a newer one. */
+  void deliverIfNewer(long version, Event event) {
+    whenRunning(() -> {
       if (version > gridVersion) {
         gridVersion = version;
         step(event);
@@ -363,7 +363,7 @@ final class SimulatedProcess {
       world.trace(this + " < " + event);
     }
     perform(Protocol.step(state, new Input(time(), event)));
-    if (alive && state.standing() == Standing.GONE) {
+    if (alive && state.status() == MemberStatus.GONE) {
       world.database.remove(this);
       world.kill(host, "it has left");
     }
@@ -395,8 +395,8 @@ final class SimulatedProcess {
       world.trace(this + " > " + effect);
     }
     if (effect instanceof Send send) {
-      if (!world.strikes.atSending(this, send.message())) {
-        world.wire.send(this, send.to(), send.message());
+      if (!world.faultInjector.onSend(this, send.message())) {
+        world.network.send(this, send.to(), send.message());
       }
     } else if (effect instanceof LeaseValid valid) {
       boolean continues = isLeased();
@@ -408,19 +408,19 @@ final class SimulatedProcess {
       open(opening.segment(), opening.token());
     } else if (effect instanceof CloseSegment closing && !stuck.contains(name(closing.segment()))) {
       closeWithin(15, closing.segment(), closing.token());
-    } else if (effect instanceof AwaitIdle order) {
-      awaitIdle(order);
+    } else if (effect instanceof AwaitIdle request) {
+      awaitIdle(request);
     } else if (effect instanceof RetryAfter retry) {
-      world.after(retry.millis() / 10, () -> take(new RetryDue(retry.segment(), retry.token())));
+      world.after(retry.millis() / 10, () -> deliver(new RetryDue(retry.segment(), retry.token())));
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
       world.database.exchange(this, heartbeat);
     } else if (effect instanceof Effect.QuorumChanged quorum && !quorum.present()) {
       world.invariants.disturbed(this, false);
     } else if (effect instanceof Effect.Refused && world.plan.family() == Plan.Family.RELISTING) {
       world.operator.refused(host);
-    } else if (effect instanceof NewLife life) {
+    } else if (effect instanceof NewIncarnation incarnation) {
       world.invariants.disturbed(this, true);
-      world.register(life.self(), this);
+      world.register(incarnation.self(), this);
       world.closeConnectionsTo(this);
     } else if (effect instanceof Reach reach) {
       learn(reach.addresses());
@@ -439,14 +439,14 @@ final class SimulatedProcess {
   private void probe(List<Member> nodes) {
     for (Member node : nodes) {
       SimulatedProcess there = world.process(node.id());
-      if (there != null && world.wire.carriesProbes(this, there)) {
+      if (there != null && world.network.carriesProbes(this, there)) {
         probeAnswered.put(node.data(), world.now());
       }
     }
     probeAnswered.values().removeIf(at -> world.now() - at > World.TIMING.lease() / 2);
     Set<UUID> responding = Set.copyOf(probeAnswered.keySet());
     if (!responding.equals(state.links().grid())) {
-      world.after(2, () -> take(new Input.GridReached(responding)));
+      world.after(2, () -> deliver(new Input.GridReached(responding)));
     }
   }
 
@@ -454,25 +454,25 @@ final class SimulatedProcess {
     world.invariants.opening(this, name(segment), token);
     open.put(name(segment), token);
     world.opened(this, token);
-    world.after(world.random.nextInt(10), () -> take(new SegmentOpened(segment, token)));
+    world.after(world.random.nextInt(10), () -> deliver(new SegmentOpened(segment, token)));
     if (!world.healed() && world.random.nextInt(40) == 0) {
       closeWithin(60, segment, token);
     }
   }
 
-  /** In some schedules children are at work now and then, or until the faults are over. */
-  private void awaitIdle(AwaitIdle order) {
+  /** In some schedules children are busy occasionally, or until the faults end. */
+  private void awaitIdle(AwaitIdle request) {
     switch (world.work()) {
-      case NONE -> step(new SegmentIdle(order));
-      case SHORT -> world.after(world.random.nextInt(150), () -> take(new SegmentIdle(order)));
-      case LONG -> {} // it is asked for again
+      case NONE -> step(new SegmentIdle(request));
+      case SHORT -> world.after(world.random.nextInt(150), () -> deliver(new SegmentIdle(request)));
+      case LONG -> {} // the request is repeated
     }
   }
 
   private void closeWithin(int millis, int segment, Token token) {
     world.after(
         world.random.nextInt(millis),
-        () -> whenAwake(() -> {
+        () -> whenRunning(() -> {
           if (open.remove(name(segment), token)) {
             step(new SegmentClosed(segment, token, 1));
           }

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Delivers the requests of one node's rounds. The world goes on between any two deliveries, and may delay each of them. */
+/** Delivers the requests of one node's rounds. The simulation continues between any two deliveries, and may delay each of them. */
 record SimulatedReplicaPeers(ReplicaWorld world, SimulatedReplica sender) implements ReplicaPeers {
 
   @Override

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts, a network and a clock, in one thread: a schedule runs the same way each time. Hosts run one process each; a process
- * is a node in one or more of its lives. Times are milliseconds of the world.
+ * Simulates hosts, a network and a clock in one thread, so that a schedule is deterministic. Each host runs one process, which
+ * is a node with one or more successive incarnations. Times are simulated milliseconds.
  */
 final class World {
 
@@ -34,7 +34,7 @@ final class World {
       .toList();
   private static final int TICK = 20;
   private static final int DIAL = 30;
-  private static final int MOST_EVENTS = 200_000;
+  private static final int MAX_EVENTS = 200_000;
   private static final Set<Plan.Family> UNLIMITED =
       EnumSet.of(Plan.Family.REGISTRY, Plan.Family.FOUNDING, Plan.Family.REFOUNDING);
   private static final Set<Plan.Family> WITH_DATA = EnumSet.of(
@@ -50,14 +50,14 @@ final class World {
   final Plan plan;
   final SplittableRandom random;
   final Invariants invariants;
-  final Wire wire;
-  final Strikes strikes;
+  final SimulatedNetwork network;
+  final FaultInjector faultInjector;
   final SimulatedDatabase database;
   final ListOperator operator;
   final @Nullable SimulatedProcess[] processes;
-  private final Agenda agenda = new Agenda();
+  private final SimulationScheduler scheduler = new SimulationScheduler();
   private final Map<NodeId, SimulatedProcess> byId = new HashMap<>();
-  private final @Nullable DataGrid registry;
+  private final @Nullable SimulatedDataGrid registry;
   private final @Nullable Consumer<String> trace;
   private final BitSet vanished = new BitSet();
   private int events;
@@ -70,19 +70,22 @@ final class World {
     this.trace = trace;
     this.random = new SplittableRandom(plan.seed() ^ 0x5DEECE66DL);
     this.invariants = new Invariants(this);
-    this.wire = new Wire(this);
-    this.strikes = new Strikes(this);
+    this.network = new SimulatedNetwork(this);
+    this.faultInjector = new FaultInjector(this);
     this.processes = new SimulatedProcess[plan.hosts()];
     this.limits = UNLIMITED.contains(plan.family()) ? NO_LIMITS : limits(plan.seed());
     this.database = new SimulatedDatabase(this);
     this.operator = new ListOperator(this);
     boolean elastic = plan.family().hasElasticList() || plan.family().hasDatabase();
     this.registry = WITH_DATA.contains(plan.family()) || (elastic && plan.seed() % 8 == 0)
-        ? new DataGrid(this, CascadePlans.viewDelay(plan), slowestView())
+        ? new SimulatedDataGrid(this, CascadePlans.viewDelay(plan), slowestView())
         : null;
   }
 
-  /** What goes wrong with data, and at the founding, shows where everything moves at once. Of the others some schedules have no limits to speak of, others move one segment at a time, with pauses and delays. */
+  /**
+   * Faults in data and bootstrap show when all segments move at once, so those families have no limits. Of the other schedules,
+   * some have almost none, and some move one segment at a time, with pauses and delays.
+   */
   private static MoveLimits limits(long seed) {
     return new MoveLimits(
         1 + Math.floorMod(seed, SEGMENTS),
@@ -91,24 +94,24 @@ final class World {
         100);
   }
 
-  /** How long a new cluster waits for silent hosts: for ever or not at all. */
-  long patience() {
-    return remembersAll() ? Long.MAX_VALUE : 0;
+  /** The time for which a bootstrap waits for unresponsive hosts: forever or not at all. */
+  long bootstrapTimeout() {
+    return mustKeepAllData() ? Long.MAX_VALUE : 0;
   }
 
   private int slowestView() {
     return plan.family() == Plan.Family.REFOUNDING && plan.seed() % 3 == 0 ? 600 : 60;
   }
 
-  /** Whether nothing may be forgotten that a living process knows, silent or not. */
-  boolean remembersAll() {
+  /** Whether no data may be lost that a live process has, reachable or not. */
+  boolean mustKeepAllData() {
     return haveDisks()
         || plan.family() == Plan.Family.SURVIVORS
         || plan.family() == Plan.Family.CASCADE
         || (plan.family() == Plan.Family.REFOUNDING && plan.seed() % 2 == 0);
   }
 
-  /** Whether what a process knows is there for the next one on its host, whose clock may be behind. */
+  /** Whether a process's data is available to the next one on its host, whose clock may be behind. */
   boolean haveDisks() {
     return plan.family() == Plan.Family.STORED;
   }
@@ -117,7 +120,7 @@ final class World {
     return limits;
   }
 
-  /** Whether there is work that a move would interrupt: in two of seven schedules, until all is healed. */
+  /** The work that a move would interrupt: some in two of seven schedules, until the faults end. */
   Work work() {
     return switch (healed ? 0 : Math.floorMod(plan.seed(), 7)) {
       case 5 -> Work.SHORT;
@@ -126,23 +129,23 @@ final class World {
     };
   }
 
-  /** How long children are at work. */
+  /** The duration of work in children. */
   enum Work {
     NONE,
     SHORT,
     LONG
   }
 
-  /** For all nodes that start from now on. */
+  /** Sets the move limits of nodes that start later. */
   void limit(MoveLimits others) {
     limits = others;
   }
 
   long now() {
-    return agenda.now();
+    return scheduler.now();
   }
 
-  /** Whether parts of a divided cluster all go on, so that nothing runs once only. */
+  /** Whether all partitions keep running, so that a segment may be open twice. */
   boolean isAvailable() {
     return plan.family() == Plan.Family.AVAILABLE;
   }
@@ -161,14 +164,14 @@ final class World {
     }
   }
 
-  void after(long delay, Runnable what) {
-    agenda.plan(now() + Math.max(0, delay), what);
+  void after(long delay, Runnable task) {
+    scheduler.schedule(now() + Math.max(0, delay), task);
   }
 
   void run(long end) {
-    for (Runnable next = agenda.next(end); next != null; next = agenda.next(end)) {
+    for (Runnable next = scheduler.next(end); next != null; next = scheduler.next(end)) {
       next.run();
-      if (++events > MOST_EVENTS) {
+      if (++events > MAX_EVENTS) {
         throw new Violation("L1", "no end of events");
       }
     }
@@ -189,7 +192,7 @@ final class World {
     }
   }
 
-  /** What must hold once everything has settled, of the data. */
+  /** Checks the data invariants once the cluster has settled. */
   void checkData() {
     if (registry != null) {
       registry.check();
@@ -210,7 +213,7 @@ final class World {
     return SEGMENT_NAMES.get(number);
   }
 
-  /** The segment that a host has of its own. */
+  /** The name of a host's local segment. */
   static String own(int host) {
     return OWN_NAMES.get(host);
   }
@@ -239,14 +242,14 @@ final class World {
       begin(process);
     }
     if (plan.isDrainedInTheEnd(host) && healed) {
-      process.take(new Input.Drain(true));
+      process.deliver(new Input.Drain(true));
     }
     gridChanges();
   }
 
   private void begin(SimulatedProcess process) {
     process.beginToAnswer();
-    process.every(TICK, 4, () -> process.take(new Input.Tick()));
+    process.every(TICK, 4, () -> process.deliver(new Input.Tick()));
     if (plan.family().hasElasticList() || plan.family().hasDatabase()) {
       process.every(DIAL, 10, process::dialAllNeeded);
       process.dialAllNeeded();
@@ -289,7 +292,7 @@ final class World {
     }
   }
 
-  /** The host is gone for good, unless it is the last one. */
+  /** The host is gone permanently, unless it is the last one. */
   void vanish(int host) {
     if (nodes() > 1) {
       vanished.set(host);
@@ -306,28 +309,28 @@ final class World {
     return plan.nodes() - vanished.cardinality();
   }
 
-  /** Everybody who can see the sockets of a process close looks again who is there. */
+  /** Makes each process that sees the connection close dial that address again. */
   void closeConnectionsTo(SimulatedProcess gone) {
     for (SimulatedProcess other : processes) {
       if (other != null && other != gone && other.isConnectedTo(gone)) {
-        if (!wire.isCut(gone, other)) {
+        if (!network.isCut(gone, other)) {
           after(1 + random.nextInt(5), () -> other.dial(gone.host()));
         }
       }
     }
   }
 
-  /** A graceful stop; the adapter waits for a while, and then goes anyway. */
+  /** Shuts a node down gracefully. The adapter waits for a limited time, and then ends anyway. */
   void stop(int host) {
     SimulatedProcess process = processes[host];
     if (process == null) {
       return;
     }
     trace("n" + host + " is to leave");
-    process.take(new Leave());
+    process.deliver(new Leave());
     after(400 + random.nextInt(200), () -> {
       if (process.isAlive() && process.state().hasNothingLeftToStop()) {
-        process.take(new Input.End());
+        process.deliver(new Input.End());
       }
     });
     after(900, () -> {
@@ -353,7 +356,7 @@ final class World {
 
   // ---- the data grid
 
-  /** Each node hears of the grid's new members at a time of its own; unless the registry is played too, and does so. */
+  /** Notifies each node of the new grid members at its own time. If the registry is simulated too, it does that instead. */
   void gridChanges() {
     if (registry != null) {
       registry.rehash();
@@ -361,19 +364,19 @@ final class World {
     }
     List<SimulatedProcess> members = living();
     Placement placement = placement(members);
-    long version = agenda.planned();
+    long version = scheduler.scheduled();
     Set<UUID> data = new HashSet<>();
     members.forEach(member -> data.add(member.state().self().data()));
     GridView view = new GridView(version, data);
     for (SimulatedProcess process : members) {
       after(
           5 + random.nextInt(healed ? 40 : 150),
-          () -> process.takeIfNewer(version, new GridChanged(placement, view)));
+          () -> process.deliverIfNewer(version, new GridChanged(placement, view)));
     }
   }
 
   Placement placement(List<SimulatedProcess> members) {
-    return new Grid(this, members, shift);
+    return new SimulatedPlacement(this, members, shift);
   }
 
   List<SimulatedProcess> living() {
@@ -386,28 +389,28 @@ final class World {
     return living;
   }
 
-  /** The hash wants each segment elsewhere. */
+  /** Shifts the consistent hash, so that the segments have other destinations. */
   void rehash(int by) {
     shift = by;
     gridChanges();
   }
 
-  void onProcess(int host, Consumer<SimulatedProcess> what) {
+  void onProcess(int host, Consumer<SimulatedProcess> task) {
     SimulatedProcess process = processes[host];
     if (process != null) {
-      what.accept(process);
+      task.accept(process);
     }
   }
 
-  /** No more faults; whoever is down or hangs comes back. */
+  /** Ends the faults, and restarts or resumes every process that is down or paused. */
   void heal() {
     healed = true;
     trace("heal");
     for (int host = 0; host < plan.hosts(); host++) {
       boolean drained = plan.isDrainedInTheEnd(host);
-      onProcess(host, process -> process.take(new Input.Drain(drained)));
+      onProcess(host, process -> process.deliver(new Input.Drain(drained)));
     }
-    wire.heal();
+    network.heal();
     shift = 0;
     for (int host = 0; host < plan.hosts(); host++) {
       boot(host);

@@ -1,4 +1,4 @@
-/** The simulator of the protocol, and what is checked with it. */
+/** The simulator of the protocol, and the tests that use it. */
 @NullMarked
 package io.supervised.engine.core;
 

@@ -67,7 +67,7 @@ class ArgumentValuesTest {
   }
 
   @Test
-  void sets_and_maps_are_equal_in_whatever_order_they_were_written() {
+  void sets_and_maps_are_equal_regardless_of_serialization_order() {
     byte[] one = bytes(set("a", "b"), map("x", 1, "y", 2));
     byte[] other = bytes(set("b", "a"), map("y", 2, "x", 1));
     assertThat(one).isNotEqualTo(other);
@@ -78,7 +78,7 @@ class ArgumentValuesTest {
   }
 
   @Test
-  void arrays_are_equal_by_what_is_in_them_wherever_they_are() {
+  void nested_arrays_are_compared_by_content() {
     byte[] one = bytes(List.of(new int[] {1}), map("x", new int[] {1}, "y", new int[] {2}));
     byte[] other = bytes(List.of(new int[] {1}), map("y", new int[] {2}, "x", new int[] {1}));
     assertThat(one).isNotEqualTo(other);
@@ -89,7 +89,7 @@ class ArgumentValuesTest {
   }
 
   @Test
-  void what_has_no_equals_of_its_own_is_equal_by_its_bytes() {
+  void values_without_equals_are_compared_by_their_bytes() {
     byte[] one = bytes(new Plain("a"), new Price("EUR", new int[] {1}), set("a", "b"));
     byte[] other = bytes(new Plain("a"), new Price("EUR", new int[] {1}), set("b", "a"));
     assertThat(values.equal(one, other)).isTrue();
@@ -102,7 +102,7 @@ class ArgumentValuesTest {
   }
 
   @Test
-  void a_class_that_may_not_be_read_is_not_read_to_compare_it() {
+  void a_disallowed_class_is_not_deserialized_for_comparison() {
     byte[] one = bytes(new Plain("a"));
     byte[] other = bytes(new Plain("b"));
     ArgumentValues strict = new ArgumentValues(codec(List.of()));
@@ -112,7 +112,7 @@ class ArgumentValuesTest {
   }
 
   @Test
-  void they_read_as_what_they_are_in_a_bounded_length() {
+  void arguments_are_formatted_as_text_of_bounded_length() {
     assertThat(values.text(bytes("EUR", Duration.ofSeconds(3), new int[] {1, 2}, "a\nb")))
         .isEqualTo("[EUR, PT3S, [1, 2], a?b]");
     assertThat(values.text(new byte[0])).isEqualTo("[]");

@@ -30,17 +30,17 @@ class ClusterWatchTest {
 
   private static final ClusterNode OTHER = new ClusterNode("other", new UUID(3, 4));
 
-  private final Listened map = new Listened();
+  private final RecordingMap map = new RecordingMap();
 
   @Test
-  void nothing_is_listened_to_or_read_if_nobody_wants_to_hear_of_other_nodes() {
+  void the_registry_is_neither_observed_nor_read_unless_the_listener_watches_the_cluster() {
     begin(SupervisorListener.NONE);
     assertThat(map.observers).isEmpty();
     assertThat(map.reads).isZero();
   }
 
   @Test
-  void who_wants_to_hear_of_other_nodes_is_told_of_what_is_written() {
+  void the_registry_is_observed_if_the_listener_watches_the_cluster() {
     begin(new SupervisorListener() {
       @Override
       public boolean watchesCluster() {
@@ -51,14 +51,14 @@ class ClusterWatchTest {
   }
 
   @Test
-  void what_runs_already_is_news_only_if_it_began_on_this_node_which_was_about_to_listen() {
+  void an_already_running_child_is_reported_only_if_it_is_local() {
     map.entries.put("cart-1", TestFrames.running(1));
-    assertThat(toldWhenBegunOn(TestEntries.NODE)).containsExactly("cart-1");
-    assertThat(toldWhenBegunOn(OTHER)).isEmpty();
+    assertThat(reportedWhenStartedOn(TestEntries.NODE)).containsExactly("cart-1");
+    assertThat(reportedWhenStartedOn(OTHER)).isEmpty();
   }
 
-  private List<String> toldWhenBegunOn(ClusterNode self) {
-    List<String> told = new CopyOnWriteArrayList<>();
+  private List<String> reportedWhenStartedOn(ClusterNode self) {
+    List<String> reported = new CopyOnWriteArrayList<>();
     begin(
         new SupervisorListener() {
           @Override
@@ -68,11 +68,11 @@ class ClusterWatchTest {
 
           @Override
           public void childStartedAnywhere(ChildEvent event) {
-            told.add(event.name());
+            reported.add(event.name());
           }
         },
         self);
-    return told;
+    return reported;
   }
 
   private void begin(SupervisorListener listener) {
@@ -101,8 +101,8 @@ class ClusterWatchTest {
     }
   }
 
-  /** A map that remembers who listens to it. */
-  private static final class Listened implements ReplicatedMap {
+  /** A map that records its observers. */
+  private static final class RecordingMap implements ReplicatedMap {
 
     private final List<Observer> observers = new ArrayList<>();
     private final Map<String, byte[]> entries = new HashMap<>();
@@ -120,7 +120,7 @@ class ClusterWatchTest {
     }
 
     @Override
-    public void forEachHere(BiConsumer<String, byte[]> action) {
+    public void forEachLocal(BiConsumer<String, byte[]> action) {
       forEach(action);
     }
 
@@ -141,7 +141,7 @@ class ClusterWatchTest {
     }
 
     @Override
-    public Set<String> writeTogether(Map<String, byte[]> next) {
+    public Set<String> writeBatch(Map<String, byte[]> next) {
       throw new AssertionError("nothing is written");
     }
 

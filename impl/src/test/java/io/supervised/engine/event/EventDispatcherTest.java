@@ -1,6 +1,6 @@
 package io.supervised.engine.event;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
-import io.supervised.engine.LogBook;
-import io.supervised.engine.TestNodes.Diary;
+import io.supervised.engine.LogCapture;
+import io.supervised.engine.TestNodes.RecordingListener;
 import io.supervised.event.ChildEvent;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -25,11 +25,11 @@ class EventDispatcherTest {
   private static final ChildEvent CHILD =
       new ChildEvent("x", "bean", NODE, new Token(1, "p", 1, 0));
 
-  private final LogBook log = new LogBook();
-  private final Diary diary = new Diary();
+  private final LogCapture log = new LogCapture();
+  private final RecordingListener recorder = new RecordingListener();
   private final AtomicLong now = new AtomicLong();
   private final EventDispatcher dispatcher = new EventDispatcher(
-      diary, "events-test", EventDispatcherTest.class.getClassLoader(), now::get);
+      recorder, "events-test", EventDispatcherTest.class.getClassLoader(), now::get);
 
   @AfterEach
   void close() {
@@ -37,108 +37,108 @@ class EventDispatcherTest {
   }
 
   @Test
-  void an_observer_that_throws_does_not_keep_others_from_hearing() {
-    dispatcher.ofNode(listener -> {
+  void an_observer_that_throws_does_not_prevent_later_events() {
+    dispatcher.postNodeEvent(listener -> {
       throw new IllegalStateException("from an observer");
     });
-    dispatcher.ofNode(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
     dispatcher.close();
-    assertThat(diary.entries()).containsExactly("up a");
+    assertThat(recorder.entries()).containsExactly("up a");
   }
 
   @Test
-  void events_of_nodes_wait_until_the_start_has_succeeded_and_those_of_children_do_not() {
+  void only_node_events_are_held_until_the_start_has_succeeded() {
     dispatcher.hold();
-    dispatcher.ofNode(listener -> listener.nodeUp(NODE));
-    dispatcher.ofChild(listener -> listener.childStarted(CHILD));
+    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+    dispatcher.postChildEvent(listener -> listener.childStarted(CHILD));
     dispatcher.release();
     dispatcher.close();
-    assertThat(diary.entries()).containsExactly("started x", "up a");
+    assertThat(recorder.entries()).containsExactly("started x", "up a");
   }
 
   @Test
-  void a_start_that_failed_is_not_told_of() {
+  void held_events_are_not_delivered_after_a_failed_start() {
     dispatcher.hold();
-    dispatcher.ofNode(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
     dispatcher.close();
-    assertThat(diary.entries()).isEmpty();
+    assertThat(recorder.entries()).isEmpty();
   }
 
   @Test
-  void events_of_nodes_wait_for_a_blocked_observer_and_too_many_of_children_do_not() {
+  void a_blocked_observer_loses_excess_child_events_but_not_node_events() {
     CountDownLatch blocked = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    dispatcher.ofNode(listener -> {
+    dispatcher.postNodeEvent(listener -> {
       blocked.countDown();
       awaitQuietly(release);
     });
     awaitQuietly(blocked);
-    for (int event = 0; event < EventDispatcher.MOST_WAITING + 100; event++) {
-      dispatcher.ofChild(listener -> listener.childStarted(CHILD));
+    for (int event = 0; event < EventDispatcher.MAX_QUEUED + 100; event++) {
+      dispatcher.postChildEvent(listener -> listener.childStarted(CHILD));
     }
-    dispatcher.ofNode(listener -> listener.nodeDown(NODE));
+    dispatcher.postNodeEvent(listener -> listener.nodeDown(NODE));
     release.countDown();
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary.entries()).endsWith("down a"));
-    assertThat(diary.entries()).hasSize(EventDispatcher.MOST_WAITING + 1);
+    await().atMost(SOON).untilAsserted(() -> assertThat(recorder.entries()).endsWith("down a"));
+    assertThat(recorder.entries()).hasSize(EventDispatcher.MAX_QUEUED + 1);
     dispatcher.close();
   }
 
   @Test
-  void an_observer_that_blocks_is_told_of_once_with_the_place_where_it_stands() {
+  void a_blocked_observer_is_logged_once_with_its_stack_trace() {
     CountDownLatch blocked = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    dispatcher.ofNode(listener -> {
+    dispatcher.postNodeEvent(listener -> {
       blocked.countDown();
       awaitQuietly(release);
     });
     awaitQuietly(blocked);
-    dispatcher.ofNode(listener -> listener.nodeUp(NODE));
-    now.set(EventDispatcher.PATIENCE.toNanos() - 1);
-    dispatcher.look();
+    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+    now.set(EventDispatcher.BLOCKED_THRESHOLD.toNanos() - 1);
+    dispatcher.checkBlocked();
     assertThat(log.with("SUPV00053")).isEmpty();
-    now.set(EventDispatcher.PATIENCE.toNanos());
-    dispatcher.look();
-    dispatcher.look();
+    now.set(EventDispatcher.BLOCKED_THRESHOLD.toNanos());
+    dispatcher.checkBlocked();
+    dispatcher.checkBlocked();
     assertThat(log.with("SUPV00053"))
         .singleElement(as(STRING))
         .contains("WARN", "10s", "1 events", EventDispatcherTest.class.getName() + ".");
     release.countDown();
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary.entries()).containsExactly("up a"));
-    now.addAndGet(EventDispatcher.PATIENCE.toNanos());
-    dispatcher.look();
+    await().atMost(SOON).untilAsserted(() -> assertThat(recorder.entries()).containsExactly("up a"));
+    now.addAndGet(EventDispatcher.BLOCKED_THRESHOLD.toNanos());
+    dispatcher.checkBlocked();
     assertThat(log.with("SUPV00053")).hasSize(1);
     dispatcher.close();
   }
 
   @Test
-  void in_the_end_events_of_nodes_are_dropped_too() {
+  void node_events_are_dropped_at_a_higher_limit() {
     CountDownLatch blocked = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    dispatcher.ofNode(listener -> {
+    dispatcher.postNodeEvent(listener -> {
       blocked.countDown();
       awaitQuietly(release);
     });
     awaitQuietly(blocked);
-    for (int event = 0; event < EventDispatcher.MOST_WAITING_WITH_NODES + 100; event++) {
-      dispatcher.ofNode(listener -> listener.nodeUp(NODE));
+    for (int event = 0; event < EventDispatcher.MAX_QUEUED_WITH_NODE_EVENTS + 100; event++) {
+      dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
     }
     assertThat(log.with("SUPV00054")).hasSize(1);
     release.countDown();
-    dispatcher.ofNode(listener -> listener.nodeDown(NODE));
+    dispatcher.postNodeEvent(listener -> listener.nodeDown(NODE));
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(diary.entries())
-            .hasSizeGreaterThanOrEqualTo(EventDispatcher.MOST_WAITING_WITH_NODES));
+        .untilAsserted(() -> assertThat(recorder.entries())
+            .hasSizeGreaterThanOrEqualTo(EventDispatcher.MAX_QUEUED_WITH_NODE_EVENTS));
     dispatcher.close();
   }
 
   @Test
-  void an_observer_that_never_returns_does_not_keep_the_node_from_ending() {
+  void an_observer_that_never_returns_does_not_block_shutdown() {
     CountDownLatch never = new CountDownLatch(1);
-    dispatcher.ofNode(listener -> awaitQuietly(never));
-    dispatcher.ofNode(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeEvent(listener -> awaitQuietly(never));
+    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
     dispatcher.close();
-    assertThat(diary.entries()).isEmpty();
+    assertThat(recorder.entries()).isEmpty();
   }
 
   private static void awaitQuietly(CountDownLatch latch) {

@@ -1,6 +1,6 @@
 package io.supervised.engine.executor;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,7 +38,7 @@ class ChildThreadsTest {
   }
 
   @Test
-  void a_callback_after_the_end_still_runs_on_a_thread_for_users() {
+  void a_callback_after_shutdown_still_runs_on_a_callback_thread() {
     threads.close();
     CompletableFuture<String> run = new CompletableFuture<>();
     threads.callbacks().execute(() -> run.complete(Thread.currentThread().getName()));
@@ -46,7 +46,7 @@ class ChildThreadsTest {
   }
 
   @Test
-  void callbacks_may_wait_for_further_ones_and_threads_for_them_are_given_up_afterwards() {
+  void callbacks_may_wait_for_each_other_and_their_threads_end_on_shutdown() {
     CountDownLatch last = new CountDownLatch(200);
     for (int number = 0; number < 200; number++) {
       threads.callbacks().execute(() -> {

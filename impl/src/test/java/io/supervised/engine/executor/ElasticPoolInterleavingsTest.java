@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 class ElasticPoolInterleavingsTest {
 
   /** A stopped timer: every task must find a worker without a retry. */
-  private static final ScheduledExecutorService ENDED =
+  private static final ScheduledExecutorService STOPPED_TIMER =
       Executors.newSingleThreadScheduledExecutor();
 
   static {
-    ENDED.shutdown();
+    STOPPED_TIMER.shutdown();
   }
 
   @Test
-  void each_task_is_taken_by_a_thread_that_was_asked_for() {
+  void each_task_is_run_by_a_requested_worker() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(2)
@@ -34,37 +34,37 @@ class ElasticPoolInterleavingsTest {
         .check(Tasks.class);
   }
 
-  /** Threads that bring tasks, and others that take them. */
+  /** Threads that submit tasks, and workers that run them. */
   public static class Tasks {
 
-    private final Queue<Runnable> asked = new ConcurrentLinkedQueue<>();
-    private final ElasticPool pool = new ElasticPool(1, asked::add, ENDED);
-    private final AtomicInteger given = new AtomicInteger();
+    private final Queue<Runnable> requestedWorkers = new ConcurrentLinkedQueue<>();
+    private final ElasticPool pool = new ElasticPool(1, requestedWorkers::add, STOPPED_TIMER);
+    private final AtomicInteger submitted = new AtomicInteger();
     private final AtomicInteger done = new AtomicInteger();
 
     @Operation
     public void execute() {
-      given.incrementAndGet();
+      submitted.incrementAndGet();
       pool.execute(done::incrementAndGet);
     }
 
-    /** Who has brought a task becomes one of the threads. */
+    /** The submitting thread then acts as a worker. */
     @Operation
     public void executeAndTake() {
       execute();
-      Runnable thread = asked.poll();
+      Runnable thread = requestedWorkers.poll();
       if (thread != null) {
         thread.run();
       }
     }
 
     @Validate
-    public void nothingIsLeft() {
-      for (Runnable thread = asked.poll(); thread != null; thread = asked.poll()) {
+    public void allTasksHaveRun() {
+      for (Runnable thread = requestedWorkers.poll(); thread != null; thread = requestedWorkers.poll()) {
         thread.run();
       }
-      if (done.get() != given.get()) {
-        throw new IllegalStateException(given + " tasks, and " + done + " have run");
+      if (done.get() != submitted.get()) {
+        throw new IllegalStateException(submitted + " tasks, and " + done + " have run");
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.supervised.engine.executor;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,7 +30,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void a_few_threads_take_all_tasks_in_turn() {
+  void a_few_workers_run_all_tasks_in_order() {
     ElasticPool pool = new ElasticPool(FEW, started::add, timer);
     for (int number = 0; number < 100; number++) {
       int task = number;
@@ -42,7 +42,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void a_task_that_fails_or_leaves_an_interrupt_does_not_concern_the_next_one() {
+  void a_task_that_fails_or_leaves_an_interrupt_does_not_affect_the_next_one() {
     ElasticPool pool = new ElasticPool(FEW, started::add, timer);
     pool.execute(() -> {
       Thread.currentThread().interrupt();
@@ -93,7 +93,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void what_still_waits_at_the_end_runs_although_no_thread_is_free() {
+  void queued_tasks_run_on_close_even_without_a_free_thread() {
     ElasticPool pool = new ElasticPool(FEW, started::add, timer);
     pool.execute(() -> done.add(1));
     pool.close(Runnable::run);

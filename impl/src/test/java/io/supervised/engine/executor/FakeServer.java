@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A server's threads, called {@code server-n}: tasks are held back until it has started, and rejected or lost when that is wanted. */
+/** A managed executor with threads named {@code server-n}. It holds tasks until it has started, and can reject or lose them. */
 public final class FakeServer implements Executor, AutoCloseable {
 
   static final ClassLoader LOADER = new ClassLoader() {};
@@ -22,9 +22,9 @@ public final class FakeServer implements Executor, AutoCloseable {
   final String name = "java:comp/" + UUID.randomUUID();
   final AtomicBoolean rejects = new AtomicBoolean();
   final AtomicBoolean loses = new AtomicBoolean();
-  final AtomicInteger taken = new AtomicInteger();
-  /** What tasks have left behind on its threads. */
-  public final List<String> traces = new CopyOnWriteArrayList<>();
+  final AtomicInteger accepted = new AtomicInteger();
+  /** The interrupts and class loaders that tasks have left on its threads. */
+  public final List<String> leaks = new CopyOnWriteArrayList<>();
 
   private final List<Runnable> held = new ArrayList<>();
   private final ThreadPoolExecutor threads;
@@ -37,12 +37,12 @@ public final class FakeServer implements Executor, AutoCloseable {
             size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), this::thread) {
           @Override
           protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
-            look();
+            checkForLeaks();
           }
         };
   }
 
-  /** One that has started. */
+  /** Creates a started server. */
   public static FakeServer started(int size) {
     FakeServer server = new FakeServer(size);
     server.start();
@@ -50,18 +50,18 @@ public final class FakeServer implements Executor, AutoCloseable {
   }
 
   private Thread thread(Runnable task) {
-    Thread made = new Thread(task, "server-" + numbers.incrementAndGet());
-    made.setDaemon(true);
-    made.setContextClassLoader(LOADER);
-    return made;
+    Thread created = new Thread(task, "server-" + numbers.incrementAndGet());
+    created.setDaemon(true);
+    created.setContextClassLoader(LOADER);
+    return created;
   }
 
-  private void look() {
+  private void checkForLeaks() {
     if (Thread.currentThread().isInterrupted()) {
-      traces.add("an interrupt");
+      leaks.add("an interrupt");
     }
     if (Thread.currentThread().getContextClassLoader() != LOADER) {
-      traces.add("a class loader");
+      leaks.add("a class loader");
     }
   }
 
@@ -79,7 +79,7 @@ public final class FakeServer implements Executor, AutoCloseable {
     if (rejects.get()) {
       throw new RejectedExecutionException("made up: the server is full");
     }
-    taken.incrementAndGet();
+    accepted.incrementAndGet();
     if (loses.get()) {
       return;
     }
@@ -90,16 +90,16 @@ public final class FakeServer implements Executor, AutoCloseable {
     }
   }
 
-  /** Runs something of the server's own, after all that it has taken. */
-  void runOwn(Runnable task) {
+  /** Runs a task of the server itself, behind all accepted tasks. */
+  void runServerTask(Runnable task) {
     threads.execute(task);
   }
 
-  /** Waits for the ends of all tasks that it has taken. */
-  public void awaitEnds() {
+  /** Waits until all accepted tasks have ended. */
+  public void awaitAllTasks() {
     CountDownLatch all = new CountDownLatch(threads.getMaximumPoolSize());
     for (int number = threads.getMaximumPoolSize(); number > 0; number--) {
-      runOwn(() -> {
+      runServerTask(() -> {
         all.countDown();
         waitFor(all);
       });

@@ -1,11 +1,11 @@
 package io.supervised.engine.executor;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -25,17 +25,17 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When the threads of a server are used, and what becomes of what they don't run. */
+/** Tests when managed threads are used, and the fallback for tasks that they do not run. */
 class ServerThreadsTest {
 
   private static final ClassLoader LOADER = ServerThreadsTest.class.getClassLoader();
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-  private final ExecutorService handing =
+  private final ExecutorService submitter =
       Executors.newSingleThreadExecutor(task -> new Thread(task, "handing"));
-  private final AtomicInteger onOwn = new AtomicInteger();
-  private final Executor own = task -> new Thread(task, "own-" + onOwn.incrementAndGet()).start();
+  private final AtomicInteger fallbackThreads = new AtomicInteger();
+  private final Executor fallback = task -> new Thread(task, "own-" + fallbackThreads.incrementAndGet()).start();
   private final CountDownLatch end = new CountDownLatch(1);
 
   @AfterEach
@@ -43,55 +43,55 @@ class ServerThreadsTest {
     end.countDown();
     log.close();
     timer.shutdownNow();
-    handing.shutdownNow();
+    submitter.shutdownNow();
   }
 
   @Test
-  void they_are_used_from_when_the_server_runs_tasks_and_not_before() {
+  void managed_threads_are_used_only_once_the_server_runs_tasks() {
     try (FakeServer server = new FakeServer(1)) {
-      ServerThreads threads = lent(server);
+      ServerThreads threads = serverThreads(server);
       assertThat(threadOf(threads)).startsWith("own-");
       await()
           .atMost(SOON)
-          .untilAsserted(() -> assertThat(server.taken).as("the probe").hasValue(1));
+          .untilAsserted(() -> assertThat(server.accepted).as("the probe").hasValue(1));
       assertThat(threadOf(threads)).startsWith("own-");
-      assertThat(server.taken).as("the probe alone").hasValue(1);
+      assertThat(server.accepted).as("the probe alone").hasValue(1);
       server.start();
       await().atMost(SOON).untilAsserted(() -> assertThat(threadOf(threads)).isEqualTo("server-1"));
-      assertThat(told(server.name)).isEmpty();
+      assertThat(logged(server.name)).isEmpty();
     }
   }
 
   @Test
-  void what_is_rejected_runs_on_our_own_and_the_server_is_left_alone_until_it_takes_tasks_again() {
+  void after_a_rejection_tasks_run_on_the_fallback_until_the_server_accepts_tasks_again() {
     try (FakeServer server = FakeServer.started(1)) {
-      ServerThreads threads = used(server);
+      ServerThreads threads = usableServerThreads(server);
       server.rejects.set(true);
       assertThat(threadOf(threads)).startsWith("own-");
-      int before = server.taken.get();
+      int before = server.accepted.get();
       server.rejects.set(false);
       assertThat(threadOf(threads))
           .satisfiesAnyOf(
               thread -> assertThat(thread).startsWith("own-"),
-              thread -> assertThat(server.taken).as("a probe came first").hasValue(before + 2));
+              thread -> assertThat(server.accepted).as("a probe came first").hasValue(before + 2));
       await().atMost(SOON).untilAsserted(() -> assertThat(threadOf(threads)).isEqualTo("server-1"));
       server.rejects.set(true);
       assertThat(threadOf(threads)).startsWith("own-");
-      assertThat(told(server.name)).singleElement().asString().startsWith("WARN");
+      assertThat(logged(server.name)).singleElement().asString().startsWith("WARN");
     }
   }
 
   @Test
-  void what_the_server_does_not_begin_or_loses_runs_on_our_own_and_only_once() {
+  void a_task_that_the_server_delays_or_loses_runs_once_on_the_fallback() {
     try (FakeServer server = FakeServer.started(1)) {
-      ServerThreads threads = used(server);
+      ServerThreads threads = usableServerThreads(server);
       server.execute(this::keepBusy);
       AtomicInteger runs = new AtomicInteger();
-      threads.run(interruptible(runs::incrementAndGet), own);
+      threads.run(interruptible(runs::incrementAndGet), fallback);
       await().atMost(SOON).untilAsserted(() -> assertThat(runs).hasValue(1));
       end.countDown();
       CompletableFuture<Integer> afterwards = new CompletableFuture<>();
-      server.runOwn(() -> afterwards.complete(runs.get()));
+      server.runServerTask(() -> afterwards.complete(runs.get()));
       assertThat(afterwards).succeedsWithin(SOON).isEqualTo(1);
       await().atMost(SOON).untilAsserted(() -> assertThat(threadOf(threads)).isEqualTo("server-1"));
       server.loses.set(true);
@@ -100,9 +100,9 @@ class ServerThreadsTest {
   }
 
   @Test
-  void what_finds_no_thread_of_our_own_either_is_tried_again() {
+  void a_task_without_a_fallback_thread_is_retried() {
     try (FakeServer server = FakeServer.started(1)) {
-      ServerThreads threads = used(server);
+      ServerThreads threads = usableServerThreads(server);
       server.loses.set(true);
       AtomicInteger attempts = new AtomicInteger();
       CompletableFuture<String> run = new CompletableFuture<>();
@@ -110,14 +110,14 @@ class ServerThreadsTest {
         if (attempts.incrementAndGet() < 3) {
           throw new OutOfMemoryError("made up: unable to create native thread");
         }
-        own.execute(task);
+        fallback.execute(task);
       });
       assertThat(run).succeedsWithin(SOON).asString().startsWith("own-");
     }
   }
 
   @Test
-  void the_thread_that_offers_a_task_never_runs_it() {
+  void the_submitting_thread_never_runs_the_task() {
     List<Runnable> offered = new CopyOnWriteArrayList<>();
     Executor callersRun = task -> {
       offered.add(task);
@@ -127,22 +127,22 @@ class ServerThreadsTest {
         task.run();
       }
     };
-    ServerThreads threads = lent(new ServerExecutor("callers", callersRun, callersRun));
+    ServerThreads threads = serverThreads(new ServerExecutor("callers", callersRun, callersRun));
     await().atMost(SOON).untilAsserted(() -> {
       assertThat(threadOf(threads)).startsWith("own-");
       assertThat(offered).hasSizeGreaterThan(1);
     });
-    assertThat(told("'callers'")).hasSize(1);
+    assertThat(logged("'callers'")).hasSize(1);
   }
 
   @Test
-  void what_waits_for_the_server_at_the_end_runs_on_our_own() {
-    timer.shutdownNow(); // as a node ends its timer first
+  void tasks_waiting_for_the_server_run_on_the_fallback_on_close() {
+    timer.shutdownNow(); // a node also stops its timer first
     try (FakeServer server = FakeServer.started(1)) {
-      ServerThreads threads = used(server);
+      ServerThreads threads = usableServerThreads(server);
       server.execute(this::keepBusy);
       CompletableFuture<String> run = new CompletableFuture<>();
-      threads.run(interruptible(() -> run.complete(Thread.currentThread().getName())), own);
+      threads.run(interruptible(() -> run.complete(Thread.currentThread().getName())), fallback);
       threads.close();
       assertThat(run).succeedsWithin(SOON).asString().startsWith("own-");
       end.countDown();
@@ -151,22 +151,22 @@ class ServerThreadsTest {
   }
 
   @Test
-  void an_errand_is_interrupted_only_while_it_runs() {
+  void a_task_is_interrupted_only_while_it_runs() {
     InterruptibleTask interruptible = interruptible(() -> {});
     interruptible.run();
     interruptible.interrupt();
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
-    boolean[] felt = {false};
+    boolean[] sawInterrupt = {false};
     InterruptibleTask later =
-        interruptible(() -> felt[0] = Thread.currentThread().isInterrupted());
+        interruptible(() -> sawInterrupt[0] = Thread.currentThread().isInterrupted());
     later.interrupt();
     later.run();
-    assertThat(felt[0]).isTrue();
+    assertThat(sawInterrupt[0]).isTrue();
     assertThat(Thread.interrupted()).isFalse();
   }
 
   @Test
-  void an_errand_has_the_class_loader_of_the_application_and_leaves_the_thread_as_it_was() {
+  void a_task_has_the_application_class_loader_and_restores_its_thread() {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     ClassLoader application = new ClassLoader() {};
     ClassLoader[] seen = {null};
@@ -177,64 +177,64 @@ class ServerThreadsTest {
           throw new IllegalStateException("made up");
         },
         application,
-        over -> {});
+        finished -> {});
     assertThatThrownBy(interruptible::run).hasMessage("made up");
     assertThat(seen[0]).isSameAs(application);
     assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(before);
     assertThat(Thread.interrupted()).isFalse();
-    assertThat(interruptible.isOver()).isTrue();
+    assertThat(interruptible.isDone()).isTrue();
   }
 
   @Test
-  void a_server_that_keeps_the_thread_that_gives_it_a_task_keeps_nobody_else() {
+  void a_server_that_blocks_the_submitting_thread_blocks_no_other_thread() {
     try (FakeServer server = FakeServer.started(1)) {
-      AtomicBoolean keeps = new AtomicBoolean(true);
-      Executor keeping = task -> {
-        if (keeps.get()) {
+      AtomicBoolean blocks = new AtomicBoolean(true);
+      Executor blocking = task -> {
+        if (blocks.get()) {
           keepBusy();
         }
         server.execute(task);
       };
-      Supplier<ServerThreads> made = () -> lent(new ServerExecutor("keeping", keeping, keeping));
-      ServerThreads threads = CompletableFuture.supplyAsync(made)
+      Supplier<ServerThreads> factory = () -> serverThreads(new ServerExecutor("keeping", blocking, blocking));
+      ServerThreads threads = CompletableFuture.supplyAsync(factory)
           .orTimeout(SOON.toSeconds(), TimeUnit.SECONDS)
           .join();
       assertThat(threadOf(threads)).startsWith("own-");
-      keeps.set(false);
+      blocks.set(false);
       end.countDown();
       await().atMost(SOON).untilAsserted(() -> assertThat(threadOf(threads)).isEqualTo("server-1"));
     }
   }
 
   @Test
-  void a_server_that_keeps_it_later_is_left_alone() {
+  void tasks_run_on_the_fallback_if_the_server_starts_blocking_submissions() {
     try (FakeServer server = FakeServer.started(1)) {
-      AtomicBoolean keeps = new AtomicBoolean();
-      Executor keeping = task -> {
-        if (keeps.get()) {
+      AtomicBoolean blocks = new AtomicBoolean();
+      Executor blocking = task -> {
+        if (blocks.get()) {
           keepBusy();
         }
         server.execute(task);
       };
-      ServerThreads threads = lent(new ServerExecutor("keeping", keeping, keeping));
+      ServerThreads threads = serverThreads(new ServerExecutor("keeping", blocking, blocking));
       await().atMost(SOON).untilAsserted(() -> assertThat(threadOf(threads)).isEqualTo("server-1"));
-      keeps.set(true);
-      CompletableFuture<String> place = CompletableFuture.supplyAsync(() -> threadOf(threads));
-      assertThat(place).succeedsWithin(SOON).asString().startsWith("own-");
+      blocks.set(true);
+      CompletableFuture<String> threadName = CompletableFuture.supplyAsync(() -> threadOf(threads));
+      assertThat(threadName).succeedsWithin(SOON).asString().startsWith("own-");
     }
   }
 
   @Test
-  void no_more_tasks_than_the_limit_are_with_the_server() {
+  void a_bounded_executor_submits_no_more_tasks_than_its_limit() {
     try (FakeServer server = FakeServer.started(6)) {
-      ServerThreads threads = used(server);
-      BoundedExecutor lane = new BoundedExecutor(threads, own, LOADER, 2, new ArrayDeque<>());
+      ServerThreads threads = usableServerThreads(server);
+      BoundedExecutor bounded = new BoundedExecutor(threads, fallback, LOADER, 2, new ArrayDeque<>());
       AtomicInteger running = new AtomicInteger();
-      AtomicInteger most = new AtomicInteger();
+      AtomicInteger maxRunning = new AtomicInteger();
       CountDownLatch all = new CountDownLatch(5);
       for (int number = 0; number < 5; number++) {
-        lane.execute(() -> {
-          most.accumulateAndGet(running.incrementAndGet(), Math::max);
+        bounded.execute(() -> {
+          maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
           keepBusy();
           running.decrementAndGet();
           all.countDown();
@@ -244,40 +244,40 @@ class ServerThreadsTest {
       assertThat(threadOf(threads)).as("what is given after them").isNotEmpty();
       end.countDown();
       await().atMost(SOON).untilAsserted(() -> assertThat(all.getCount()).isZero());
-      assertThat(most).hasValue(2);
+      assertThat(maxRunning).hasValue(2);
     }
   }
 
   @Test
-  void what_waits_in_a_lane_runs_in_order() {
+  void a_bounded_executor_runs_queued_tasks_in_order() {
     try (FakeServer server = FakeServer.started(1)) {
-      BoundedExecutor lane = new BoundedExecutor(used(server), own, LOADER, 1, new ArrayDeque<>());
+      BoundedExecutor bounded = new BoundedExecutor(usableServerThreads(server), fallback, LOADER, 1, new ArrayDeque<>());
       List<Integer> order = new CopyOnWriteArrayList<>();
       for (int number = 0; number < 5; number++) {
         int each = number;
-        lane.execute(() -> order.add(each));
+        bounded.execute(() -> order.add(each));
       }
       await().atMost(SOON).untilAsserted(() -> assertThat(order).containsExactly(0, 1, 2, 3, 4));
     }
   }
 
   @Test
-  void a_lane_without_a_queue_rejects_what_is_beyond_its_limit_until_something_has_ended() {
+  void a_bounded_executor_without_a_queue_rejects_tasks_while_at_its_limit() {
     try (FakeServer server = FakeServer.started(2)) {
-      BoundedExecutor lane =
-          new BoundedExecutor(used(server), own, LOADER, 1, new SynchronousQueue<>());
-      lane.execute(this::keepBusy);
-      assertThatThrownBy(() -> lane.execute(() -> {}))
+      BoundedExecutor bounded =
+          new BoundedExecutor(usableServerThreads(server), fallback, LOADER, 1, new SynchronousQueue<>());
+      bounded.execute(this::keepBusy);
+      assertThatThrownBy(() -> bounded.execute(() -> {}))
           .isInstanceOf(RejectedExecutionException.class);
       end.countDown();
       CompletableFuture<Boolean> run = new CompletableFuture<>();
-      await().ignoreExceptions().untilAsserted(() -> lane.execute(() -> run.complete(true)));
+      await().ignoreExceptions().untilAsserted(() -> bounded.execute(() -> run.complete(true)));
       assertThat(run).succeedsWithin(SOON);
     }
   }
 
   @Test
-  void what_waits_in_a_lane_runs_even_if_no_other_thread_can_be_had() {
+  void a_bounded_executor_runs_queued_tasks_even_if_no_new_thread_is_available() {
     Queue<Thread> ran = new ArrayDeque<>();
     try (FakeServer server = new FakeServer(1)) {
       AtomicInteger attempts = new AtomicInteger();
@@ -285,52 +285,52 @@ class ServerThreadsTest {
         if (attempts.incrementAndGet() > 1) {
           throw new OutOfMemoryError("made up: unable to create native thread");
         }
-        own.execute(task);
+        fallback.execute(task);
       };
-      BoundedExecutor lane =
-          new BoundedExecutor(lent(server), scarce, LOADER, 1, new ArrayDeque<>());
+      BoundedExecutor bounded =
+          new BoundedExecutor(serverThreads(server), scarce, LOADER, 1, new ArrayDeque<>());
       CompletableFuture<Integer> done = new CompletableFuture<>();
-      lane.execute(() -> {
+      bounded.execute(() -> {
         keepBusy();
         ran.add(Thread.currentThread());
       });
-      lane.execute(() -> ran.add(Thread.currentThread()));
-      lane.execute(() -> done.complete(ran.size()));
+      bounded.execute(() -> ran.add(Thread.currentThread()));
+      bounded.execute(() -> done.complete(ran.size()));
       end.countDown();
       assertThat(done).succeedsWithin(SOON).isEqualTo(2);
     }
   }
 
-  /** Of that executor: other tests have some, too. */
-  private List<String> told(String executor) {
+  /** The log lines about that executor: other tests have executors, too. */
+  private List<String> logged(String executor) {
     return log.with("SUPV00164").stream()
         .filter(line -> line.contains(executor))
         .toList();
   }
 
-  private ServerThreads lent(FakeServer server) {
-    return lent(server.serverExecutor());
+  private ServerThreads serverThreads(FakeServer server) {
+    return serverThreads(server.serverExecutor());
   }
 
-  private ServerThreads lent(ServerExecutor serverExecutor) {
-    return new ServerThreads(serverExecutor, LOADER, handing, timer);
+  private ServerThreads serverThreads(ServerExecutor serverExecutor) {
+    return new ServerThreads(serverExecutor, LOADER, submitter, timer);
   }
 
-  /** After the probe has run. */
-  private ServerThreads used(FakeServer server) {
-    ServerThreads threads = lent(server);
+  /** Creates the threads and waits until the probe has run. */
+  private ServerThreads usableServerThreads(FakeServer server) {
+    ServerThreads threads = serverThreads(server);
     await().atMost(SOON).untilAsserted(() -> assertThat(threadOf(threads)).startsWith("server-"));
     return threads;
   }
 
   private String threadOf(ServerThreads threads) {
     CompletableFuture<String> name = new CompletableFuture<>();
-    threads.run(interruptible(() -> name.complete(Thread.currentThread().getName())), own);
+    threads.run(interruptible(() -> name.complete(Thread.currentThread().getName())), fallback);
     return name.orTimeout(SOON.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   private static InterruptibleTask interruptible(Runnable task) {
-    return new InterruptibleTask(task, LOADER, over -> {});
+    return new InterruptibleTask(task, LOADER, finished -> {});
   }
 
   private void keepBusy() {

@@ -27,20 +27,20 @@ class ThreadKindTest {
   }
 
   @Test
-  void they_are_virtual_where_monitors_do_not_pin_them() throws Exception {
+  void auto_uses_virtual_threads_if_monitors_do_not_pin_them() throws Exception {
     assertThat(isVirtual(ThreadKind.AUTO)).isEqualTo(JAVA >= 24);
     assertThat(isVirtual(ThreadKind.PLATFORM)).isFalse();
     assertThat(ThreadKind.VIRTUAL.isAvailable()).isEqualTo(JAVA >= 21);
   }
 
   @Test
-  void they_are_virtual_where_that_is_asked_for_and_can_be() throws Exception {
+  void virtual_threads_are_used_if_requested_and_available() throws Exception {
     assumeTrue(JAVA >= 21, "this JVM has no virtual threads");
     assertThat(isVirtual(ThreadKind.VIRTUAL)).isTrue();
   }
 
   @Test
-  void those_of_starts_are_not_unless_all_are_to_be_virtual() {
+  void starts_use_platform_threads_unless_virtual_threads_are_requested() {
     assertThat(ThreadKind.AUTO.ofStarts()).isEqualTo(ThreadKind.PLATFORM);
     assertThat(ThreadKind.VIRTUAL.ofStarts()).isEqualTo(ThreadKind.VIRTUAL);
   }
@@ -50,7 +50,7 @@ class ThreadKindTest {
     if (JAVA < 21) {
       return false;
     }
-    Method asked = Thread.class.getMethod("isVirtual");
-    return (boolean) asked.invoke(thread);
+    Method isVirtualMethod = Thread.class.getMethod("isVirtual");
+    return (boolean) isVirtualMethod.invoke(thread);
   }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class CommandLimitInterleavingsTest {
 
   @Test
-  void whoever_enters_finds_room_exactly_when_there_is_some() {
+  void a_command_is_accepted_exactly_when_the_limit_is_not_reached() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(3)
@@ -17,10 +17,10 @@ class CommandLimitInterleavingsTest {
         .actorsAfter(1)
         .iterations(10)
         .invocationsPerIteration(100)
-        .check(Orders.class);
+        .check(Commands.class);
   }
 
-  public static class Orders {
+  public static class Commands {
 
     private final CommandLimit limit = new CommandLimit(1);
 

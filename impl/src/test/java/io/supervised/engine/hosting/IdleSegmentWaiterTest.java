@@ -9,16 +9,16 @@ import java.util.PriorityQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When a segment moves whose children work; by a clock that goes on as the test says. */
+/** The timing of the move of a segment with busy children, on a manual clock. */
 @Tag("proves:short-silence")
 class IdleSegmentWaiterTest {
 
-  private static final long ASKED_EVERY = 250;
+  private static final long REQUEST_INTERVAL = 250;
 
   private final Worker one = new Worker();
   private final Worker other = new Worker();
   private final PriorityQueue<Due> timers = new PriorityQueue<>();
-  private final IdleSegmentWaiter moment = new IdleSegmentWaiter(
+  private final IdleSegmentWaiter waiter = new IdleSegmentWaiter(
       () -> List.of(one, other),
       List::of,
       new PreReplication(Runnable::run, this::after),
@@ -26,97 +26,97 @@ class IdleSegmentWaiterTest {
       this::nanos);
   private long now;
   private int found;
-  private boolean room = true;
+  private boolean belowMoveLimit = true;
 
   @Test
-  void idle_children_move_at_once_and_begin_nothing_new_before() {
-    seek();
+  void idle_children_move_at_once_and_accept_no_work_until_then() {
+    tryIdle();
     assertThat(found).isEqualTo(1);
     assertThat(one.held && other.held).isTrue();
-    assertThat(moment.closing()).isTrue();
-    pass(10_000);
+    assertThat(waiter.closing()).isTrue();
+    advance(10_000);
     assertThat(one.held && other.held).isTrue();
   }
 
   @Test
-  void a_child_that_has_been_at_work_for_long_is_left_alone_until_it_is_idle() {
+  void a_child_in_a_long_call_is_not_held_until_it_is_idle() {
     one.work(1_000, 60_000);
     for (int asked = 0; asked < 100; asked++) {
-      seek();
-      pass(ASKED_EVERY);
+      tryIdle();
+      advance(REQUEST_INTERVAL);
       assertThat(one.holds + other.holds).isZero();
     }
-    pass(60_000);
-    seek();
+    advance(60_000);
+    tryIdle();
     assertThat(found).isEqualTo(1);
   }
 
   @Test
-  void the_end_of_short_work_is_waited_for() {
+  void a_move_waits_for_short_work() {
     one.work(0, 100);
-    seek();
+    tryIdle();
     assertThat(found).isZero();
-    pass(110);
+    advance(110);
     assertThat(found).isEqualTo(1);
   }
 
   @Test
-  void work_that_turns_out_to_be_long_holds_up_its_child_for_a_moment_and_less_and_less_often() {
+  void unexpectedly_long_work_holds_children_briefly_and_with_exponential_backoff() {
     one.work(0, 1_000_000);
     one.seemsShort = true;
-    seek();
-    pass(IdleSegmentWaiter.SHORT_WORK.toMillis() + 10);
+    tryIdle();
+    advance(IdleSegmentWaiter.SHORT_WORK.toMillis() + 10);
     assertThat(one.held || other.held).isFalse();
     for (int asked = 0; asked < 240; asked++) {
-      seek();
-      pass(ASKED_EVERY);
+      tryIdle();
+      advance(REQUEST_INTERVAL);
     }
     assertThat(found).isZero();
-    assertThat(one.goneOn).isBetween(3, 6);
+    assertThat(one.resumes).isBetween(3, 6);
   }
 
   @Test
-  void children_go_on_if_the_segment_is_not_closed_after_all() {
-    seek();
-    pass(IdleSegmentWaiter.HOLD_MILLIS + 1);
+  void children_resume_if_the_segment_is_not_closed() {
+    tryIdle();
+    advance(IdleSegmentWaiter.HOLD_MILLIS + 1);
     assertThat(one.held || other.held).isFalse();
-    assertThat(moment.isSought()).isFalse();
-    seek();
+    assertThat(waiter.isAttempting()).isFalse();
+    tryIdle();
     assertThat(found).isEqualTo(2);
   }
 
   @Test
-  void a_child_that_is_waited_for_so_long_at_most_moves_after_that() {
+  void a_busy_child_moves_after_its_timeout() {
     one.work(1_000, 1_000_000);
-    one.patience = 10_000;
+    one.moveTimeout = 10_000;
     for (int asked = 0; found == 0; asked++) {
       assertThat(asked).isLessThanOrEqualTo(45);
-      seek();
-      pass(ASKED_EVERY);
+      tryIdle();
+      advance(REQUEST_INTERVAL);
     }
     assertThat(now).isGreaterThanOrEqualTo(10_000);
   }
 
   @Test
-  void nothing_moves_while_others_leave_no_room() {
-    room = false;
-    seek();
+  void nothing_moves_at_the_limit_of_concurrent_moves() {
+    belowMoveLimit = false;
+    tryIdle();
     assertThat(found).isZero();
-    assertThat(moment.isSought()).isFalse();
-    room = true;
-    seek();
+    assertThat(waiter.isAttempting()).isFalse();
+    belowMoveLimit = true;
+    tryIdle();
     assertThat(found).isEqualTo(1);
   }
 
   @Test
-  void after_a_close_for_another_reason_it_is_looked_for_anew() {
+  void a_close_for_another_reason_cancels_the_attempt_and_allows_a_new_one() {
     one.work(0, 400);
-    seek();
-    moment.closing();
-    moment.closed();
-    pass(1_000);
+    tryIdle();
+    waiter.closing();
+    waiter.closed();
+    advance(1_000);
     assertThat(found).isZero();
-    seek();
+    tryIdle();
     assertThat(found).isEqualTo(1);
   }
 
@@ -124,15 +124,15 @@ class IdleSegmentWaiterTest {
     return Duration.ofMillis(now).toNanos();
   }
 
-  private void seek() {
-    moment.seek(() -> room, () -> found++);
+  private void tryIdle() {
+    waiter.tryIdle(() -> belowMoveLimit, () -> found++);
   }
 
   private void after(long millis, Runnable task) {
     timers.add(new Due(now + millis, task));
   }
 
-  private void pass(long millis) {
+  private void advance(long millis) {
     long end = now + millis;
     while (!timers.isEmpty() && timers.element().at <= end) {
       Due next = timers.remove();
@@ -153,23 +153,23 @@ class IdleSegmentWaiterTest {
 
     private long since;
     private long until;
-    private long patience = Long.MAX_VALUE;
+    private long moveTimeout = Long.MAX_VALUE;
     private boolean seemsShort;
     private boolean held;
     private int holds;
-    private int goneOn;
+    private int resumes;
 
-    /** It has been at work for so long, and will be. */
+    /** Simulates work with the given elapsed and remaining times. */
     void work(long soFar, long more) {
       since = now - soFar;
       until = now + more;
     }
 
     @Override
-    public boolean stays(Duration atWork, Duration asked) {
+    public boolean mustStay(Duration busyFor, Duration asked) {
       return now < until
-          && asked.toMillis() < patience
-          && (atWork.isZero() || (!seemsShort && now - since >= atWork.toMillis()));
+          && asked.toMillis() < moveTimeout
+          && (busyFor.isZero() || (!seemsShort && now - since >= busyFor.toMillis()));
     }
 
     @Override
@@ -179,8 +179,8 @@ class IdleSegmentWaiterTest {
     }
 
     @Override
-    public void goOn() {
-      goneOn++;
+    public void resume() {
+      resumes++;
       held = false;
     }
   }

@@ -6,7 +6,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.segment.Room;
+import io.supervised.engine.segment.SegmentFixture;
 import io.supervised.engine.segment.SampleEntries;
 import io.supervised.engine.state.Snapshot;
 import io.supervised.engine.state.WriteOutcome;
@@ -18,20 +18,20 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** States on their way to all members. */
+/** State writes that are being replicated to all members. */
 @Tag("proves:state")
 class PendingStateWritesTest {
 
   private static final GridView NEXT_GRID = new GridView(2, Set.of());
 
-  private final List<String> diary = new ArrayList<>();
+  private final List<String> trace = new ArrayList<>();
   private boolean leased = true;
-  private boolean inForce = true; // ends earlier
-  private final PendingStateWrites states = new PendingStateWrites(new Desk());
+  private boolean hasQuorum = true; // is lost before the lease
+  private final PendingStateWrites states = new PendingStateWrites(new RecordingContext());
 
   @Test
-  void a_state_is_known_once_it_is_written_and_no_earlier() {
-    CompletableFuture<WriteOutcome> first = keep(1);
+  void a_write_completes_only_once_it_is_replicated() {
+    CompletableFuture<WriteOutcome> first = write(1);
     assertThat(first).isNotDone();
     assertThat(states.areDone()).isFalse();
     written(1);
@@ -40,10 +40,10 @@ class PendingStateWritesTest {
   }
 
   @Test
-  void a_later_write_answers_for_the_earlier_ones_and_an_earlier_one_not_for_later_ones() {
-    CompletableFuture<WriteOutcome> first = keep(1);
-    CompletableFuture<WriteOutcome> second = keep(2);
-    CompletableFuture<WriteOutcome> third = keep(3);
+  void a_replicated_write_completes_earlier_writes_but_not_later_ones() {
+    CompletableFuture<WriteOutcome> first = write(1);
+    CompletableFuture<WriteOutcome> second = write(2);
+    CompletableFuture<WriteOutcome> third = write(3);
     written(2);
     assertThat(first).isCompletedWithValue(WriteOutcome.REPLICATED);
     assertThat(second).isCompletedWithValue(WriteOutcome.REPLICATED);
@@ -52,8 +52,8 @@ class PendingStateWritesTest {
   }
 
   @Test
-  void a_state_that_is_under_way_is_what_the_next_activation_gets() {
-    assertThat(List.of(keep(1), keep(2))).noneMatch(CompletableFuture::isDone);
+  void the_next_activation_gets_the_state_in_flight() {
+    assertThat(List.of(write(1), write(2))).noneMatch(CompletableFuture::isDone);
     assertThat(states.inFlight("x"))
         .map(kept -> kept.stateOf(new UUID(0, 1)).version())
         .contains(2);
@@ -64,51 +64,51 @@ class PendingStateWritesTest {
   }
 
   @Test
-  void a_write_while_the_members_change_is_made_again() {
-    CompletableFuture<WriteOutcome> known = keep(1);
-    states.written("x", version(1), Room.GRID, NEXT_GRID);
-    assertThat(known).isNotDone();
-    assertThat(diary).containsExactly("put 1", "again x");
-    states.writeAgain("x");
-    assertThat(diary).endsWith("put 1");
+  void a_write_during_a_view_change_is_repeated() {
+    CompletableFuture<WriteOutcome> outcome = write(1);
+    states.written("x", version(1), SegmentFixture.GRID, NEXT_GRID);
+    assertThat(outcome).isNotDone();
+    assertThat(trace).containsExactly("put 1", "again x");
+    states.retryWrite("x");
+    assertThat(trace).endsWith("put 1");
     written(1);
-    assertThat(known).isCompletedWithValue(WriteOutcome.REPLICATED);
+    assertThat(outcome).isCompletedWithValue(WriteOutcome.REPLICATED);
   }
 
   @Test
-  void whoever_waits_is_not_kept_waiting_for_a_lease() {
-    CompletableFuture<WriteOutcome> known = keep(1);
+  void waiting_callers_fail_when_the_lease_is_lost() {
+    CompletableFuture<WriteOutcome> outcome = write(1);
     leased = false;
     written(1);
-    assertThat(known).isCompletedWithValue(WriteOutcome.LEASE_LOST);
-    CompletableFuture<WriteOutcome> other = keep(2);
-    states.lapsed();
+    assertThat(outcome).isCompletedWithValue(WriteOutcome.LEASE_LOST);
+    CompletableFuture<WriteOutcome> other = write(2);
+    states.failWaiters();
     assertThat(other).isCompletedWithValue(WriteOutcome.LEASE_LOST);
-    assertThat(states.inFlight("x")).isPresent(); // the same holder may go on
+    assertThat(states.inFlight("x")).isPresent(); // the same holder may resume
   }
 
   @Test
-  void who_comes_when_the_lease_is_over_does_not_wait_and_the_state_is_written() {
-    inForce = false;
-    assertThat(keep(1)).isCompletedWithValue(WriteOutcome.LEASE_LOST);
-    assertThat(diary).containsExactly("put 1");
+  void a_write_after_the_lease_has_expired_fails_at_once_but_is_still_sent() {
+    hasQuorum = false;
+    assertThat(write(1)).isCompletedWithValue(WriteOutcome.LEASE_LOST);
+    assertThat(trace).containsExactly("put 1");
     assertThat(states.areDone()).isFalse();
     written(1);
     assertThat(states.areDone()).isTrue();
   }
 
   @Test
-  void what_another_holder_has_superseded_is_refused() {
-    CompletableFuture<WriteOutcome> known = keep(1);
+  void a_write_that_another_holder_has_superseded_is_refused() {
+    CompletableFuture<WriteOutcome> outcome = write(1);
     states.superseded("x", version(1));
-    assertThat(known).isCompletedWithValue(WriteOutcome.SUPERSEDED);
+    assertThat(outcome).isCompletedWithValue(WriteOutcome.SUPERSEDED);
     assertThat(states.areDone()).isTrue();
   }
 
   @Test
-  void the_refusal_of_an_earlier_write_says_nothing_of_later_ones() {
-    CompletableFuture<WriteOutcome> first = keep(1);
-    CompletableFuture<WriteOutcome> second = keep(2);
+  void the_refusal_of_an_earlier_write_does_not_affect_later_ones() {
+    CompletableFuture<WriteOutcome> first = write(1);
+    CompletableFuture<WriteOutcome> second = write(2);
     states.superseded("x", version(1));
     assertThat(first).isCompletedWithValue(WriteOutcome.SUPERSEDED);
     assertThat(second).isNotDone();
@@ -119,8 +119,8 @@ class PendingStateWritesTest {
 
   @Test
   void the_last_write_does_not_stay_in_flight_when_an_entry_of_the_same_holder_supersedes_it() {
-    CompletableFuture<WriteOutcome> first = keep(1);
-    CompletableFuture<WriteOutcome> last = keep(2);
+    CompletableFuture<WriteOutcome> first = write(1);
+    CompletableFuture<WriteOutcome> last = write(2);
 
     states.superseded("x", version(1), version(2));
     assertThat(first).isNotDone();
@@ -130,30 +130,30 @@ class PendingStateWritesTest {
     assertThat(states.areDone()).isTrue();
   }
 
-  private CompletableFuture<WriteOutcome> keep(int number) {
-    DesiredState kept = new DesiredState.Kept(new UUID(0, 1), new Snapshot(number, new byte[] {1}));
+  private CompletableFuture<WriteOutcome> write(int number) {
+    DesiredState kept = new DesiredState.SavedState(new UUID(0, 1), new Snapshot(number, new byte[] {1}));
     ChildEntry state = new ChildEntry(kept, version(number), version(number), null);
     return states.write("x", state).toCompletableFuture();
   }
 
   private void written(int number) {
-    states.written("x", version(number), Room.GRID, Room.GRID);
+    states.written("x", version(number), SegmentFixture.GRID, SegmentFixture.GRID);
   }
 
   private static Version version(int number) {
     return SampleEntries.version(1, number);
   }
 
-  private final class Desk implements PendingStateWrites.Desk {
+  private final class RecordingContext implements PendingStateWrites.WriteContext {
 
     @Override
     public void put(String child, ChildEntry state) {
-      diary.add("put " + state.written().sequence());
+      trace.add("put " + state.written().sequence());
     }
 
     @Override
-    public void again(String child) {
-      diary.add("again " + child);
+    public void retryLater(String child) {
+      trace.add("again " + child);
     }
 
     @Override
@@ -163,7 +163,7 @@ class PendingStateWritesTest {
 
     @Override
     public boolean mayWait() {
-      return inForce;
+      return hasQuorum;
     }
 
     @Override

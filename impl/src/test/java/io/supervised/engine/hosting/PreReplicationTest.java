@@ -8,28 +8,28 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When a segment is closed whose children leave their states before. */
+/** The timing of the close of a segment whose children replicate their states first. */
 @Tag("proves:short-silence")
 class PreReplicationTest {
 
   private final List<Runnable> timers = new ArrayList<>();
-  private final PreReplication ahead =
+  private final PreReplication preReplication =
       new PreReplication(Runnable::run, (millis, task) -> timers.add(task));
   private int closed;
 
   @Test
-  void it_is_closed_at_once_if_nothing_is_to_be_kept() {
-    ahead.begin(List::of, this::close);
+  void a_segment_closes_at_once_if_there_is_nothing_to_replicate() {
+    preReplication.begin(List::of, this::close);
     assertThat(closed).isEqualTo(1);
-    ahead.begin(() -> List.of(CompletableFuture.completedFuture(null)), this::close);
+    preReplication.begin(() -> List.of(CompletableFuture.completedFuture(null)), this::close);
     assertThat(closed).isEqualTo(2);
   }
 
   @Test
-  void it_is_closed_when_all_states_are_kept() {
+  void a_segment_closes_when_all_states_are_replicated() {
     CompletableFuture<Void> one = new CompletableFuture<>();
     CompletableFuture<Void> other = new CompletableFuture<>();
-    ahead.begin(() -> List.of(one, other), this::close);
+    preReplication.begin(() -> List.of(one, other), this::close);
     one.complete(null);
     assertThat(closed).isZero();
     other.complete(null);
@@ -39,9 +39,9 @@ class PreReplicationTest {
   }
 
   @Test
-  void it_is_closed_when_the_time_for_that_is_over() {
+  void a_segment_closes_when_replication_times_out() {
     CompletableFuture<Void> late = new CompletableFuture<>();
-    ahead.begin(() -> List.of(late), this::close);
+    preReplication.begin(() -> List.of(late), this::close);
     timers.forEach(Runnable::run);
     assertThat(closed).isEqualTo(1);
     late.complete(null);
@@ -49,20 +49,20 @@ class PreReplicationTest {
   }
 
   @Test
-  void it_is_closed_at_once_when_the_lease_is_about_to_be_over() {
-    ahead.cutShort();
+  void a_segment_closes_at_once_when_the_lease_is_about_to_expire() {
+    preReplication.closeNow();
     assertThat(closed).isZero();
-    ahead.begin(() -> List.of(new CompletableFuture<>()), this::close);
-    ahead.cutShort();
+    preReplication.begin(() -> List.of(new CompletableFuture<>()), this::close);
+    preReplication.closeNow();
     assertThat(closed).isEqualTo(1);
   }
 
   @Test
-  void what_is_late_for_one_closing_is_nothing_to_the_next_one() {
+  void late_events_of_one_close_do_not_affect_the_next() {
     CompletableFuture<Void> late = new CompletableFuture<>();
-    ahead.begin(() -> List.of(late), this::close);
-    ahead.cutShort();
-    ahead.begin(() -> List.of(new CompletableFuture<>()), this::close);
+    preReplication.begin(() -> List.of(late), this::close);
+    preReplication.closeNow();
+    preReplication.begin(() -> List.of(new CompletableFuture<>()), this::close);
     late.complete(null);
     timers.get(0).run();
     assertThat(closed).isEqualTo(1);
@@ -71,31 +71,31 @@ class PreReplicationTest {
   }
 
   @Test
-  void an_order_that_comes_twice_closes_it_once() {
-    CompletableFuture<Void> kept = new CompletableFuture<>();
-    ahead.begin(() -> List.of(kept), this::close);
-    ahead.begin(List::of, this::close);
+  void a_duplicate_command_closes_the_segment_once() {
+    CompletableFuture<Void> save = new CompletableFuture<>();
+    preReplication.begin(() -> List.of(save), this::close);
+    preReplication.begin(List::of, this::close);
     assertThat(closed).isZero();
-    kept.complete(null);
+    save.complete(null);
     assertThat(closed).isEqualTo(1);
   }
 
   @Test
-  void what_also_runs_elsewhere_is_closed_at_once_and_its_children_are_not_asked() {
-    ahead.hurry();
+  void a_segment_that_also_runs_elsewhere_closes_at_once_without_replication() {
+    preReplication.hurry();
     assertThat(closed).isZero();
-    ahead.begin(this::mustNotBeAsked, this::close);
+    preReplication.begin(this::mustNotBeAsked, this::close);
     assertThat(closed).isEqualTo(1);
-    ahead.opened();
-    ahead.begin(() -> List.of(new CompletableFuture<>()), this::close);
+    preReplication.opened();
+    preReplication.begin(() -> List.of(new CompletableFuture<>()), this::close);
     assertThat(closed).isEqualTo(1);
-    ahead.hurry();
+    preReplication.hurry();
     assertThat(closed).isEqualTo(2);
   }
 
   @Test
-  void children_that_can_not_be_asked_do_not_keep_it_open() {
-    ahead.begin(
+  void a_segment_closes_if_replication_cannot_start() {
+    preReplication.begin(
         () -> {
           throw new IllegalStateException("no thread");
         },

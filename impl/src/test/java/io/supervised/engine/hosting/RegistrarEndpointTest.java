@@ -1,6 +1,6 @@
 package io.supervised.engine.hosting;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +11,7 @@ import io.supervised.engine.child.Refusal;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.segment.Room;
+import io.supervised.engine.segment.SegmentFixture;
 import io.supervised.engine.segment.SegmentRegistrar;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -30,11 +30,11 @@ class RegistrarEndpointTest {
   private final SegmentThreads threads =
       new SegmentThreads("desk-test-", replying, replying, (millis, task) -> {});
   private final CountDownLatch gate = new CountDownLatch(1);
-  private final List<String> diary = new CopyOnWriteArrayList<>();
-  private final Room room = new Room(1).open();
-  private volatile @Nullable Registrar registrar = new SegmentRegistrar(room.segment);
+  private final List<String> trace = new CopyOnWriteArrayList<>();
+  private final SegmentFixture fixture = new SegmentFixture(1).open();
+  private volatile @Nullable Registrar registrar = new SegmentRegistrar(fixture.segment);
   private volatile boolean permitted = true;
-  private final RegistrarEndpoint desk = new RegistrarEndpoint(
+  private final RegistrarEndpoint endpoint = new RegistrarEndpoint(
       threads,
       new CommandLimit(2),
       () -> registrar,
@@ -49,43 +49,43 @@ class RegistrarEndpointTest {
   }
 
   @Test
-  void the_reply_is_given_on_a_thread_that_may_wait() {
-    desk.take(new Order("x"));
+  void the_reply_is_sent_on_a_thread_that_may_block() {
+    endpoint.enqueue(new TerminateCommand("x"));
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(diary).containsExactly("x: ABSENT on replying"));
+        .untilAsserted(() -> assertThat(trace).containsExactly("x: ABSENT on replying"));
   }
 
   @Test
-  void more_orders_than_may_wait_are_refused_at_once_and_there_is_room_again_later() {
+  void commands_beyond_the_limit_are_refused_until_the_queue_drains() {
     threads.execute(this::hold);
     for (String child : List.of("x", "y", "z")) {
-      desk.take(new Order(child));
+      endpoint.enqueue(new TerminateCommand(child));
     }
-    assertThat(diary).containsExactly("z: OVERLOADED");
+    assertThat(trace).containsExactly("z: OVERLOADED");
     gate.countDown();
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(diary).contains("x: ABSENT on replying", "y: ABSENT on replying"));
-    desk.take(new Order("z"));
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary).contains("z: ABSENT on replying"));
+            () -> assertThat(trace).contains("x: ABSENT on replying", "y: ABSENT on replying"));
+    endpoint.enqueue(new TerminateCommand("z"));
+    await().atMost(SOON).untilAsserted(() -> assertThat(trace).contains("z: ABSENT on replying"));
   }
 
   @Test
-  void orders_for_a_segment_that_is_gone_or_without_a_lease_are_refused() {
+  void commands_are_refused_without_the_segment_or_a_lease() {
     permitted = false;
-    desk.take(new Order("x"));
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary).containsExactly("x: NO_LEASE"));
+    endpoint.enqueue(new TerminateCommand("x"));
+    await().atMost(SOON).untilAsserted(() -> assertThat(trace).containsExactly("x: NO_LEASE"));
     registrar = null;
-    desk.take(new Order("y"));
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary).contains("y: NOT_HERE"));
+    endpoint.enqueue(new TerminateCommand("y"));
+    await().atMost(SOON).untilAsserted(() -> assertThat(trace).contains("y: NOT_HERE"));
     threads.close();
-    desk.take(new Order("z"));
-    assertThat(diary).contains("z: NOT_HERE");
+    endpoint.enqueue(new TerminateCommand("z"));
+    assertThat(trace).contains("z: NOT_HERE");
   }
 
-  /** The fastest thread there is: it has replied before whoever hands the reply over goes on. */
+  /** Simulates the fastest possible thread: it has replied before the submitter continues. */
   private static void runAtOnceElsewhere(Runnable reply) {
     Thread thread = new Thread(reply, "replying");
     thread.start();
@@ -104,12 +104,12 @@ class RegistrarEndpointTest {
     }
   }
 
-  /** Asks for the end of a child that is not there, and notes how that ends. */
-  private final class Order implements Delivery {
+  /** Requests the termination of an absent child, and records the outcome. */
+  private final class TerminateCommand implements Delivery {
 
     private final String child;
 
-    Order(String child) {
+    TerminateCommand(String child) {
       this.child = child;
     }
 
@@ -128,12 +128,12 @@ class RegistrarEndpointTest {
 
     private void replied(@Nullable Object reply) {
       Kind kind = ((Reply) requireNonNull(reply)).kind();
-      diary.add(child + ": " + kind + " on " + Thread.currentThread().getName());
+      trace.add(child + ": " + kind + " on " + Thread.currentThread().getName());
     }
 
     @Override
     public void refuse(Refusal reason) {
-      diary.add(child + ": " + reason);
+      trace.add(child + ": " + reason);
     }
   }
 }

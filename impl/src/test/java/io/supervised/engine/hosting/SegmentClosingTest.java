@@ -8,7 +8,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.segment.Room;
+import io.supervised.engine.segment.SegmentFixture;
 import io.supervised.engine.state.Snapshot;
 import java.time.Duration;
 import java.util.UUID;
@@ -16,30 +16,30 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nothing of a segment runs any more, and a last state is on its way to the others; no time passes. */
+/** All children of a segment have stopped, and a last state write is in flight; no timer fires. */
 class SegmentClosingTest {
 
   private static final Version LAST = new Version(new Token(1, "", 1, 0), 1);
 
   private final SegmentThreads threads =
       new SegmentThreads("closing-test-", Runnable::run, Runnable::run, (millis, never) -> {});
-  private final PendingStateWrites states = new PendingStateWrites(new Desk());
+  private final PendingStateWrites states = new PendingStateWrites(new StubContext());
   private boolean staysHere;
-  private int letGo;
+  private int releases;
   private final SegmentClosing closing = new SegmentClosing(
       threads,
       Duration.ofSeconds(10),
       new InFlightWrites(),
       states,
       () -> staysHere,
-      () -> letGo++);
+      () -> releases++);
 
   @BeforeEach
-  void stop_what_ran() {
-    DesiredState state = new DesiredState.Kept(UUID.randomUUID(), new Snapshot(0, new byte[1]));
+  void stopWithStateInFlight() {
+    DesiredState state = new DesiredState.SavedState(UUID.randomUUID(), new Snapshot(0, new byte[1]));
     assertThat(states.write("x", new ChildEntry(state, LAST, LAST, null))).isNotNull();
     closing.stopped(true);
-    assertThat(letGo).isZero();
+    assertThat(releases).isZero();
   }
 
   @AfterEach
@@ -48,29 +48,29 @@ class SegmentClosingTest {
   }
 
   @Test
-  void another_node_gets_it_when_the_state_is_there() {
-    closing.letGoIfWritten();
-    assertThat(letGo).isZero();
-    states.written("x", LAST, Room.GRID, Room.GRID);
-    closing.letGoIfWritten();
-    assertThat(letGo).isEqualTo(1);
+  void the_segment_is_released_once_the_state_is_replicated() {
+    closing.releaseIfWritten();
+    assertThat(releases).isZero();
+    states.written("x", LAST, SegmentFixture.GRID, SegmentFixture.GRID);
+    closing.releaseIfWritten();
+    assertThat(releases).isEqualTo(1);
   }
 
   @Test
-  void a_node_that_has_the_quorum_again_does_not_wait_for_what_it_knows_itself() {
+  void a_node_that_regains_quorum_does_not_wait_for_its_own_writes() {
     staysHere = true;
-    closing.letGoIfWritten();
-    assertThat(letGo).isEqualTo(1);
+    closing.releaseIfWritten();
+    assertThat(releases).isEqualTo(1);
     assertThat(states.inFlight("x")).isPresent();
   }
 
-  private static final class Desk implements PendingStateWrites.Desk {
+  private static final class StubContext implements PendingStateWrites.WriteContext {
 
     @Override
     public void put(String child, ChildEntry state) {}
 
     @Override
-    public void again(String child) {}
+    public void retryLater(String child) {}
 
     @Override
     public boolean mayWrite() {

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 class SegmentPlanTest {
 
   @Test
-  void states_are_waited_for_as_long_as_children_may_take_to_stop_but_never_for_a_moment_only() {
+  void the_state_write_timeout_is_the_stop_timeout_with_a_lower_bound() {
     Duration little = Duration.ofMillis(1);
-    assertThat(SegmentPlan.patienceWithStates(little)).isEqualTo(Duration.ofSeconds(2));
+    assertThat(SegmentPlan.stateWriteTimeout(little)).isEqualTo(Duration.ofSeconds(2));
     Duration much = Duration.ofSeconds(30);
-    assertThat(SegmentPlan.patienceWithStates(much)).isEqualTo(much);
+    assertThat(SegmentPlan.stateWriteTimeout(much)).isEqualTo(much);
   }
 }

@@ -1,6 +1,6 @@
 package io.supervised.engine.hosting;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,7 +14,7 @@ class SegmentThreadsTest {
 
   private final SegmentThreads threads = new SegmentThreads(
       "threads-test-", Runnable::run, Runnable::run, (millis, task) -> task.run());
-  private final List<String> diary = new CopyOnWriteArrayList<>();
+  private final List<String> trace = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void close() {
@@ -22,23 +22,23 @@ class SegmentThreadsTest {
   }
 
   @Test
-  void who_reads_hears_of_a_failure_of_any_kind() {
+  void a_read_reports_any_kind_of_failure() {
     threads.read(
         () -> {
           throw new OutOfMemoryError("a");
         },
-        read -> diary.add("read"),
-        failed -> diary.add("failed: " + failed.getMessage()));
+        read -> trace.add("read"),
+        failed -> trace.add("failed: " + failed.getMessage()));
     threads.read(
         () -> {
           throw new Exception("b");
         },
-        read -> diary.add("read"),
-        failed -> diary.add("failed: " + failed.getMessage()));
-    threads.read(() -> "c", diary::add, failed -> diary.add("failed"));
+        read -> trace.add("read"),
+        failed -> trace.add("failed: " + failed.getMessage()));
+    threads.read(() -> "c", trace::add, failed -> trace.add("failed"));
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(diary).containsExactly("failed: a", "failed: b", "c"));
+        .untilAsserted(() -> assertThat(trace).containsExactly("failed: a", "failed: b", "c"));
   }
 
   @Test
@@ -46,32 +46,32 @@ class SegmentThreadsTest {
     threads.execute(() -> {
       throw new OutOfMemoryError("made up");
     });
-    threads.execute(() -> diary.add("next"));
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary).containsExactly("next"));
+    threads.execute(() -> trace.add("next"));
+    await().atMost(SOON).untilAsserted(() -> assertThat(trace).containsExactly("next"));
   }
 
   @Test
   void a_blocked_poll_neither_accumulates_nor_delays_reads() {
     CompletableFuture<Void> replica = new CompletableFuture<>();
     threads.poll("groups", replica::join);
-    threads.poll("groups", () -> diary.add("accumulated"));
-    threads.poll("restore", () -> diary.add("other poll"));
-    threads.read(() -> "segment", diary::add, failed -> diary.add("failed"));
-    await().atMost(SOON).untilAsserted(() -> assertThat(diary).containsExactly("segment"));
+    threads.poll("groups", () -> trace.add("accumulated"));
+    threads.poll("restore", () -> trace.add("other poll"));
+    threads.read(() -> "segment", trace::add, failed -> trace.add("failed"));
+    await().atMost(SOON).untilAsserted(() -> assertThat(trace).containsExactly("segment"));
 
     replica.completeExceptionally(new IllegalStateException("unreachable"));
-    await().atMost(SOON).until(() -> diary.contains("other poll"));
-    threads.poll("groups", () -> diary.add("next poll"));
+    await().atMost(SOON).until(() -> trace.contains("other poll"));
+    threads.poll("groups", () -> trace.add("next poll"));
 
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(diary).containsExactly("segment", "other poll", "next poll"));
+            () -> assertThat(trace).containsExactly("segment", "other poll", "next poll"));
   }
 
   @Test
-  void after_the_end_nothing_is_taken() {
+  void no_task_is_accepted_after_close() {
     threads.close();
-    assertThat(threads.execute(() -> diary.add("late"))).isFalse();
+    assertThat(threads.execute(() -> trace.add("late"))).isFalse();
   }
 }

@@ -1,12 +1,12 @@
 package io.supervised.engine.jdbc;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.tiebreak.DatabaseServer;
 import io.supervised.engine.tiebreak.TestDatabase;
@@ -48,7 +48,7 @@ class SchemaTest {
   }
 
   @Test
-  void the_printed_script_is_all_that_such_a_user_needs() throws Exception {
+  void the_printed_script_suffices_for_a_user_without_ddl_rights() throws Exception {
     DataSource restricted = withoutDdlRights();
     runScript("h2", database.source());
 
@@ -89,7 +89,7 @@ class SchemaTest {
 
   @Test
   void an_in_process_database_gets_a_warning() {
-    LogBook log = new LogBook("io.supervised.store");
+    LogCapture log = new LogCapture("io.supervised.store");
     try {
       SchemaCheck.run(List.of(new SharedDatabase(DatabaseRole.STORE, database::source)), "schema");
       assertThat(log.with("SUPV04501")).isNotEmpty();

@@ -196,8 +196,8 @@ class BacklogTest {
   }
 
   @Test
-  void a_wrong_undeliverable_method_fails_the_deployment() {
-    assertThat(CallRules.objections(Careless.class)).hasSize(5);
+  void an_invalid_undeliverable_method_fails_the_deployment() {
+    assertThat(CallRules.definitionErrors(Careless.class)).hasSize(5);
   }
 
   private byte[] sample(String name) throws IOException {

@@ -110,14 +110,14 @@ class PendingValuesTest {
   }
 
   @Test
-  void a_removed_message_does_not_reach_the_handler_of_its_namesake() {
+  void a_removed_message_does_not_reach_the_handler_of_a_class_with_the_same_simple_name() {
     assertThatThrownBy(() -> after.readMessage(writtenByRemovedClass(new Trial.Expired())))
         .hasMessageContaining("SUPV04401");
     assertThat(after.readMessage(before.write(new Plan.Expired()))).isEqualTo(new Plan.Expired());
   }
 
   @Test
-  void a_message_class_has_moved_only_if_its_former_place_is_empty() {
+  void a_message_class_counts_as_moved_only_if_the_previous_class_no_longer_exists() {
     assertThat(after.readMessage(writtenByRemovedClass(new Shop.Parcel(5))))
         .isEqualTo(new NextShop.Parcel(5));
     assertThatThrownBy(() -> after.readMessage(before.write(new Shop.Parcel(5))))
@@ -125,7 +125,7 @@ class PendingValuesTest {
   }
 
   @Test
-  void a_receiver_type_has_moved_only_if_its_former_place_is_empty() {
+  void a_receiver_type_counts_as_moved_only_if_the_previous_type_no_longer_exists() {
     Route.ToChild route = Route.ToChild.of("stock", Sales.Stock.class, List.of("tenant", "a"));
     assertThat(route.reaches(Shop.class)).isTrue();
     assertThat(route.reaches(NextShop.class)).isFalse();

@@ -102,7 +102,7 @@ class StoredLedgerTest {
 
   @Test
   void invalid_annotations_fail_the_deployment() {
-    assertThat(CallRules.objections(Careless.class)).hasSize(3);
+    assertThat(CallRules.definitionErrors(Careless.class)).hasSize(3);
   }
 
   @Test

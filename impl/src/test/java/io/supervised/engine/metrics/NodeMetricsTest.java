@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class NodeMetricsTest {
 
   private static final long MINUTE = Duration.ofMinutes(1).toNanos();
-  private static final long BEGIN = -5 * MINUTE; // where a clock begins is its own affair
+  private static final long BEGIN = -5 * MINUTE; // the origin of nanoTime is arbitrary
   private static final long MILLISECOND = 1_000_000;
 
   private static final long STEP = NodeMetrics.INTERVAL.toNanos();
@@ -23,51 +23,51 @@ class NodeMetricsTest {
   private final NodeMetrics node = new NodeMetrics(BEGIN);
   private final RecentCalls calls = node.newActivation("cart");
 
-  private void called(int times, long at, long nanos, boolean failed) {
+  private void recordCalls(int times, long at, long nanos, boolean failed) {
     for (int i = 0; i < times; i++) {
       calls.record(RUN, at, nanos, failed ? new IOException() : null);
     }
   }
 
   @Test
-  void calls_are_counted_with_their_failures_and_times() {
-    called(98, BEGIN, 3 * MILLISECOND, false);
-    called(2, BEGIN, 153 * MILLISECOND, true);
-    LatencyHistogram figures = calls.figures(BEGIN);
-    assertThat(figures.calls()).isEqualTo(100);
-    assertThat(figures.failed()).isEqualTo(2);
-    assertThat(figures.meanMillis()).isCloseTo(6, within(1e-6));
-    assertThat(figures.busy()).isCloseTo(0.01, within(1e-6));
-    assertThat(figures.millisOf(0.5)).isEqualTo(5);
-    assertThat(figures.millisOf(0.99)).isEqualTo(200);
+  void calls_are_counted_with_their_failures_and_durations() {
+    recordCalls(98, BEGIN, 3 * MILLISECOND, false);
+    recordCalls(2, BEGIN, 153 * MILLISECOND, true);
+    LatencyHistogram latencies = calls.latencies(BEGIN);
+    assertThat(latencies.calls()).isEqualTo(100);
+    assertThat(latencies.failed()).isEqualTo(2);
+    assertThat(latencies.meanMillis()).isCloseTo(6, within(1e-6));
+    assertThat(latencies.busy()).isCloseTo(0.01, within(1e-6));
+    assertThat(latencies.millisOf(0.5)).isEqualTo(5);
+    assertThat(latencies.millisOf(0.99)).isEqualTo(200);
   }
 
   @Test
-  void what_is_a_minute_old_fades_out() {
-    called(100, BEGIN, MILLISECOND, false);
-    assertThat(calls.figures(BEGIN + MINUTE - 1).calls()).isEqualTo(100);
-    assertThat(calls.figures(BEGIN + MINUTE + MINUTE / 4).calls()).isCloseTo(75, within(1e-6));
-    assertThat(calls.figures(BEGIN + 2 * MINUTE).calls()).isZero();
+  void calls_older_than_a_minute_fade_out() {
+    recordCalls(100, BEGIN, MILLISECOND, false);
+    assertThat(calls.latencies(BEGIN + MINUTE - 1).calls()).isEqualTo(100);
+    assertThat(calls.latencies(BEGIN + MINUTE + MINUTE / 4).calls()).isCloseTo(75, within(1e-6));
+    assertThat(calls.latencies(BEGIN + 2 * MINUTE).calls()).isZero();
   }
 
   @Test
-  void calls_before_a_silence_are_forgotten() {
-    called(100, BEGIN, MILLISECOND, false);
-    called(1, BEGIN + 3 * MINUTE, MILLISECOND, false);
-    assertThat(calls.figures(BEGIN + 3 * MINUTE).calls()).isEqualTo(1);
+  void calls_before_a_long_idle_period_are_not_counted() {
+    recordCalls(100, BEGIN, MILLISECOND, false);
+    recordCalls(1, BEGIN + 3 * MINUTE, MILLISECOND, false);
+    assertThat(calls.latencies(BEGIN + 3 * MINUTE).calls()).isEqualTo(1);
   }
 
   @Test
-  void the_shortest_and_the_longest_calls_have_a_place_too() {
-    called(1, BEGIN, 0, false);
-    assertThat(calls.figures(BEGIN).millisOf(1)).isEqualTo(0.01);
-    called(1, BEGIN, Duration.ofDays(1).toNanos(), false);
-    assertThat(calls.figures(BEGIN).millisOf(1)).isEqualTo(500_000);
+  void extreme_durations_fall_into_the_first_and_last_buckets() {
+    recordCalls(1, BEGIN, 0, false);
+    assertThat(calls.latencies(BEGIN).millisOf(1)).isEqualTo(0.01);
+    recordCalls(1, BEGIN, Duration.ofDays(1).toNanos(), false);
+    assertThat(calls.latencies(BEGIN).millisOf(1)).isEqualTo(500_000);
   }
 
   @Test
   void a_method_counts_the_calls_of_all_activations_for_one_minute() {
-    called(3, BEGIN, MILLISECOND, true);
+    recordCalls(3, BEGIN, MILLISECOND, true);
     node.newActivation("cart").record(RUN, BEGIN, MILLISECOND, null);
     for (long now = BEGIN + STEP; now <= BEGIN + MINUTE; now += STEP) {
       node.sample(now, 0);
@@ -86,7 +86,7 @@ class NodeMetricsTest {
 
   @Test
   void the_history_adds_up_nodes_with_other_clocks_and_retains_a_dead_one_for_fifteen_minutes() {
-    called(50, BEGIN, MILLISECOND, false);
+    recordCalls(50, BEGIN, MILLISECOND, false);
     node.sample(BEGIN + STEP, 5);
     node.sample(BEGIN + 2 * STEP, 5);
     List<CallSample> report = node.history(BEGIN + 4 * STEP);
@@ -100,8 +100,8 @@ class NodeMetricsTest {
   }
 
   @Test
-  void nothing_is_known_of_a_child_that_nobody_calls() {
-    assertThat(calls.figures(BEGIN)).isSameAs(LatencyHistogram.EMPTY);
+  void a_child_without_calls_has_an_empty_histogram() {
+    assertThat(calls.latencies(BEGIN)).isSameAs(LatencyHistogram.EMPTY);
     assertThat(LatencyHistogram.EMPTY.meanMillis()).isZero();
     assertThat(LatencyHistogram.EMPTY.millisOf(0.99)).isZero();
   }

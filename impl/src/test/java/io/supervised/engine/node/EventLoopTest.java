@@ -1,16 +1,16 @@
 package io.supervised.engine.node;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterSettings;
-import io.supervised.engine.core.Hosts;
+import io.supervised.engine.core.ClusterHosts;
 import io.supervised.engine.core.Input.Tick;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.MoveLimits;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.core.Setup;
+import io.supervised.engine.core.ProtocolConfig;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.core.Timing;
@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 
 class EventLoopTest {
 
-  private static final Address PLACE = new Address("here", 1);
+  private static final Address ADDRESS = new Address("here", 1);
 
   @Test
   void an_observer_that_fails_does_not_end_the_loop() {
     AtomicInteger seen = new AtomicInteger();
     try (EventLoop loop = new EventLoop(() -> new Time(0, 0))) {
-      loop.begin(alone());
+      loop.initialize(singleNodeState());
       loop.start(
           effect -> {},
           state -> {
@@ -41,19 +41,19 @@ class EventLoopTest {
     }
   }
 
-  private static State alone() {
+  private static State singleNodeState() {
     UUID id = new UUID(0, 1);
     ClusterSettings settings =
         new ClusterSettings(4, "replicated", 1, 3_000, "1 of 1", "none", "safe", "all");
     return new State(
-        new Setup(
+        new ProtocolConfig(
             Timing.of(3_000),
-            new Hosts(List.of(PLACE), 1, 0),
+            new ClusterHosts(List.of(ADDRESS), 1, 0),
             false,
             false,
             false,
             MoveLimits.of(8, 0, 0)),
-        new Member(new NodeId(id), "a", PLACE, id, settings),
+        new Member(new NodeId(id), "a", ADDRESS, id, settings),
         new Time(0, 0));
   }
 }

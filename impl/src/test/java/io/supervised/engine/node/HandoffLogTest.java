@@ -2,23 +2,23 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.LogBook;
-import io.supervised.engine.core.Holdings;
+import io.supervised.engine.LogCapture;
+import io.supervised.engine.core.HeldSegments;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the log says of children that come and go. */
+/** Tests the log lines for children that move to or from a node. */
 class HandoffLogTest {
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final Queue<Runnable> timers = new ArrayDeque<>();
-  private final HandoffLog handovers =
-      new HandoffLog("a", new Even(), (millis, task) -> timers.add(task));
+  private final HandoffLog handoffs =
+      new HandoffLog("a", new FixedDescriptions(), (millis, task) -> timers.add(task));
 
   /** Segments with an even number come from b, and all others from c; all go to b. */
-  private static final class Even implements HandoffLog.Origins {
+  private static final class FixedDescriptions implements HandoffLog.Descriptions {
 
     @Override
     public String from(int segment) {
@@ -26,7 +26,7 @@ class HandoffLogTest {
     }
 
     @Override
-    public String whyGone() {
+    public String departureReason() {
       return ", since it leaves";
     }
 
@@ -37,19 +37,19 @@ class HandoffLogTest {
   }
 
   @AfterEach
-  void close_the_book() {
+  void close_the_log() {
     log.close();
   }
 
   @Test
-  void one_line_sums_up_all_that_came_until_nothing_more_came() {
-    handovers.come(2, 3, false);
-    handovers.come(3, 1, false);
+  void arrivals_are_summarized_in_one_line_after_a_quiet_period() {
+    handoffs.arrived(2, 3, false);
+    handoffs.arrived(3, 1, false);
     timers.remove().run();
     assertThat(log.with("SUPV")).isEmpty();
-    handovers.come(4, 4, false);
+    handoffs.arrived(4, 4, false);
     timers.remove().run();
-    handovers.come(5, 1, true);
+    handoffs.arrived(5, 1, true);
     timers.remove().run();
     timers.remove().run();
     assertThat(log.with("SUPV"))
@@ -59,10 +59,10 @@ class HandoffLogTest {
   }
 
   @Test
-  void what_goes_has_a_line_of_its_own_and_is_told_at_the_end_of_the_node_at_the_latest() {
-    handovers.go(2, 3);
-    handovers.go(3, 2);
-    handovers.close();
+  void departures_have_their_own_line_and_are_logged_on_close_at_the_latest() {
+    handoffs.departing(2, 3);
+    handoffs.departing(3, 2);
+    handoffs.close();
     timers.remove().run();
     assertThat(log.with("SUPV"))
         .containsExactly("INFO SUPV00065: Node 'a' runs fewer children:"
@@ -70,23 +70,23 @@ class HandoffLogTest {
   }
 
   @Test
-  void what_came_first_is_told_first() {
-    handovers.come(2, 1, false);
-    handovers.go(2, 1);
-    handovers.close();
-    handovers.go(2, 1);
-    handovers.come(2, 1, true);
-    handovers.close();
+  void the_earlier_change_is_logged_first() {
+    handoffs.arrived(2, 1, false);
+    handoffs.departing(2, 1);
+    handoffs.close();
+    handoffs.departing(2, 1);
+    handoffs.arrived(2, 1, true);
+    handoffs.close();
     assertThat(log.with("SUPV"))
         .extracting(line -> line.contains("SUPV00064"))
         .containsExactly(true, false, false, true);
   }
 
   @Test
-  void nothing_is_said_of_segments_without_children_and_of_what_each_node_has_of_its_own() {
-    handovers.come(2, 0, false);
-    handovers.go(2, 0);
-    handovers.come(Holdings.LOCAL, 1, false);
+  void empty_segments_and_the_local_segment_are_not_logged() {
+    handoffs.arrived(2, 0, false);
+    handoffs.departing(2, 0);
+    handoffs.arrived(HeldSegments.LOCAL, 1, false);
     assertThat(timers).isEmpty();
   }
 }

@@ -29,7 +29,7 @@ class InputQueueTest {
   private final InputQueue inbox = new InputQueue();
 
   @Test
-  void news_come_out_in_the_order_in_which_they_went_in() throws InterruptedException {
+  void inputs_are_taken_in_arrival_order() throws InterruptedException {
     inbox.add(message(1));
     inbox.add(new Tick());
     inbox.add(message(2));
@@ -39,7 +39,7 @@ class InputQueueTest {
   }
 
   @Test
-  void news_of_segments_wait_behind_everything_else_and_in_their_own_order()
+  void segment_events_have_the_lowest_priority_and_keep_their_order()
       throws InterruptedException {
     Event opened = new SegmentOpened(SEGMENT, TOKEN);
     Event closed = new SegmentClosed(SEGMENT, TOKEN, 5);
@@ -59,13 +59,13 @@ class InputQueueTest {
   }
 
   @Test
-  void messages_that_find_no_room_are_dropped_and_nothing_else_is() throws InterruptedException {
-    for (int number = 0; number < InputQueue.MOST_MESSAGES + 5; number++) {
+  void a_full_queue_drops_only_messages() throws InterruptedException {
+    for (int number = 0; number < InputQueue.MAX_MESSAGES + 5; number++) {
       inbox.add(message(number));
     }
     inbox.add(new Leave());
     inbox.add(new SegmentOpened(SEGMENT, TOKEN));
-    for (int number = 0; number < InputQueue.MOST_MESSAGES; number++) {
+    for (int number = 0; number < InputQueue.MAX_MESSAGES; number++) {
       assertThat(inbox.take()).isEqualTo(message(number));
     }
     assertThat(inbox.take()).isEqualTo(new Leave());
@@ -75,7 +75,7 @@ class InputQueueTest {
   }
 
   @Test
-  void whoever_waits_gets_what_comes() throws Exception {
+  void a_waiting_thread_receives_the_next_input() throws Exception {
     ExecutorService waiting = Executors.newSingleThreadExecutor();
     try {
       Callable<Event> taking = inbox::take;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LeaseGateInterleavingsTest {
 
   @Test
-  void what_it_permits_was_permitted_at_one_moment_while_it_was_asked() {
+  void the_lease_check_is_linearizable() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(3)
@@ -29,7 +29,7 @@ class LeaseGateInterleavingsTest {
   @Param(name = "lease", gen = IntGen.class, conf = "0:3")
   public static class Lease {
 
-    /** The first two are over from the beginning, each by another clock: a mixture of both would not be. */
+    /** The first two have expired from the start, each by a different clock; a mixture of the two would be valid. */
     private static final List<Time> ENDS =
         List.of(new Time(2, 1), new Time(1, 2), new Time(2, 2), Time.NEVER);
 
@@ -49,7 +49,7 @@ class LeaseGateInterleavingsTest {
     }
 
     @Operation(nonParallelGroup = "event loop")
-    public void lasts(@Param(name = "lease") int lease) {
+    public void setLeaseEnd(@Param(name = "lease") int lease) {
       gate.validUntil(ENDS.get(lease));
     }
 

@@ -17,7 +17,7 @@ class LeaseGateTest {
   }
 
   @Test
-  void a_lease_permits_until_its_end_and_not_at_it() {
+  void a_lease_is_valid_only_before_its_end() {
     gate.validUntil(new Time(4_000, 503_000));
     assertThat(gate.isValid()).isTrue();
     now = new Time(3_999, 502_999);
@@ -26,7 +26,7 @@ class LeaseGateTest {
     assertThat(gate.isValid()).isFalse();
   }
 
-  /** As on a machine that was suspended: the monotonic clock stood still meanwhile. */
+  /** Simulates a suspended machine, whose monotonic clock does not advance. */
   @Test
   void a_lease_ends_by_the_wall_clock_too() {
     gate.validUntil(new Time(4_000, 503_000));
@@ -34,16 +34,16 @@ class LeaseGateTest {
     assertThat(gate.isValid()).isFalse();
   }
 
-  /** The wall clock can be set; a lease is not longer for it. */
+  /** The wall clock can be adjusted, which must not extend a lease. */
   @Test
-  void a_wall_clock_that_is_set_back_permits_nothing_more() {
+  void setting_the_wall_clock_back_does_not_extend_a_lease() {
     gate.validUntil(new Time(4_000, 503_000));
     now = new Time(4_000, 400_000);
     assertThat(gate.isValid()).isFalse();
   }
 
   @Test
-  void a_node_that_has_died_is_permitted_nothing_whatever_lease_comes() {
+  void a_closed_gate_ignores_later_leases() {
     gate.validUntil(new Time(4_000, 503_000));
     gate.close();
     assertThat(gate.isValid()).isFalse();
@@ -52,7 +52,7 @@ class LeaseGateTest {
   }
 
   @Test
-  void a_renewed_lease_permits_for_longer() {
+  void a_renewal_extends_the_lease() {
     gate.validUntil(new Time(4_000, 503_000));
     gate.validUntil(new Time(5_000, 504_000));
     now = new Time(4_500, 503_500);
@@ -60,14 +60,14 @@ class LeaseGateTest {
   }
 
   @Test
-  void a_lease_that_is_lost_permits_nothing_though_it_had_time_left() {
+  void a_lost_lease_is_invalid_even_with_time_left() {
     gate.validUntil(new Time(4_000, 503_000));
     gate.validUntil(Time.NEVER);
     assertThat(gate.isValid()).isFalse();
   }
 
   @Test
-  void the_clock_of_a_node_shows_both_clocks_of_the_machine() {
+  void the_node_clock_reads_monotonic_and_wall_clock_time() {
     long mono = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     long wall = System.currentTimeMillis();
     Time read = new NodeClock().get();

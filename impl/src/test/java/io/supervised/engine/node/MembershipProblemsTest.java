@@ -6,7 +6,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.event.Departure;
+import io.supervised.engine.event.DepartureKind;
 import io.supervised.engine.problem.MissingNode;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class MembershipProblemsTest {
         .doesNotContain("a:17800");
     hosts.joined(b);
     assertThat(hosts.problems()).isEmpty();
-    hosts.gone(b, Departure.LEFT);
+    hosts.gone(b, DepartureKind.LEFT);
     now = now.plus(Duration.ofDays(2));
     assertThat(hosts.problems()).extracting(Problem::since).containsExactly(Instant.EPOCH);
   }
@@ -49,9 +49,9 @@ class MembershipProblemsTest {
   @Test
   void without_a_list_a_failed_node_is_missing_until_replaced_or_for_a_day() {
     MembershipProblems pods = new MembershipProblems(List.of(), () -> now);
-    pods.gone(a, Departure.DIED);
-    pods.gone(b, Departure.SILENT);
-    pods.gone(member("c"), Departure.LEFT);
+    pods.gone(a, DepartureKind.DIED);
+    pods.gone(b, DepartureKind.SILENT);
+    pods.gone(member("c"), DepartureKind.LEFT);
     assertThat(pods.problems()).extracting(Problem::count).containsExactly(2L);
     assertThat(pods.missing())
         .containsExactly(

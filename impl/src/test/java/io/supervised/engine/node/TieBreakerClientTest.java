@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Input.Event;
@@ -33,31 +33,31 @@ class TieBreakerClientTest {
 
   private static final Epoch BASE = new Epoch(3, new NodeId(new UUID(0, 7)));
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final List<Event> posted = new CopyOnWriteArrayList<>();
-  private final Remembering tieBreaker = new Remembering();
-  private final TieBreakerClient questions =
+  private final InMemoryTieBreaker tieBreaker = new InMemoryTieBreaker();
+  private final TieBreakerClient client =
       new TieBreakerClient(Optional.of(tieBreaker), posted::add, "questions-test");
 
   @AfterEach
   void close() {
-    questions.close();
+    client.close();
     log.close();
   }
 
   @Test
-  void what_the_tie_breaker_answers_arrives_as_its_message() {
-    questions.ask(prepare(5));
+  void an_answer_is_posted_as_a_message_from_the_tie_breaker() {
+    client.ask(prepare(5));
     await().atMost(SOON).until(() -> !posted.isEmpty());
     Message promise = new Promise(BASE, ballot(5), null, Map.of(), 0, false);
     assertThat(posted).containsExactly(new Received(NodeId.TIE_BREAKER, promise));
   }
 
   @Test
-  void what_the_tie_breaker_has_nothing_to_say_to_is_not_answered() {
-    questions.ask(new Farewell());
+  void an_irrelevant_message_is_not_answered() {
+    client.ask(new Farewell());
     await().atMost(SOON).until(() -> tieBreaker.asked == 1);
-    questions.ask(prepare(5));
+    client.ask(prepare(5));
     await().atMost(SOON).until(() -> !posted.isEmpty());
     assertThat(posted).hasSize(1);
   }
@@ -67,54 +67,54 @@ class TieBreakerClientTest {
     tieBreaker.broken = true;
     for (int question = 1; question <= 3; question++) {
       int count = question;
-      questions.ask(prepare(question));
+      client.ask(prepare(question));
       await().atMost(SOON).until(() -> tieBreaker.asked == count);
     }
     tieBreaker.broken = false;
-    questions.ask(prepare(4));
+    client.ask(prepare(4));
     await().atMost(SOON).until(() -> posted.size() == 1);
     assertThat(log.with("SUPV00014")).hasSize(1).first().asString().startsWith("WARN");
     tieBreaker.broken = true;
-    questions.ask(prepare(5));
+    client.ask(prepare(5));
     await().atMost(SOON).until(() -> log.with("SUPV00014").size() == 2);
   }
 
   @Test
-  void while_one_question_is_slow_only_the_newest_of_the_others_waits() throws Exception {
-    tieBreaker.pace.acquire();
-    questions.ask(prepare(1));
+  void only_the_newest_request_is_queued_behind_a_slow_one() throws Exception {
+    tieBreaker.gate.acquire();
+    client.ask(prepare(1));
     tieBreaker.reached.await();
     for (int round = 2; round <= 9; round++) {
-      questions.ask(prepare(round));
+      client.ask(prepare(round));
     }
-    tieBreaker.pace.release();
+    tieBreaker.gate.release();
     await().atMost(SOON).until(() -> posted.size() == 2);
     assertThat(tieBreaker.row.promised()).isEqualTo(ballot(9));
     assertThat(tieBreaker.asked).isEqualTo(2);
   }
 
   @Test
-  void a_tie_breaker_that_is_not_there_at_the_start_is_reported_and_asked_all_the_same() {
+  void a_tie_breaker_that_is_unavailable_at_startup_is_reported_and_still_queried() {
     tieBreaker.broken = true;
-    questions.begin();
+    client.startChecks();
     await().atMost(SOON).until(() -> log.with("SUPV00016").size() == 1);
     assertThat(log.with("SUPV00016"))
         .first()
         .asString()
         .startsWith("WARN")
         .contains("test", "not there");
-    assertThat(questions.problem().map(Problem::kind)).contains("tie-breaker-failing");
+    assertThat(client.problem().map(Problem::kind)).contains("tie-breaker-failing");
     tieBreaker.broken = false;
-    questions.ask(prepare(5));
-    await().atMost(SOON).until(() -> posted.size() == 1 && questions.problem().isEmpty());
+    client.ask(prepare(5));
+    await().atMost(SOON).until(() -> posted.size() == 1 && client.problem().isEmpty());
   }
 
   @Test
-  void a_tie_breaker_that_is_there_at_the_start_is_nothing_to_talk_about() {
-    questions.begin();
-    questions.ask(prepare(5));
+  void a_tie_breaker_that_is_available_at_startup_is_not_reported() {
+    client.startChecks();
+    client.ask(prepare(5));
     await().atMost(SOON).until(() -> posted.size() == 1 && tieBreaker.checked > 0);
-    assertThat(questions.problem()).isEmpty();
+    assertThat(client.problem()).isEmpty();
     assertThat(log.with("SUPV00014", "SUPV00016")).isEmpty();
   }
 
@@ -122,7 +122,7 @@ class TieBreakerClientTest {
   void without_a_tie_breaker_nothing_is_asked() {
     try (TieBreakerClient none =
         new TieBreakerClient(Optional.empty(), posted::add, "no-questions-test")) {
-      none.begin();
+      none.startChecks();
       none.ask(prepare(1));
     }
     assertThat(posted).isEmpty();
@@ -136,8 +136,8 @@ class TieBreakerClientTest {
     return new Prepare(BASE, ballot(round), Set.of());
   }
 
-  private static final class Remembering implements TieBreaker {
-    private final Semaphore pace = new Semaphore(1);
+  private static final class InMemoryTieBreaker implements TieBreaker {
+    private final Semaphore gate = new Semaphore(1);
     private final CountDownLatch reached = new CountDownLatch(1);
     private volatile boolean broken;
     private volatile int asked;
@@ -145,18 +145,18 @@ class TieBreakerClientTest {
     private volatile Acceptor row = Acceptor.of(Epoch.NONE);
 
     @Override
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread asks
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread calls it
     public TieBreakerVote ask(Question question) throws Exception {
       reached.countDown();
-      pace.acquire();
-      pace.release();
+      gate.acquire();
+      gate.release();
       try {
         failIfBroken();
         TieBreakerVote vote = question.on(row);
         row = vote.row();
         return vote;
       } finally {
-        asked++; // by which tests see that it has been asked
+        asked++; // tests wait for this counter
       }
     }
 

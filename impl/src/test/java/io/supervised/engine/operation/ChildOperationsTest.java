@@ -1,6 +1,6 @@
 package io.supervised.engine.operation;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -56,7 +56,7 @@ class ChildOperationsTest {
   void start_two_nodes() {
     a = start("a");
     b = start("b");
-    await().atMost(SOON).until(() -> TestNodes.haveTheirShares(List.of(a, b)));
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
   }
 
   @AfterAll
@@ -111,7 +111,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void a_child_that_is_there_is_not_started_again_and_another_of_its_name_is_refused() {
+  void an_existing_child_is_not_started_again_and_a_conflicting_specification_is_refused() {
     Child<Desk> first = a.startChild(desk("unique"));
     first.run(desk -> desk.put("pen"));
     Child<Desk> second = b.startChild(desk("unique"));
@@ -127,7 +127,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void whoever_is_refused_is_shown_what_is_there_and_what_was_asked_for() {
+  void a_conflict_reports_the_existing_and_the_requested_specification() {
     a.startChild(ChildSpec.of(Desk.class)
         .named("shown")
         .restart(Restart.PERMANENT)
@@ -147,7 +147,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void a_child_that_is_there_is_said_to_be_where_it_runs() {
+  void starting_an_existing_child_reports_the_node_that_runs_it() {
     List<ChildSpec<?>> specs = new ArrayList<>(IntStream.range(0, 20)
         .<ChildSpec<?>>mapToObj(number -> desk("there-" + number))
         .toList());
@@ -158,12 +158,12 @@ class ChildOperationsTest {
     await()
         .atMost(SOON) // a busy machine may move or stop them meanwhile
         .untilAsserted(() -> {
-          areSaidToBeWhereTheyRun(a.startChildren(specs));
-          areSaidToBeWhereTheyRun(b.startChildren(specs));
+          assertReportedOnActualNodes(a.startChildren(specs));
+          assertReportedOnActualNodes(b.startChildren(specs));
         });
   }
 
-  private void areSaidToBeWhereTheyRun(List<StartResult> again) {
+  private void assertReportedOnActualNodes(List<StartResult> again) {
     assertThat(again)
         .allSatisfy(result -> assertThat(result)
             .isInstanceOfSatisfying(
@@ -172,7 +172,7 @@ class ChildOperationsTest {
         .contains(a.localNode(), b.localNode());
   }
 
-  /** Who runs it indeed, as its own node has it. */
+  /** The node that actually runs the child, according to its local children. */
   private ClusterNode hostOf(StartResult child) {
     List<ClusterNode> hosts = Stream.of(a, b)
         .filter(node -> node.localChildren().contains(child.name()))
@@ -183,7 +183,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void a_terminated_child_is_gone_everywhere_and_may_be_started_anew() {
+  void a_terminated_child_is_gone_on_all_nodes_and_can_be_started_again() {
     Child<Desk> child = a.startChild(desk("mortal"));
     child.run(desk -> desk.put("pen"));
     assertThat(b.terminateChild("mortal")).isTrue();
@@ -217,7 +217,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void the_child_that_each_node_has_of_its_own_is_stopped_and_started_from_any_node() {
+  void a_per_node_child_is_stopped_and_started_from_any_node() {
     active("guard@b");
     assertThat(a.terminateChild("guard@b")).isTrue();
     assertThat(b.localChildren()).doesNotContain("guard@b");
@@ -227,7 +227,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void a_child_of_a_node_that_there_never_was_is_missed_at_once_whatever_is_asked_of_it() {
+  void every_operation_on_a_per_node_child_of_an_unknown_node_fails_immediately() {
     Child<Guard> child = a.child(Guard.class, "guard@nowhere").within(Duration.ofHours(1));
     ChildSpec<Guard> spec = ChildSpec.of(Guard.class).named("guard@nowhere").build();
     for (ThrowingCallable asking : List.<ThrowingCallable>of(
@@ -248,7 +248,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void many_are_started_at_once_with_a_result_for_each() {
+  void a_bulk_start_returns_a_result_for_each_child() {
     a.startChild(desk("many-5"));
     List<ChildSpec<?>> specs = new ArrayList<>(IntStream.range(0, 300)
         .<ChildSpec<?>>mapToObj(number -> desk("many-" + number))
@@ -318,7 +318,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void a_child_tells_what_it_was_started_from() {
+  void the_specification_of_a_child_can_be_queried() {
     ChildSpec<Desk> spec = ChildSpec.of(Desk.class)
         .named("told")
         .argument("EUR")
@@ -348,7 +348,7 @@ class ChildOperationsTest {
   }
 
   @Test
-  void it_is_explained_why_a_child_is_where_it_is() {
+  void the_placement_of_a_child_is_explained() {
     a.startChild(desk("explained"));
     active("explained");
     Explanation explanation = b.explain("explained");
@@ -365,14 +365,14 @@ class ChildOperationsTest {
   }
 
   @Test
-  void names_like_addresses_of_mail_are_names_as_any_other() {
+  void a_name_that_resembles_an_email_address_is_an_ordinary_name() {
     Child<Desk> child = a.startChild(desk("desk of jane@b"));
     String name = child.call(Desk::name);
     assertThat(name).isEqualTo("desk of jane@b");
   }
 
   @Test
-  void bad_names_are_refused_at_once() {
+  void invalid_names_are_refused_immediately() {
     for (@Nullable String name : new String[] {"", "x".repeat(501), "a\u0001b", null}) {
       assertThatThrownBy(() -> a.terminateChild(name))
           .isInstanceOf(IllegalArgumentException.class)

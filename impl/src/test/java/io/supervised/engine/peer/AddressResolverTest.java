@@ -64,17 +64,17 @@ class AddressResolverTest {
   }
 
   @Test
-  void a_node_that_calls_from_elsewhere_is_found_there_before_the_dns_knows() {
+  void a_node_that_connects_from_a_new_host_is_found_before_the_dns_lists_it() {
     names.put("pod", List.of(FIRST));
     answering.add(SECOND);
     assertThat(search()).isEqualTo(Outcome.REFUSED);
-    pod.calledFrom(machine(SECOND));
+    pod.recordInboundHost(machine(SECOND));
     assertThat(search()).isEqualTo(Outcome.ANSWERED);
     assertThat(search()).as("it stays known").isEqualTo(Outcome.ANSWERED);
   }
 
   @Test
-  void a_refusal_where_the_next_pod_starts_does_not_prove_the_death_of_one_that_is_silent() {
+  void a_refusal_by_the_new_pod_does_not_prove_that_the_silent_old_one_is_dead() {
     names.put("pod", List.of(FIRST));
     answering.add(FIRST);
     search();
@@ -87,7 +87,7 @@ class AddressResolverTest {
   }
 
   @Test
-  void of_a_name_that_is_unknown_nothing_can_be_said() {
+  void an_unknown_name_is_inconclusive() {
     assertThat(search()).isEqualTo(Outcome.SILENT);
   }
 }

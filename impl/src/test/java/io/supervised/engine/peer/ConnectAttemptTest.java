@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.peer.ConnectAttempt.Outcome;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -30,24 +30,24 @@ class ConnectAttemptTest {
   private static final int LONG = 20_000;
   private static final int SHORT = 200;
 
-  private final Address address = FreePlaces.draw(1).get(0).life();
+  private final Address address = FreeEndpoints.draw(1).get(0).lifeAddress();
   private final Hello ours =
       new Hello("shop", 1, new NodeId(new UUID(1, 1)), new Address("127.0.0.1", 1));
   private final Hello theirs = new Hello("shop", 1, new NodeId(new UUID(2, 2)), address);
 
   @Test
-  void where_nothing_listens_the_call_is_refused() {
+  void an_address_without_a_listener_refuses() {
     assertThat(dial(LONG)).isEqualTo(Outcome.REFUSED);
   }
 
   @Test
-  void a_refusal_is_one_in_any_language() {
+  void a_refusal_is_recognized_in_any_locale() {
     assertThat(ConnectAttempt.isRefusal(new ConnectException("Verbindungsaufbau abgelehnt"), 5))
         .isTrue();
   }
 
   @Test
-  void a_time_out_of_the_operating_system_proves_nothing_in_any_language() {
+  void an_operating_system_timeout_is_not_a_refusal_in_any_locale() {
     ConnectException late = new ConnectException("Die Wartezeit für die Verbindung ist abgelaufen");
     assertThat(ConnectAttempt.isRefusal(late, 3_000)).isFalse();
   }
@@ -59,14 +59,14 @@ class ConnectAttemptTest {
   }
 
   @Test
-  void a_node_answers_with_its_hello_and_has_got_ours() throws Exception {
+  void both_ends_exchange_hellos() throws Exception {
     List<Hello> got = new ArrayList<>();
     try (RawListener node = new RawListener(address, socket -> {
       got.add(Hello.readFrom(new DataInputStream(socket.getInputStream())));
       theirs.writeTo(new DataOutputStream(socket.getOutputStream()));
     })) {
       ConnectAttempt dial = ConnectAttempt.to(
-          new InetSocketAddress(address.host(), address.port()), ours, LONG, Sockets.PLAIN);
+          new InetSocketAddress(address.host(), address.port()), ours, LONG, NodeSocketFactory.PLAIN);
       assertThat(dial.outcome()).isEqualTo(Outcome.ANSWERED);
       assertThat(dial.hello()).isEqualTo(theirs);
       assertThat(dial.socket())
@@ -77,24 +77,24 @@ class ConnectAttemptTest {
   }
 
   @Test
-  void a_server_that_speaks_in_another_way_is_foreign() throws Exception {
-    assertThat(dialled(LONG, socket -> say(socket, "SSH-2.0-OpenSSH_9.6\r\n")))
+  void a_server_with_another_protocol_is_foreign() throws Exception {
+    assertThat(dialled(LONG, socket -> write(socket, "SSH-2.0-OpenSSH_9.6\r\n")))
         .isEqualTo(Outcome.FOREIGN);
   }
 
   @Test
-  void a_server_that_hangs_up_at_once_is_foreign() throws Exception {
+  void a_server_that_disconnects_immediately_is_foreign() throws Exception {
     assertThat(dialled(LONG, Socket::close)).isEqualTo(Outcome.FOREIGN);
   }
 
-  /** So does a node that had to wait too long for the hello of one that was suspended; nothing is said of who it is. */
+  /** A node also does this if it has waited too long for the hello of a suspended process, so the listener is not identified. */
   @Test
-  void a_server_that_hangs_up_late_may_be_anybody() throws Exception {
-    int patience = 1_000;
-    assertThat(dialled(patience, socket -> {
-          Hello.readFrom(new DataInputStream(socket.getInputStream())); // the caller's time runs
+  void a_late_disconnect_is_inconclusive() throws Exception {
+    int timeout = 1_000;
+    assertThat(dialled(timeout, socket -> {
+          Hello.readFrom(new DataInputStream(socket.getInputStream())); // the client's timeout is running
           long begun = System.nanoTime();
-          while (System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(patience / 2)) {
+          while (System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(timeout / 2)) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
           }
           socket.close();
@@ -103,18 +103,18 @@ class ConnectAttemptTest {
   }
 
   @Test
-  void a_server_that_says_nothing_may_be_anybody() throws Exception {
+  void a_server_that_sends_nothing_is_inconclusive() throws Exception {
     assertThat(dialled(SHORT, socket -> {})).isEqualTo(Outcome.SILENT);
   }
 
   @Test
-  void a_node_that_falls_silent_in_its_hello_may_be_alive() throws Exception {
-    assertThat(dialled(SHORT, socket -> say(socket, "SUPV"))).isEqualTo(Outcome.SILENT);
+  void an_incomplete_hello_is_inconclusive() throws Exception {
+    assertThat(dialled(SHORT, socket -> write(socket, "SUPV"))).isEqualTo(Outcome.SILENT);
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX) // others refuse when the queue is full
-  void a_connection_that_does_not_come_about_in_time_proves_nothing() throws Exception {
+  @EnabledOnOs(OS.LINUX) // other systems refuse when the backlog is full
+  void a_connect_timeout_is_inconclusive() throws Exception {
     List<Socket> queue = new ArrayList<>();
     InetAddress host = InetAddress.getByName(address.host());
     try (ServerSocket full = new ServerSocket(address.port(), 1, host)) {
@@ -140,23 +140,23 @@ class ConnectAttemptTest {
     }
   }
 
-  private Outcome dialled(int patience, RawListener.Manner manner) throws IOException {
-    try (RawListener server = new RawListener(address, manner)) {
+  private Outcome dialled(int timeout, RawListener.ConnectionHandler handler) throws IOException {
+    try (RawListener server = new RawListener(address, handler)) {
       assertThat(server.accepted()).isEmpty();
-      return dial(patience);
+      return dial(timeout);
     }
   }
 
-  private Outcome dial(int patience) {
+  private Outcome dial(int timeout) {
     ConnectAttempt dial = ConnectAttempt.to(
-        new InetSocketAddress(address.host(), address.port()), ours, patience, Sockets.PLAIN);
+        new InetSocketAddress(address.host(), address.port()), ours, timeout, NodeSocketFactory.PLAIN);
     if (dial.socket() != null) {
       ConnectAttempt.close(dial.socket());
     }
     return dial.outcome();
   }
 
-  private static void say(Socket socket, String text) throws IOException {
+  private static void write(Socket socket, String text) throws IOException {
     socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -28,7 +28,7 @@ class ControlGoldenTest {
   }
 
   @Test
-  void the_greeting_and_an_acceptor_have_the_released_bytes() throws IOException {
+  void a_hello_and_an_acceptor_have_the_released_bytes() throws IOException {
     ByteArrayOutputStream hello = new ByteArrayOutputStream();
     new Hello("shop", MessageCodec.VERSION, NODE, new Address("10.1.2.3", 18_000))
         .writeTo(new DataOutputStream(hello));

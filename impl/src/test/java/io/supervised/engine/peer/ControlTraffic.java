@@ -7,7 +7,7 @@ import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.Hosts;
+import io.supervised.engine.core.ClusterHosts;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Message;
@@ -15,7 +15,7 @@ import io.supervised.engine.core.MoveLimits;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.Protocol;
-import io.supervised.engine.core.Setup;
+import io.supervised.engine.core.ProtocolConfig;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
 import io.supervised.engine.core.Time;
@@ -88,8 +88,8 @@ final class ControlTraffic {
 
     Member joiner = start(size);
     for (Member member : members) {
-      post(joiner.id(), new Input.Met(member.address(), member.id()));
-      post(member.id(), new Input.Met(joiner.address(), joiner.id()));
+      post(joiner.id(), new Input.Connected(member.address(), member.id()));
+      post(member.id(), new Input.Connected(joiner.address(), joiner.id()));
     }
     gridChanged();
     run();
@@ -123,11 +123,11 @@ final class ControlTraffic {
         id,
         SETTINGS,
         FormatLevels.announce(Set.of(), FormatGate.CURRENT));
-    Hosts hosts = new Hosts(List.of(address), 1, 15_000, true, 30_000);
+    ClusterHosts hosts = new ClusterHosts(List.of(address), 1, 15_000, true, 30_000);
     nodes.put(
         member.id(),
         new State(
-            new Setup(
+            new ProtocolConfig(
                 Timing.of(SETTINGS.lease()),
                 hosts,
                 true,
@@ -142,12 +142,12 @@ final class ControlTraffic {
   private void gridChanged() {
     GridView view = new GridView(
         now, nodes.keySet().stream().map(NodeId::incarnation).collect(Collectors.toSet()));
-    Placement placement = eligible -> placements.computeIfAbsent(eligible, ControlTraffic::place);
+    Placement placement = eligible -> placements.computeIfAbsent(eligible, ControlTraffic::placeSegments);
     nodes.keySet().forEach(node -> post(node, new Input.GridChanged(placement, view)));
   }
 
   /** Rendezvous hashing, so that a join moves only the joiner's share. */
-  private static Map<Integer, NodeId> place(List<Member> eligible) {
+  private static Map<Integer, NodeId> placeSegments(List<Member> eligible) {
     Map<Integer, NodeId> owners = new HashMap<>();
     IntStream.range(0, SEGMENTS)
         .forEach(segment -> eligible.stream()
@@ -194,8 +194,8 @@ final class ControlTraffic {
       post(node, new Input.SegmentOpened(open.segment(), open.token()));
     } else if (effect instanceof Effect.CloseSegment close) {
       post(node, new Input.SegmentClosed(close.segment(), close.token(), 1));
-    } else if (effect instanceof Effect.AwaitIdle order) {
-      post(node, new Input.SegmentIdle(order));
+    } else if (effect instanceof Effect.AwaitIdle command) {
+      post(node, new Input.SegmentIdle(command));
     }
   }
 }

@@ -27,21 +27,21 @@ class DnsDiscoveryTest {
   }
 
   @Test
-  void a_node_is_there_before_the_dns_knows_it() {
-    assertThat(discovery.places()).containsExactly(SELF);
+  void a_node_lists_itself_before_the_dns_does() {
+    assertThat(discovery.endpoints()).containsExactly(SELF);
   }
 
   @Test
-  void nodes_are_where_the_dns_says_at_the_moment() {
+  void the_endpoints_follow_the_current_dns_answer() {
     answer = List.of("10.1.0.7", "10.1.0.8");
-    assertThat(discovery.places()).containsExactly(SELF, new NodePorts("10.1.0.8", 17_800));
+    assertThat(discovery.endpoints()).containsExactly(SELF, new NodePorts("10.1.0.8", 17_800));
     answer = List.of("10.1.0.9");
-    assertThat(discovery.places()).containsExactly(SELF, new NodePorts("10.1.0.9", 17_800));
-    assertThat(discovery.changes()).isTrue();
+    assertThat(discovery.endpoints()).containsExactly(SELF, new NodePorts("10.1.0.9", 17_800));
+    assertThat(discovery.isDynamic()).isTrue();
   }
 
   @Test
-  void nodes_of_one_name_and_port_are_of_one_cluster_wherever_they_are() {
+  void nodes_with_the_same_name_and_port_have_the_same_description() {
     NodePorts other = new NodePorts("10.1.0.8", 17_800);
     assertThat(new DnsDiscovery("shop", other, this::find).describe())
         .isEqualTo(discovery.describe())
@@ -51,7 +51,7 @@ class DnsDiscoveryTest {
   @Test
   void a_second_address_family_adds_no_nodes() {
     answer = List.of("10.1.0.7", "fd00::7");
-    assertThat(discovery.places()).containsExactly(SELF);
+    assertThat(discovery.endpoints()).containsExactly(SELF);
     assertThat(discovery.diagnosis()).isEmpty();
   }
 

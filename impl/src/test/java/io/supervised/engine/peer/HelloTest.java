@@ -27,14 +27,14 @@ class HelloTest {
   }
 
   @Test
-  void a_hello_of_another_cluster_or_version_is_understood_so_that_it_can_be_told_apart()
+  void a_hello_of_another_cluster_or_version_is_readable()
       throws IOException {
     Hello foreign = new Hello("làden", 99, OURS.node(), OURS.address());
     assertThat(Hello.readFrom(in(bytes(foreign)))).isEqualTo(foreign);
   }
 
   @Test
-  void nothing_is_read_of_what_comes_after_it() throws IOException {
+  void bytes_after_a_hello_are_not_consumed() throws IOException {
     byte[] hello = bytes(OURS);
     DataInputStream in = in(Arrays.copyOf(hello, hello.length + 3));
     Hello.readFrom(in);
@@ -42,13 +42,13 @@ class HelloTest {
   }
 
   @Test
-  void whatever_begins_in_another_way_is_a_stranger() {
+  void another_protocol_is_rejected_as_foreign() {
     byte[] page = "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    assertThatThrownBy(() -> Hello.readFrom(in(page))).isInstanceOf(Hello.Stranger.class);
+    assertThatThrownBy(() -> Hello.readFrom(in(page))).isInstanceOf(Hello.ForeignProtocolException.class);
   }
 
   @Test
-  void a_hello_that_is_cut_off_ends_too_early() throws IOException {
+  void a_truncated_hello_throws_an_eof_exception() throws IOException {
     byte[] hello = bytes(OURS);
     for (int length = 0; length < hello.length; length++) {
       byte[] cut = Arrays.copyOf(hello, length);

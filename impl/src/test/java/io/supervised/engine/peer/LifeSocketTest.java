@@ -1,19 +1,19 @@
 package io.supervised.engine.peer;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.Forks;
-import io.supervised.engine.LogBook;
+import io.supervised.engine.ForkLock;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.tls.SharedSecret;
-import io.supervised.engine.tls.Sockets;
-import io.supervised.engine.tls.TlsSockets;
+import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.tls.TlsSocketFactory;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -34,22 +34,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-@ResourceLock(value = Forks.LOCK, mode = ResourceAccessMode.READ)
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
 class LifeSocketTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
-  private final NodePorts here = places.get(0);
-  private final NodePorts there = places.get(1);
-  private final Hello stranger = new Hello(
-      TestNetwork.CLUSTER, MessageCodec.VERSION, new NodeId(UUID.randomUUID()), there.life());
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
+  private final NodePorts here = endpoints.get(0);
+  private final NodePorts there = endpoints.get(1);
+  private final Hello remoteHello = new Hello(
+      TestNetwork.CLUSTER, MessageCodec.VERSION, new NodeId(UUID.randomUUID()), there.lifeAddress());
 
   @Test
-  void while_it_is_open_it_answers_and_once_it_is_closed_it_refuses() throws IOException {
-    TestNetwork node = new TestNetwork(here, places, TestNetwork.LONG);
-    ConnectAttempt before = ConnectAttempt.to(socket(here.life()), stranger, 20_000, Sockets.PLAIN);
+  void it_answers_while_open_and_refuses_once_closed() throws IOException {
+    TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG);
+    ConnectAttempt before = ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN);
     assertThat(before.outcome()).isEqualTo(ConnectAttempt.Outcome.ANSWERED);
     node.close();
-    assertThat(ConnectAttempt.to(socket(here.life()), stranger, 20_000, Sockets.PLAIN)
+    assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN)
             .outcome())
         .isEqualTo(ConnectAttempt.Outcome.REFUSED);
     if (before.socket() != null) {
@@ -58,10 +58,10 @@ class LifeSocketTest {
   }
 
   @Test
-  void whoever_is_connected_notices_that_it_is_closed() throws IOException {
-    TestNetwork node = new TestNetwork(here, places, TestNetwork.LONG);
-    try (Socket kept = new Socket(here.host(), here.life().port())) {
-      stranger.writeTo(new DataOutputStream(kept.getOutputStream()));
+  void a_connected_peer_notices_the_close() throws IOException {
+    TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG);
+    try (Socket kept = new Socket(here.host(), here.lifeAddress().port())) {
+      remoteHello.writeTo(new DataOutputStream(kept.getOutputStream()));
       DataInputStream in = new DataInputStream(kept.getInputStream());
       Hello.readFrom(in);
       node.close();
@@ -71,21 +71,21 @@ class LifeSocketTest {
   }
 
   @Test
-  void a_place_that_is_taken_is_not_taken_again() throws IOException {
-    try (TestNetwork node = new TestNetwork(here, places, TestNetwork.LONG)) {
-      assertThatThrownBy(() -> new TestNetwork(here, places, TestNetwork.LONG))
+  void an_address_in_use_cannot_be_bound_again() throws IOException {
+    try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG)) {
+      assertThatThrownBy(() -> new TestNetwork(here, endpoints, TestNetwork.LONG))
           .isInstanceOf(BindException.class);
-      assertThat(node.told).noneMatch(told -> told.startsWith("met"));
+      assertThat(node.events).noneMatch(event -> event.startsWith("met"));
     }
   }
 
   @Test
-  void a_node_that_can_not_answer_for_lack_of_memory_is_silent_and_no_proof_of_anything()
+  void a_node_that_is_out_of_memory_appears_silent_and_not_dead()
       throws IOException {
     LifeSocket node = lifeSocket(LifeSocketTest::noMemory, LifeSocketTest::start);
     try {
       node.open();
-      assertThat(ConnectAttempt.to(socket(here.life()), stranger, 500, Sockets.PLAIN)
+      assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 500, NodeSocketFactory.PLAIN)
               .outcome())
           .isEqualTo(ConnectAttempt.Outcome.SILENT);
     } finally {
@@ -94,10 +94,10 @@ class LifeSocketTest {
   }
 
   @Test
-  void so_is_one_that_can_not_start_a_thread_until_it_can_again() throws IOException {
-    LogBook log = new LogBook();
+  void a_node_that_cannot_start_a_thread_appears_silent_until_it_recovers() throws IOException {
+    LogCapture log = new LogCapture();
     AtomicBoolean full = new AtomicBoolean(true);
-    LifeSocket node = lifeSocket(() -> stranger, task -> {
+    LifeSocket node = lifeSocket(() -> remoteHello, task -> {
       if (full.get()) {
         throw new OutOfMemoryError("made up: unable to create native thread");
       }
@@ -105,12 +105,12 @@ class LifeSocketTest {
     });
     try {
       node.open();
-      assertThat(ConnectAttempt.to(socket(here.life()), stranger, 500, Sockets.PLAIN)
+      assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 500, NodeSocketFactory.PLAIN)
               .outcome())
           .isEqualTo(ConnectAttempt.Outcome.SILENT);
       await().atMost(SOON).untilAsserted(() -> assertThat(log.with("SUPV00277")).hasSize(1));
       full.set(false);
-      assertThat(ConnectAttempt.to(socket(here.life()), stranger, 20_000, Sockets.PLAIN)
+      assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN)
               .outcome())
           .isEqualTo(ConnectAttempt.Outcome.ANSWERED);
     } finally {
@@ -126,36 +126,36 @@ class LifeSocketTest {
   }
 
   @Test
-  void beyond_so_many_who_have_not_said_who_they_are_others_are_hung_up_on() throws IOException {
-    Sockets sockets = TlsSockets.of(
+  void unidentified_connections_above_the_limit_are_closed() throws IOException {
+    NodeSocketFactory sockets = TlsSocketFactory.of(
         SharedSecret.of("known-to-nobody-who-calls", "shop", Clock.systemUTC()), "node");
     Address elsewhere = new Address("elsewhere", 1);
-    List<Socket> strangers = new ArrayList<>();
+    List<Socket> unidentified = new ArrayList<>();
     LifeSocket full = new LifeSocket(
-        options(sockets, elsewhere), () -> stranger, new NoVisitors(), nobodyIsServed -> {});
+        options(sockets, elsewhere), () -> remoteHello, new NoOpListener(), neverRun -> {});
     full.open();
     try {
-      for (int count = 0; count <= LifeSocket.MOST_UNKNOWN; count++) {
-        strangers.add(new Socket(here.host(), here.life().port()));
+      for (int count = 0; count <= LifeSocket.MAX_UNIDENTIFIED; count++) {
+        unidentified.add(new Socket(here.host(), here.lifeAddress().port()));
       }
-      Socket last = strangers.get(LifeSocket.MOST_UNKNOWN);
+      Socket last = unidentified.get(LifeSocket.MAX_UNIDENTIFIED);
       last.setSoTimeout((int) SOON.toMillis());
       assertThat(last.getInputStream().read()).isNegative();
     } finally {
       full.close();
-      strangers.forEach(ConnectAttempt::close);
+      unidentified.forEach(ConnectAttempt::close);
     }
   }
 
   private LifeSocket lifeSocket(Supplier<Hello> self, Executor serving) throws IOException {
-    return new LifeSocket(options(Sockets.PLAIN, there.life()), self, new NoVisitors(), serving);
+    return new LifeSocket(options(NodeSocketFactory.PLAIN, there.lifeAddress()), self, new NoOpListener(), serving);
   }
 
-  private PeerOptions options(Sockets sockets, Address other) {
+  private PeerOptions options(NodeSocketFactory sockets, Address other) {
     return new PeerOptions(
         TestNetwork.CLUSTER,
-        here.life(),
-        List.of(here.life(), other),
+        here.lifeAddress(),
+        List.of(here.lifeAddress(), other),
         TestNetwork.LONG,
         true,
         () -> new Time(0, 0),
@@ -173,35 +173,35 @@ class LifeSocketTest {
     return new InetSocketAddress(address.host(), address.port());
   }
 
-  private static final class NoVisitors implements LifeSocket.Visitors {
+  private static final class NoOpListener implements LifeSocket.InboundListener {
 
     @Override
-    public void said(Hello hello, Message message) {}
+    public void onMessage(Hello hello, Message message) {}
 
     @Override
-    public void came(Hello hello, Socket socket) {}
+    public void onConnected(Hello hello, Socket socket) {}
 
     @Override
-    public void left(Hello hello) {}
+    public void onDisconnected(Hello hello) {}
   }
 
   @Test
-  void the_end_of_a_process_is_noticed_whatever_ends_it() throws Exception {
-    try (TestNetwork node = new TestNetwork(here, places, TestNetwork.LONG)) {
+  void a_killed_process_is_detected() throws Exception {
+    try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG)) {
       Process neighbour = process();
       try {
-        await().atMost(SOON).until(() -> told(node, "met"));
-        node.told.clear();
+        await().atMost(SOON).until(() -> hasEvent(node, "met"));
+        node.events.clear();
         neighbour.destroyForcibly().waitFor(30, TimeUnit.SECONDS);
-        await().atMost(SOON).until(() -> node.told.contains(TestNetwork.refused(there)));
+        await().atMost(SOON).until(() -> node.events.contains(TestNetwork.refused(there)));
       } finally {
         neighbour.destroyForcibly();
       }
     }
   }
 
-  private static boolean told(TestNetwork node, String what) {
-    return node.told.stream().anyMatch(told -> told.startsWith(what));
+  private static boolean hasEvent(TestNetwork node, String what) {
+    return node.events.stream().anyMatch(event -> event.startsWith(what));
   }
 
   private Process process() throws IOException {
@@ -219,7 +219,7 @@ class LifeSocketTest {
         .start();
   }
 
-  /** A node in a process of its own; it never ends by itself, unless it is forgotten. */
+  /** A node in a separate process. It exits by itself only if the test fails to kill it. */
   static final class Neighbour {
 
     private Neighbour() {}
@@ -229,7 +229,7 @@ class LifeSocketTest {
       NodePorts self = new NodePorts("127.0.0.1", Integer.parseInt(ports[1]));
       try (TestNetwork node = new TestNetwork(self, List.of(other, self), TestNetwork.LONG)) {
         TimeUnit.MINUTES.sleep(2);
-        assertThat(node.told).isNotEmpty();
+        assertThat(node.events).isNotEmpty();
       }
     }
   }

@@ -122,14 +122,14 @@ class MessageCodecTest {
   }
 
   @Test
-  void every_kind_of_message_is_tried() {
+  void every_kind_of_message_is_covered() {
     Class<?>[] kinds = Message.class.getPermittedSubclasses();
     assertThat(messages().map(Object::getClass).distinct()).hasSize(kinds.length);
   }
 
   @ParameterizedTest
   @MethodSource("messages")
-  void a_message_that_is_cut_off_is_refused(Message message) {
+  void a_truncated_message_is_refused(Message message) {
     byte[] frame = MessageCodec.encode(message);
     for (int length = 0; length < frame.length; length++) {
       byte[] cut = Arrays.copyOf(frame, length);
@@ -152,7 +152,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void a_kind_that_a_later_build_has_added_is_no_message_and_no_reason_to_hang_up()
+  void a_kind_from_a_newer_version_is_ignored_without_an_error()
       throws IOException {
     byte[] frame = MessageCodec.encode(new Message.Exclude(EPOCH, NODE, List.of()));
     frame[1]++;
@@ -168,7 +168,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void random_changes_end_in_a_message_or_a_refusal_and_allocate_little() throws IOException {
+  void randomly_corrupted_frames_are_decoded_or_refused_and_allocate_little() throws IOException {
     SplittableRandom random = new SplittableRandom(4711);
     List<Message> messages = messages().toList();
     for (int round = 0; round < SimulationSize.of(1_000_000); round++) {

@@ -1,6 +1,6 @@
 package io.supervised.engine.peer;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,29 +19,29 @@ class OutboundConnectionTest {
 
   private final AtomicInteger breaks = new AtomicInteger();
   private final Socket far;
-  private final OutboundConnection line;
+  private final OutboundConnection connection;
 
   OutboundConnectionTest() throws IOException {
     try (ServerSocket listening = new ServerSocket(0, 1, Loopback.address())) {
       Socket near = new Socket(Loopback.address(), listening.getLocalPort());
       far = listening.accept();
-      line = new OutboundConnection(
+      connection = new OutboundConnection(
           new NodeId(UUID.randomUUID()), near, "line-test", breaks::incrementAndGet);
     }
   }
 
   @AfterEach
   void close() {
-    line.close();
+    connection.close();
     ConnectAttempt.close(far);
   }
 
   @Test
-  void frames_are_written_in_order_behind_their_lengths() throws IOException {
+  void frames_are_written_in_order_with_a_length_prefix() throws IOException {
     for (byte i = 0; i < 100; i++) {
-      line.send(new byte[] {i, i});
+      connection.send(new byte[] {i, i});
     }
-    line.open();
+    connection.open();
     DataInputStream in = new DataInputStream(far.getInputStream());
     for (byte i = 0; i < 100; i++) {
       assertThat(in.readInt()).isEqualTo(2);
@@ -51,36 +51,36 @@ class OutboundConnectionTest {
   }
 
   @Test
-  void a_neighbour_that_reads_nothing_does_not_make_the_sender_wait() {
+  void a_peer_that_reads_nothing_does_not_block_the_sender() {
     byte[] frame = new byte[64_000];
-    line.open();
+    connection.open();
     for (int i = 0; i < 5_000; i++) {
-      line.send(frame);
+      connection.send(frame);
     }
     assertThat(breaks).hasValue(0);
   }
 
   @Test
   void a_connection_that_the_other_end_closed_is_noticed_by_writing() {
-    line.open();
+    connection.open();
     ConnectAttempt.close(far);
     await().atMost(SOON).until(() -> {
-      line.send(new byte[] {1});
+      connection.send(new byte[] {1});
       return breaks.get() == 1;
     });
   }
 
   @Test
-  void its_end_on_purpose_is_no_break() throws IOException {
-    line.open();
-    line.close();
+  void a_deliberate_close_is_not_reported_as_a_break() throws IOException {
+    connection.open();
+    connection.close();
     far.setSoTimeout((int) SOON.toMillis());
     assertThat(far.getInputStream().read()).isNegative();
     assertThat(breaks).hasValue(0);
   }
 
   @Test
-  void whatever_ends_its_writer_is_a_break() {
+  void any_failure_of_the_writer_thread_is_reported_as_a_break() {
     Socket failing = new Socket() {
       @Override
       public OutputStream getOutputStream() {

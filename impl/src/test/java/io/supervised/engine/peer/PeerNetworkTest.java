@@ -1,10 +1,10 @@
 package io.supervised.engine.peer;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.Forks;
+import io.supervised.engine.ForkLock;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.GrantId;
 import io.supervised.engine.core.Message;
@@ -22,12 +22,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-@ResourceLock(Forks.LOCK)
+@ResourceLock(ForkLock.LOCK)
 class PeerNetworkTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
-  private final NodePorts here = places.get(0);
-  private final NodePorts there = places.get(1);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
+  private final NodePorts here = endpoints.get(0);
+  private final NodePorts there = endpoints.get(1);
   private final List<TestNetwork> open = new ArrayList<>();
 
   @AfterEach
@@ -36,10 +36,10 @@ class PeerNetworkTest {
   }
 
   @Test
-  void two_nodes_meet_and_hear_each_other() throws IOException {
+  void two_nodes_connect_and_exchange_messages() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     a.send(b, new Refuse("from a"));
     b.send(a, new Refuse("from b"));
     await().atMost(SOON).until(() -> a.received.contains(new Refuse("from b")));
@@ -50,7 +50,7 @@ class PeerNetworkTest {
   void messages_arrive_in_the_order_in_which_they_were_sent() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     List<Message> sent = new ArrayList<>();
     for (int i = 0; i < 500; i++) {
       Message message = new Refuse("number " + i);
@@ -64,7 +64,7 @@ class PeerNetworkTest {
   void the_largest_message_that_any_configuration_makes_arrives() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     TreeMap<Integer, GrantId> claims = new TreeMap<>();
     for (int segment = 0; segment < 65_536; segment++) {
       claims.put(segment, new GrantId(new Epoch(1, a.id()), segment));
@@ -75,10 +75,10 @@ class PeerNetworkTest {
   }
 
   @Test
-  void a_message_to_a_life_that_does_not_answer_there_is_dropped() throws IOException {
+  void a_message_to_an_unconnected_incarnation_is_dropped() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     a.raw().send(new NodeId(UUID.randomUUID()), new Refuse("to nobody"));
     a.send(b, new Leaving(true));
     await().atMost(SOON).until(() -> !b.received.isEmpty());
@@ -86,56 +86,56 @@ class PeerNetworkTest {
   }
 
   @Test
-  void the_end_of_a_node_is_told_by_a_refusal() throws IOException {
-    // while it closes, its place may answer once more: then whoever is not heard is looked for
+  void a_stopped_node_is_reported_as_a_refusal() throws IOException {
+    // a closing node may answer once more; with a short lease, its silence soon causes another attempt
     TestNetwork a = start(here, Duration.ofSeconds(3));
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     b.close();
     await()
         .atMost(SOON)
         .untilAsserted(() ->
-            assertThat(a.told).containsSubsequence(TestNetwork.met(b), TestNetwork.refused(there)));
+            assertThat(a.events).containsSubsequence(TestNetwork.met(b), TestNetwork.refused(there)));
   }
 
   @Test
-  void another_process_at_the_same_place_is_met_as_another_life() throws IOException {
+  void a_new_process_at_the_same_address_connects_as_a_new_incarnation() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     b.close();
     TestNetwork next = start(there);
-    meet(a, next);
-    assertThat(a.told).containsSubsequence(TestNetwork.met(b), TestNetwork.met(next));
+    awaitConnected(a, next);
+    assertThat(a.events).containsSubsequence(TestNetwork.met(b), TestNetwork.met(next));
     next.send(a, new Leaving(false));
     await().atMost(SOON).until(() -> a.received.contains(new Leaving(false)));
   }
 
   @Test
-  void a_place_is_free_as_soon_as_its_node_has_ended() throws IOException {
+  void an_address_is_free_as_soon_as_its_node_has_closed() throws IOException {
     start(here);
-    for (int life = 0; life < 100; life++) {
+    for (int incarnation = 0; incarnation < 100; incarnation++) {
       start(there).close();
     }
     start(there);
   }
 
   @Test
-  void nodes_that_have_met_keep_their_connections() throws IOException {
+  void connected_nodes_keep_their_connections() throws IOException {
     for (int round = 0; round < 3; round++) {
       TestNetwork a = start(here);
       TestNetwork b = start(there);
-      meet(a, b);
+      awaitConnected(a, b);
       exchange(a, b);
-      int before = a.told.size() + b.told.size();
+      int before = a.events.size() + b.events.size();
       exchange(a, b);
-      assertThat(a.told.size() + b.told.size()).isEqualTo(before);
+      assertThat(a.events.size() + b.events.size()).isEqualTo(before);
       a.close();
       b.close();
     }
   }
 
-  /** So often that a connection made anew meanwhile would be told of. */
+  /** Exchanges enough messages that a reconnection in the meantime would be reported. */
   private static void exchange(TestNetwork a, TestNetwork b) {
     for (int i = 0; i < 10; i++) {
       Message message = new Refuse("round " + i + " " + UUID.randomUUID());
@@ -148,14 +148,14 @@ class PeerNetworkTest {
   }
 
   @Test
-  void another_life_of_the_same_process_is_met_by_everybody() throws IOException {
+  void peers_connect_to_a_new_incarnation_of_the_same_process() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     NodeId next = new NodeId(UUID.randomUUID());
-    b.raw().become(next);
-    String met = "met " + next + " at " + there.life().port();
-    await().atMost(SOON).until(() -> a.told.contains(met));
+    b.raw().switchIncarnation(next);
+    String connectedEvent = "met " + next + " at " + there.lifeAddress().port();
+    await().atMost(SOON).until(() -> a.events.contains(connectedEvent));
     await().atMost(SOON).untilAsserted(() -> {
       a.raw().send(next, new Leaving(false));
       assertThat(b.received).contains(new Leaving(false));
@@ -163,38 +163,38 @@ class PeerNetworkTest {
   }
 
   @Test
-  void a_node_that_trusts_no_refusal_tells_of_none() throws IOException {
+  void a_node_that_distrusts_refusals_reports_none() throws IOException {
     TestNetwork a = start(TestNetwork.CLUSTER, here, false);
     TestNetwork b = start(there);
-    meet(a, b);
+    awaitConnected(a, b);
     b.close();
     TestNetwork next = start(there);
-    meet(a, next);
-    assertThat(a.told).noneMatch(told -> told.startsWith("refused"));
+    awaitConnected(a, next);
+    assertThat(a.events).noneMatch(event -> event.startsWith("refused"));
   }
 
   @Test
   void a_node_of_another_cluster_is_foreign_on_both_sides() throws IOException {
     TestNetwork a = start(here);
     TestNetwork b = start("another", there, true);
-    await().atMost(SOON).until(() -> a.told.contains(TestNetwork.foreign(there)));
-    await().atMost(SOON).until(() -> b.told.contains(TestNetwork.foreign(here)));
+    await().atMost(SOON).until(() -> a.events.contains(TestNetwork.foreign(there)));
+    await().atMost(SOON).until(() -> b.events.contains(TestNetwork.foreign(here)));
     a.raw().send(b.id(), new Leaving(true));
-    assertThat(a.told).noneMatch(told -> told.startsWith("met"));
+    assertThat(a.events).noneMatch(event -> event.startsWith("met"));
     assertThat(b.received).isEmpty();
   }
 
-  private TestNetwork start(NodePorts place) throws IOException {
-    return start(TestNetwork.CLUSTER, place, true);
+  private TestNetwork start(NodePorts endpoint) throws IOException {
+    return start(TestNetwork.CLUSTER, endpoint, true);
   }
 
-  private TestNetwork start(String cluster, NodePorts place, boolean trustsRefusals)
+  private TestNetwork start(String cluster, NodePorts endpoint, boolean trustsRefusals)
       throws IOException {
-    return opened(new TestNetwork(cluster, place, places, TestNetwork.LONG, trustsRefusals));
+    return opened(new TestNetwork(cluster, endpoint, endpoints, TestNetwork.LONG, trustsRefusals));
   }
 
-  private TestNetwork start(NodePorts place, Duration lease) throws IOException {
-    return opened(new TestNetwork(place, places, lease));
+  private TestNetwork start(NodePorts endpoint, Duration lease) throws IOException {
+    return opened(new TestNetwork(endpoint, endpoints, lease));
   }
 
   private TestNetwork opened(TestNetwork network) {
@@ -202,8 +202,8 @@ class PeerNetworkTest {
     return network;
   }
 
-  private static void meet(TestNetwork a, TestNetwork b) {
-    await().atMost(SOON).until(() -> a.told.contains(TestNetwork.met(b)));
-    await().atMost(SOON).until(() -> b.told.contains(TestNetwork.met(a)));
+  private static void awaitConnected(TestNetwork a, TestNetwork b) {
+    await().atMost(SOON).until(() -> a.events.contains(TestNetwork.met(b)));
+    await().atMost(SOON).until(() -> b.events.contains(TestNetwork.met(a)));
   }
 }

@@ -8,38 +8,38 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Something that listens where a node could, and does with a connection whatever a test wants. */
+/** Listens at a node's address, and handles each connection as the test specifies. */
 final class RawListener implements AutoCloseable {
 
   private final ServerSocket listening = new ServerSocket();
   private final List<Socket> accepted = new CopyOnWriteArrayList<>();
-  private final Thread door;
+  private final Thread acceptor;
 
-  /** What is done with a connection, on a thread of its own; it stays open afterwards, until the end of the test. */
-  interface Manner {
-    void meet(Socket socket) throws Exception;
+  /** Handles a connection on a separate thread. The connection then stays open until the end of the test. */
+  interface ConnectionHandler {
+    void handle(Socket socket) throws Exception;
   }
 
-  RawListener(Address address, Manner manner) throws IOException {
+  RawListener(Address address, ConnectionHandler handler) throws IOException {
     listening.bind(new InetSocketAddress(address.host(), address.port()), 50);
-    door = start(() -> acceptAll(manner));
+    acceptor = start(() -> acceptAll(handler));
   }
 
-  private void acceptAll(Manner manner) {
+  private void acceptAll(ConnectionHandler handler) {
     while (!listening.isClosed()) {
       try {
         Socket socket = listening.accept();
         accepted.add(socket);
-        Thread unused = start(() -> meet(manner, socket));
+        Thread unused = start(() -> handle(handler, socket));
       } catch (IOException closed) {
         return;
       }
     }
   }
 
-  private static void meet(Manner manner, Socket socket) {
+  private static void handle(ConnectionHandler handler, Socket socket) {
     try {
-      manner.meet(socket);
+      handler.handle(socket);
     } catch (Exception ended) {
       ConnectAttempt.close(socket);
     }
@@ -57,12 +57,12 @@ final class RawListener implements AutoCloseable {
     return accepted;
   }
 
-  /** The port is free afterwards: it is not before the thread has noticed that waits for connections. */
+  /** Waits for the accepting thread, because the port is free only once that thread has noticed the close. */
   @Override
   public void close() throws IOException {
     listening.close();
     try {
-      door.join();
+      acceptor.join();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }

@@ -1,6 +1,6 @@
 package io.supervised.engine.peer;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +9,7 @@ import io.supervised.engine.core.Message;
 import io.supervised.engine.core.Message.Leaving;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -24,22 +24,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A node with one neighbour, of which a test decides how its connections end. */
+/** A node with one simulated peer, whose connections the test controls. */
 class ReconnectTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
-  private final NodePorts here = places.get(0);
-  private final NodePorts there = places.get(1);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
+  private final NodePorts here = endpoints.get(0);
+  private final NodePorts there = endpoints.get(1);
   private final NodeId neighbour = new NodeId(UUID.randomUUID());
   private final RawListener listener;
 
   ReconnectTest() throws IOException {
-    listener = new RawListener(there.life(), this::greet);
+    listener = new RawListener(there.lifeAddress(), this::answerHello);
   }
 
-  private void greet(Socket socket) throws IOException {
+  private void answerHello(Socket socket) throws IOException {
     Hello.readFrom(new DataInputStream(socket.getInputStream()));
-    new Hello(TestNetwork.CLUSTER, MessageCodec.VERSION, neighbour, there.life())
+    new Hello(TestNetwork.CLUSTER, MessageCodec.VERSION, neighbour, there.lifeAddress())
         .writeTo(new DataOutputStream(socket.getOutputStream()));
   }
 
@@ -49,9 +49,9 @@ class ReconnectTest {
   }
 
   @Test
-  void a_connection_that_breaks_is_made_anew() throws IOException {
-    try (TestNetwork node = new TestNetwork(here, places, TestNetwork.LONG)) {
-      await().atMost(SOON).until(() -> !node.told.isEmpty());
+  void a_broken_connection_is_reestablished() throws IOException {
+    try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG)) {
+      await().atMost(SOON).until(() -> !node.events.isEmpty());
       assertThat(listener.accepted()).hasSize(1);
       ConnectAttempt.close(listener.accepted().get(0));
       await().atMost(SOON).untilAsserted(() -> {
@@ -61,127 +61,127 @@ class ReconnectTest {
     }
   }
 
-  /** The other end may have lost it without a word: a firewall forgot it, or the machine was switched off and on. */
+  /** The peer may have lost the connection silently: a firewall dropped it, or the machine was power-cycled. */
   @Test
-  void a_connection_on_which_nothing_comes_back_is_replaced() throws IOException {
-    try (TestNetwork node = new TestNetwork(here, places, TestNetwork.SHORT)) {
+  void the_connection_to_a_silent_peer_is_replaced() throws IOException {
+    try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.SHORT)) {
       await().atMost(SOON).until(() -> listener.accepted().size() > 1);
-      assertThat(ends(listener.accepted().get(0))).isTrue();
-      assertThat(node.told).allMatch(told -> told.startsWith("met " + neighbour));
+      assertThat(isClosedByPeer(listener.accepted().get(0))).isTrue();
+      assertThat(node.events).allMatch(event -> event.startsWith("met " + neighbour));
     }
   }
 
-  /** It calls because it hears nothing: after a cut, each end may find that its own connection is still silent. */
+  /** The peer reconnects because it receives nothing: after a network partition, the outbound connection of either end may still be stalled. */
   @Test
-  void a_neighbour_that_speaks_and_calls_again_gets_a_new_connection_too() throws IOException {
-    List<Socket> calls = new ArrayList<>();
-    try (TestNetwork node = new TestNetwork(here, places, Duration.ofSeconds(6))) {
-      await().atMost(SOON).until(() -> !node.told.isEmpty());
+  void a_peer_that_reconnects_gets_a_new_outbound_connection_too() throws IOException {
+    List<Socket> inbound = new ArrayList<>();
+    try (TestNetwork node = new TestNetwork(here, endpoints, Duration.ofSeconds(6))) {
+      await().atMost(SOON).until(() -> !node.events.isEmpty());
       await().atMost(SOON).until(() -> {
-        calls.add(introduce());
+        inbound.add(connectAsNeighbour());
         return listener.accepted().size() > 1;
       });
-      assertThat(ends(listener.accepted().get(0))).isTrue();
-      assertThat(node.told).allMatch(told -> told.startsWith("met " + neighbour));
+      assertThat(isClosedByPeer(listener.accepted().get(0))).isTrue();
+      assertThat(node.events).allMatch(event -> event.startsWith("met " + neighbour));
     } finally {
-      calls.forEach(ConnectAttempt::close);
+      inbound.forEach(ConnectAttempt::close);
     }
   }
 
   @Test
-  void a_neighbour_whose_own_connection_ends_is_called_at_once() throws IOException {
-    try (TestNetwork node = new TestNetwork(here, places, TestNetwork.SHORT)) {
-      await().atMost(SOON).until(() -> !node.told.isEmpty());
-      Socket toNode = introduce();
+  void a_peer_is_dialled_immediately_when_its_inbound_connection_closes() throws IOException {
+    try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.SHORT)) {
+      await().atMost(SOON).until(() -> !node.events.isEmpty());
+      Socket toNode = connectAsNeighbour();
       listener.close();
       toNode.close();
-      await().atMost(SOON).until(() -> node.told.contains(TestNetwork.refused(there)));
+      await().atMost(SOON).until(() -> node.events.contains(TestNetwork.refused(there)));
     }
   }
 
   @Test
-  void a_connection_that_the_neighbour_has_replaced_is_closed_and_means_nothing() throws Exception {
-    try (TestNetwork node = new TestNetwork(here, places, TestNetwork.SHORT);
-        Socket lost = introduce();
-        Socket next = introduce()) {
+  void a_superseded_inbound_connection_is_closed_without_other_effects() throws Exception {
+    try (TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.SHORT);
+        Socket lost = connectAsNeighbour();
+        Socket next = connectAsNeighbour()) {
       DataOutputStream out = new DataOutputStream(next.getOutputStream());
       byte[] frame = MessageCodec.encode(new Leaving(false));
       out.writeInt(frame.length);
       out.write(frame);
-      assertThat(ends(lost)).isTrue();
+      assertThat(isClosedByPeer(lost)).isTrue();
       await().atMost(SOON).until(() -> !node.received.isEmpty());
       listener.close();
       ConnectAttempt.close(next);
-      await().atMost(SOON).until(() -> node.told.contains(TestNetwork.refused(there)));
+      await().atMost(SOON).until(() -> node.events.contains(TestNetwork.refused(there)));
     }
   }
 
   @Test
-  void a_node_that_trusts_no_refusal_trusts_no_stranger_that_answers_for_a_host_either()
+  void a_node_that_distrusts_refusals_ignores_a_proxy_that_answers_for_a_host()
       throws Exception {
     listener.close();
     byte[] proxy = "HTTP/1.1 502 Bad Gateway\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     try (RawListener between =
-            new RawListener(there.life(), socket -> socket.getOutputStream().write(proxy));
+            new RawListener(there.lifeAddress(), socket -> socket.getOutputStream().write(proxy));
         TestNetwork node =
-            new TestNetwork(TestNetwork.CLUSTER, here, places, TestNetwork.SHORT, false)) {
+            new TestNetwork(TestNetwork.CLUSTER, here, endpoints, TestNetwork.SHORT, false)) {
       await().atMost(SOON).until(() -> between.accepted().size() > 4);
-      assertThat(node.told).isEmpty();
+      assertThat(node.events).isEmpty();
     }
   }
 
   @Test
-  void nor_does_it_trust_a_node_of_another_cluster_that_answers_for_a_host() throws Exception {
+  void a_node_that_distrusts_refusals_ignores_a_node_of_another_cluster() throws Exception {
     listener.close();
-    Hello other = new Hello("other", MessageCodec.VERSION, neighbour, there.life());
+    Hello other = new Hello("other", MessageCodec.VERSION, neighbour, there.lifeAddress());
     try (RawListener between = new RawListener(
-            there.life(), socket -> other.writeTo(new DataOutputStream(socket.getOutputStream())));
+            there.lifeAddress(), socket -> other.writeTo(new DataOutputStream(socket.getOutputStream())));
         TestNetwork node =
-            new TestNetwork(TestNetwork.CLUSTER, here, places, TestNetwork.SHORT, false)) {
+            new TestNetwork(TestNetwork.CLUSTER, here, endpoints, TestNetwork.SHORT, false)) {
       await().atMost(SOON).until(() -> between.accepted().size() > 4);
-      assertThat(node.told).isEmpty();
+      assertThat(node.events).isEmpty();
     }
   }
 
   @Test
-  void an_address_is_called_again_after_something_went_wrong_within_the_node() throws Exception {
+  void an_address_is_dialled_again_after_an_internal_error() throws Exception {
     AtomicInteger met = new AtomicInteger();
     PeerOptions options = new PeerOptions(
         TestNetwork.CLUSTER,
-        here.life(),
-        List.of(there.life()),
+        here.lifeAddress(),
+        List.of(there.lifeAddress()),
         TestNetwork.SHORT,
         true,
         () -> new Time(0, 0),
         "reconnect-test-",
-        Sockets.PLAIN,
+        NodeSocketFactory.PLAIN,
         Optional.empty(),
         false);
     try (PeerNetwork node =
-        new PeerNetwork(options, new NodeId(UUID.randomUUID()), new Failing(met))) {
+        new PeerNetwork(options, new NodeId(UUID.randomUUID()), new FailingEvents(met))) {
       node.open();
       await().dontCatchUncaughtExceptions().atMost(SOON).until(() -> met.get() > 2);
     }
   }
 
-  /** The neighbour's own connection to the node. */
-  private Socket introduce() throws IOException {
-    Socket socket = new Socket(here.host(), here.life().port());
-    new Hello(TestNetwork.CLUSTER, MessageCodec.VERSION, neighbour, there.life())
+  /** Opens the peer's connection to the node. */
+  private Socket connectAsNeighbour() throws IOException {
+    Socket socket = new Socket(here.host(), here.lifeAddress().port());
+    new Hello(TestNetwork.CLUSTER, MessageCodec.VERSION, neighbour, there.lifeAddress())
         .writeTo(new DataOutputStream(socket.getOutputStream()));
     Hello.readFrom(new DataInputStream(socket.getInputStream()));
     return socket;
   }
 
-  private static boolean ends(Socket socket) throws IOException {
+  private static boolean isClosedByPeer(Socket socket) throws IOException {
     socket.setSoTimeout((int) SOON.toMillis());
     return socket.getInputStream().read() < 0;
   }
 
-  private record Failing(AtomicInteger met) implements PeerEvents {
+  private record FailingEvents(AtomicInteger met) implements PeerEvents {
 
     @Override
-    public void met(Address address, NodeId node) {
+    public void connected(Address address, NodeId node) {
       met.incrementAndGet();
       throw new IllegalStateException("no thread can be started, say");
     }

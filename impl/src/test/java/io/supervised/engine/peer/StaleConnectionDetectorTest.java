@@ -6,39 +6,39 @@ import org.junit.jupiter.api.Test;
 
 class StaleConnectionDetectorTest {
 
-  private static final long PATIENCE = 100;
+  private static final long TIMEOUT = 100;
 
-  private final StaleConnectionDetector doubt = new StaleConnectionDetector(PATIENCE, 0);
+  private final StaleConnectionDetector detector = new StaleConnectionDetector(TIMEOUT, 0);
 
   @Test
-  void a_node_that_is_heard_is_not_doubted() {
-    for (long now = 0; now < 5_000; now += PATIENCE) {
-      doubt.heard(now);
-      assertThat(doubt.isJustified(now + PATIENCE)).isFalse();
+  void a_connection_is_not_stale_while_messages_arrive() {
+    for (long now = 0; now < 5_000; now += TIMEOUT) {
+      detector.onMessage(now);
+      assertThat(detector.isStale(now + TIMEOUT)).isFalse();
     }
   }
 
   @Test
-  void a_node_of_which_nothing_is_heard_is_doubted_until_the_connection_is_new() {
-    assertThat(doubt.isJustified(2 * PATIENCE)).isTrue();
-    doubt.made(2 * PATIENCE);
-    assertThat(doubt.isJustified(3 * PATIENCE)).isFalse();
+  void the_connection_to_a_silent_peer_is_stale_until_it_is_replaced() {
+    assertThat(detector.isStale(2 * TIMEOUT)).isTrue();
+    detector.onConnected(2 * TIMEOUT);
+    assertThat(detector.isStale(3 * TIMEOUT)).isFalse();
   }
 
   @Test
-  void a_node_that_is_heard_and_calls_again_does_not_hear_this_one() {
-    doubt.heard(999);
-    doubt.called(1_000);
-    doubt.heard(1_010);
-    assertThat(doubt.isJustified(1_010)).isTrue();
-    doubt.made(1_020);
-    assertThat(doubt.isJustified(1_030)).isFalse();
+  void a_connection_is_stale_if_the_peer_reconnects_although_its_messages_arrive() {
+    detector.onMessage(999);
+    detector.onInboundConnection(1_000);
+    detector.onMessage(1_010);
+    assertThat(detector.isStale(1_010)).isTrue();
+    detector.onConnected(1_020);
+    assertThat(detector.isStale(1_030)).isFalse();
   }
 
   @Test
-  void a_call_that_answers_a_new_connection_is_no_reason_for_another() {
-    doubt.made(1_000);
-    doubt.called(1_000 + 2 * PATIENCE);
-    assertThat(doubt.isJustified(1_000 + 2 * PATIENCE)).isFalse();
+  void an_inbound_connection_soon_after_connecting_causes_no_reconnect() {
+    detector.onConnected(1_000);
+    detector.onInboundConnection(1_000 + 2 * TIMEOUT);
+    assertThat(detector.isStale(1_000 + 2 * TIMEOUT)).isFalse();
   }
 }

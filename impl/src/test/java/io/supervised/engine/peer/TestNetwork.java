@@ -4,7 +4,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,47 +12,47 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The network of one node, and what it told, in words. */
+/** The network of one node, which records its events as text. */
 final class TestNetwork implements PeerEvents, AutoCloseable {
 
   static final String CLUSTER = "peer-test";
 
-  /** By which silence is noticed soon. */
+  /** A lease with which silence is detected soon. */
   static final Duration SHORT = Duration.ofMillis(1_200);
 
-  /** By which a connection is kept for the length of a test, whether anything is said or not. */
+  /** A lease with which even an idle connection is kept for the length of a test. */
   static final Duration LONG = Duration.ofSeconds(90);
 
-  final List<String> told = new CopyOnWriteArrayList<>();
+  final List<String> events = new CopyOnWriteArrayList<>();
   final List<Message> received = new CopyOnWriteArrayList<>();
   private final NodePorts self;
   private final NodeId id;
   private final PeerNetwork network;
 
-  TestNetwork(NodePorts self, List<NodePorts> places, Duration lease) throws IOException {
-    this(CLUSTER, self, places, lease, true);
+  TestNetwork(NodePorts self, List<NodePorts> endpoints, Duration lease) throws IOException {
+    this(CLUSTER, self, endpoints, lease, true);
   }
 
   TestNetwork(
       String cluster,
       NodePorts self,
-      List<NodePorts> places,
+      List<NodePorts> endpoints,
       Duration lease,
       boolean trustsRefusals)
       throws IOException {
     this.self = self;
     this.id = new NodeId(UUID.randomUUID());
-    List<Address> addresses = places.stream().map(NodePorts::life).toList();
+    List<Address> addresses = endpoints.stream().map(NodePorts::lifeAddress).toList();
     this.network = new PeerNetwork(
         new PeerOptions(
             cluster,
-            self.life(),
+            self.lifeAddress(),
             addresses,
             lease,
             trustsRefusals,
             () -> new Time(0, 0),
             "peer-test-" + self.port() + "-",
-            Sockets.PLAIN,
+            NodeSocketFactory.PLAIN,
             Optional.empty(),
             false),
         id,
@@ -65,7 +65,7 @@ final class TestNetwork implements PeerEvents, AutoCloseable {
   }
 
   Address address() {
-    return self.life();
+    return self.lifeAddress();
   }
 
   PeerNetwork raw() {
@@ -77,18 +77,18 @@ final class TestNetwork implements PeerEvents, AutoCloseable {
   }
 
   @Override
-  public void met(Address address, NodeId node) {
-    told.add("met " + node + " at " + address.port());
+  public void connected(Address address, NodeId node) {
+    events.add("met " + node + " at " + address.port());
   }
 
   @Override
   public void refused(Address address, Time begun) {
-    told.add("refused at " + address.port());
+    events.add("refused at " + address.port());
   }
 
   @Override
   public void foreign(Address address, Time begun) {
-    told.add("foreign at " + address.port());
+    events.add("foreign at " + address.port());
   }
 
   @Override
@@ -100,12 +100,12 @@ final class TestNetwork implements PeerEvents, AutoCloseable {
     return "met " + other.id + " at " + other.address().port();
   }
 
-  static String refused(NodePorts place) {
-    return "refused at " + place.life().port();
+  static String refused(NodePorts endpoint) {
+    return "refused at " + endpoint.lifeAddress().port();
   }
 
-  static String foreign(NodePorts place) {
-    return "foreign at " + place.life().port();
+  static String foreign(NodePorts endpoint) {
+    return "foreign at " + endpoint.lifeAddress().port();
   }
 
   @Override

@@ -40,7 +40,7 @@ class PlacementGroupsTest {
     return new Member(new NodeId(uuid), name, new Address("h", 1), uuid, settings, Set.of(labels));
   }
 
-  /** In turn. */
+  /** Assigns segments round-robin. */
   private static final Placement HASH = members -> {
     Map<Integer, NodeId> owners = new TreeMap<>();
     for (int segment = 0; segment < HASHED && !members.isEmpty(); segment++) {
@@ -72,14 +72,14 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void a_preferred_node_has_all_of_its_group_and_the_others_share_it_while_it_is_away() {
+  void a_preferred_node_holds_its_whole_group_and_the_others_share_it_while_it_is_absent() {
     Placement placement = groups(new OnNode("a"));
     assertThat(of(0, placement.among(List.of(A, B, C)))).containsOnly(A.id());
     assertThat(of(0, placement.among(List.of(B, C)))).containsOnly(B.id(), C.id());
   }
 
   @Test
-  void the_others_keep_the_group_of_the_only_node_while_it_is_away_and_run_nothing_of_it() {
+  void other_nodes_hold_the_group_of_an_absent_required_node_but_run_none_of_its_children() {
     Constraint only = new OnlyOn("a");
     assertThat(of(0, groups(only).among(List.of(A, B, C)))).containsOnly(A.id());
     assertThat(of(0, groups(only).among(List.of(B, C)))).containsOnly(B.id(), C.id());
@@ -89,7 +89,7 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void labels_must_all_be_there() {
+  void a_node_must_have_all_required_labels() {
     Placement placement =
         groups(new WithLabels(Set.of("gpu", "ssd")), new WithLabels(Set.of("none")));
     Map<Integer, NodeId> owners = placement.among(List.of(A, B, C, D));
@@ -101,7 +101,7 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void who_leaves_moves_nothing_but_its_own_among_those_with_a_label() {
+  void only_the_segments_of_a_leaving_node_move_among_nodes_with_a_label() {
     Placement placement = groups(new WithLabels(Set.of("gpu")));
     List<@Nullable NodeId> before = of(0, placement.among(List.of(A, B, C, D)));
     List<@Nullable NodeId> after = of(0, placement.among(List.of(A, B, D)));
@@ -114,7 +114,7 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void nodes_that_are_not_eligible_have_nothing() {
+  void ineligible_nodes_hold_no_segments() {
     PlacementOptions options = new PlacementOptions(Set.of(), Set.of("a", "ssd"));
     Placement placement = groups(options::isEligible, new OnNode("b"));
     assertThat(placement.among(List.of(A, B, C)).values()).containsOnly(A.id(), C.id());
@@ -122,7 +122,7 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void what_nodes_that_are_not_eligible_would_have_stays_when_others_come_or_go() {
+  void segments_reassigned_from_ineligible_nodes_stay_when_the_membership_changes() {
     Placement dealing = members -> {
       Map<Integer, NodeId> owners = new TreeMap<>();
       for (int segment = 0; segment < HASHED; segment++) {
@@ -146,7 +146,7 @@ class PlacementGroupsTest {
   }
 
   @Test
-  void a_constraint_of_a_newer_build_places_nothing() {
+  void a_constraint_of_a_newer_version_places_nothing() {
     Placement placement = groups(member -> true, null, new OnlyOn("a"));
     Map<Integer, NodeId> owners = placement.among(List.of(A));
     assertThat(of(0, owners)).containsOnlyNulls();

@@ -24,13 +24,13 @@ class ChildWatchTest {
   private final ChildWatch watch = new ChildWatch();
 
   @Test
-  void a_child_that_was_not_there_has_started() {
+  void a_new_child_is_reported_as_started() {
     ChildInfo cart = cart(A, 1);
     assertThat(watch.changed("cart", Optional.of(cart))).containsExactly(new Started(cart));
   }
 
   @Test
-  void a_child_that_another_node_takes_over_has_stopped_started_and_moved() {
+  void a_failover_is_reported_as_stopped_started_and_moved() {
     ChildInfo before = cart(A, 1);
     ChildInfo after = cart(B, 2);
     watch.changed("cart", Optional.of(before));
@@ -39,7 +39,7 @@ class ChildWatchTest {
   }
 
   @Test
-  void what_is_known_or_older_is_no_news() {
+  void a_duplicate_or_older_report_yields_no_change() {
     ChildInfo cart = cart(A, 2);
     watch.changed("cart", Optional.of(cart));
     assertThat(watch.changed("cart", Optional.of(cart))).isEmpty();
@@ -52,29 +52,29 @@ class ChildWatchTest {
     watch.begin(cart);
     assertThat(watch.changed("cart", Optional.empty())).containsExactly(new Stopped(cart));
     assertThat(watch.changed("cart", Optional.empty())).isEmpty();
-    assertThat(watch.gone(A)).isEmpty();
+    assertThat(watch.onNodeDown(A)).isEmpty();
   }
 
   @Test
-  void the_children_of_a_node_that_is_gone_have_stopped_and_no_others() {
+  void a_node_that_goes_down_stops_only_its_own_children() {
     ChildInfo cart = cart(A, 1);
     watch.begin(cart);
     watch.begin(child("order", B, 1));
-    assertThat(watch.gone(A)).containsExactly(new Stopped(cart));
-    assertThat(watch.gone(A)).isEmpty();
+    assertThat(watch.onNodeDown(A)).containsExactly(new Stopped(cart));
+    assertThat(watch.onNodeDown(A)).isEmpty();
   }
 
   @Test
-  void a_child_whose_node_was_gone_before_it_started_elsewhere_has_moved() {
+  void a_child_that_starts_elsewhere_after_its_node_went_down_has_moved() {
     watch.begin(cart(A, 1));
-    watch.gone(A);
+    watch.onNodeDown(A);
     ChildInfo after = cart(B, 2);
     assertThat(watch.changed("cart", Optional.of(after)))
         .containsExactly(new Started(after), new Moved(after, A));
   }
 
   @Test
-  void a_crash_is_told_once_and_then_the_next_start() {
+  void a_crash_is_reported_once_and_followed_by_the_next_start() {
     ChildInfo cart = cart(A, 1);
     watch.begin(cart);
     ChildInfo crashed = cart.in(ChildState.RESTARTING).because("sick");
@@ -86,7 +86,7 @@ class ChildWatchTest {
   }
 
   @Test
-  void a_work_loop_that_returns_is_a_stop_and_no_crash() {
+  void a_work_loop_that_returns_is_a_stop_and_not_a_crash() {
     ChildInfo cart = cart(A, 1);
     watch.begin(cart);
     assertThat(watch.changed("cart", Optional.of(cart.in(ChildState.RESTARTING))))
@@ -94,7 +94,7 @@ class ChildWatchTest {
   }
 
   @Test
-  void a_child_that_is_given_up_is_told_of_once_whatever_comes_late() {
+  void a_given_up_child_is_reported_once_despite_late_updates() {
     ChildInfo cart = cart(A, 1);
     watch.begin(cart);
     ChildInfo givenUp = cart.in(ChildState.GIVEN_UP).because("sick");
@@ -105,7 +105,7 @@ class ChildWatchTest {
   }
 
   @Test
-  void a_child_that_a_user_starts_anew_on_another_node_has_not_moved() {
+  void a_child_that_a_user_starts_again_on_another_node_has_not_moved() {
     ChildInfo cart = cart(A, 1);
     watch.begin(cart);
     ChildInfo begun = cart(B, 2).in(ChildState.STARTING);

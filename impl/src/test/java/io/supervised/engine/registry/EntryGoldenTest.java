@@ -23,13 +23,13 @@ class EntryGoldenTest {
   private static Map<String, ChildEntry> entries() {
     ChildEntry started = TestEntries.started(1, 2);
     StoredSpec spec = started.storedSpec().orElseThrow();
-    UUID life = new UUID(3, 4);
+    UUID startId = new UUID(3, 4);
     Token token = new Token(5, "p", 6, 7);
-    History history = new History(
+    SupervisionHistory history = new SupervisionHistory(
         List.of(Instant.ofEpochMilli(8)),
         Map.of("tick", Instant.ofEpochMilli(9)),
         new GroupStatus(token, 10, true),
-        new MoveHistory(11, life, token));
+        new MoveHistory(11, startId, token));
     ChildEntry active = TestEntries.active("cart", 1);
     return Map.of(
         "declared",
@@ -41,14 +41,14 @@ class EntryGoldenTest {
                 history),
         "started", started,
         "ended", TestEntries.ended(1, 2),
-        "passing", entry(new DesiredState.Ended(life, true)),
-        "passivated", entry(new DesiredState.Passivated(life, spec)),
+        "passing", entry(new DesiredState.Ended(startId, true)),
+        "passivated", entry(new DesiredState.Passivated(startId, spec)),
         "passivated-with-work",
-            entry(new DesiredState.Passivated(life, spec, new PendingWork(12, 13, 14))),
+            entry(new DesiredState.Passivated(startId, spec, new PendingWork(12, 13, 14))),
         "placed", TestEntries.placed(1, 15),
         "moved", TestEntries.moved(1, 16),
         "groups", entry(new DesiredState.Groups(List.of("gpu", "rack"))),
-        "kept", TestEntries.keptIn(17, 18));
+        "kept", TestEntries.savedStateIn(17, 18));
   }
 
   private static ChildEntry entry(DesiredState desired) {

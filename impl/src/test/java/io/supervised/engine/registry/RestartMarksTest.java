@@ -12,10 +12,10 @@ class RestartMarksTest {
   private static final String KEY = RegistryKey.stateOf("cart");
   private static final long RESTART = 100;
 
-  private final MapInMemory map = new MapInMemory();
+  private final InMemoryReplicatedMap map = new InMemoryReplicatedMap();
 
   @Test
-  void only_a_state_that_no_founder_had_is_lost_and_only_once() {
+  void only_a_state_that_no_founder_had_is_reported_as_lost_and_only_once() {
     start(state(7, 5), OptionalLong.of(RESTART));
     start(state(7, 3), OptionalLong.of(RESTART));
     var unused = map.replace(KEY, null, state(RESTART, 9));
@@ -30,10 +30,10 @@ class RestartMarksTest {
     assertThat(marks().isLost(KEY, state(7, 6))).as("from a second late host").isFalse();
   }
 
-  private void start(byte[] stored, OptionalLong founding) {
+  private void start(byte[] stored, OptionalLong bootstrapRound) {
     RestartMarks marks = marks();
     marks.include(KEY, stored);
-    marks.publish(founding);
+    marks.publish(bootstrapRound);
   }
 
   private RestartMarks marks() {
@@ -42,8 +42,8 @@ class RestartMarksTest {
 
   private static byte[] state(long round, long sequence) {
     Version version = new Version(new Token(round, "p", 1, 0), sequence);
-    Snapshot content = new Snapshot(0, new byte[] {(byte) sequence}).begunLongAgo();
+    Snapshot content = new Snapshot(0, new byte[] {(byte) sequence}).withOldestLineage();
     return EntryCodec.of(new ChildEntry(
-        new DesiredState.Kept(DesiredState.NO_OPERATION, content), version, version, null));
+        new DesiredState.SavedState(DesiredState.NO_OPERATION, content), version, version, null));
   }
 }

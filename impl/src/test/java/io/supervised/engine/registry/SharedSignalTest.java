@@ -11,7 +11,7 @@ class SharedSignalTest {
   @Test
   void a_signal_lasts_only_while_it_is_repeated() {
     AtomicLong clock = new AtomicLong();
-    MapInMemory map = new MapInMemory();
+    InMemoryReplicatedMap map = new InMemoryReplicatedMap();
     SharedSignal sender = new SharedSignal(map, "test", clock::get);
     SharedSignal receiver = new SharedSignal(map, "test", clock::get);
 

@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
-/** What may be known of a name. */
+/** Creates registry entries for tests. */
 public final class TestEntries {
 
-  /** Where all of these run. */
+  /** The node of all reported children. */
   public static final ClusterNode NODE = new ClusterNode("a", new UUID(1, 2));
 
   private TestEntries() {}
@@ -26,7 +26,7 @@ public final class TestEntries {
   }
 
   /** The same, later under the same grant: it waits for its restart. */
-  public static ChildEntry resting(String name, long grant) {
+  public static ChildEntry restarting(String name, long grant) {
     return declared(written(grant, 2), child(name, grant, ChildState.RESTARTING));
   }
 
@@ -46,45 +46,45 @@ public final class TestEntries {
     return decided(new DesiredState.Started(new UUID(0, operation), spec), written(grant, 1));
   }
 
-  /** A user has ended the name under that grant. */
+  /** A user has terminated the name under that grant. */
   public static ChildEntry ended(long grant, long operation) {
     return decided(new DesiredState.Ended(new UUID(0, operation)), written(grant, 1));
   }
 
-  /** The name was given to another segment under that grant. */
+  /** The name was placed in another segment under that grant. */
   public static ChildEntry placed(long grant, int segment) {
     return decided(new DesiredState.Placed(segment), written(grant, 1));
   }
 
-  /** The name is to go on in another segment, from that grant on. */
+  /** The name moves to another segment under that grant. */
   public static ChildEntry moved(long grant, int segment) {
     DesiredState.Started started = (DesiredState.Started) started(grant, 1).desired();
     return decided(
         new DesiredState.Moved(started.operation(), started.spec(), segment), written(grant, 1));
   }
 
-  /** The same entry, after so many moves of the name. */
-  public static ChildEntry after(long moves, ChildEntry entry) {
-    MoveHistory course = new MoveHistory(moves, new UUID(0, 7), token(3));
+  /** The same entry, after the given number of moves of the name. */
+  public static ChildEntry afterMoves(long moves, ChildEntry entry) {
+    MoveHistory moveHistory = new MoveHistory(moves, new UUID(0, 7), token(3));
     return new ChildEntry(
         entry.desired(),
         entry.decided(),
         entry.written(),
         entry.report(),
-        entry.history().on(course));
+        entry.history().withMoveHistory(moveHistory));
   }
 
-  /** A state that was left under that grant. */
-  public static ChildEntry kept(long grant, int version) {
+  /** A state that was saved under that grant. */
+  public static ChildEntry savedState(long grant, int version) {
     Snapshot state = new Snapshot(version, "five".getBytes(StandardCharsets.UTF_8));
-    return decided(new DesiredState.Kept(new UUID(0, 1), state), written(grant, 5));
+    return decided(new DesiredState.SavedState(new UUID(0, 1), state), written(grant, 5));
   }
 
-  /** A state that was left in that round, of a line that began in another one. */
-  public static ChildEntry keptIn(long round, long begun) {
-    Snapshot state = new Snapshot(1, "five".getBytes(StandardCharsets.UTF_8), begun);
+  /** A state that was saved in one round, and whose lineage began in another. */
+  public static ChildEntry savedStateIn(long round, long originRound) {
+    Snapshot state = new Snapshot(1, "five".getBytes(StandardCharsets.UTF_8), originRound);
     Version when = new Version(new Token(round, "p", 1, 0), 1);
-    return decided(new DesiredState.Kept(new UUID(0, 1), state), when);
+    return decided(new DesiredState.SavedState(new UUID(0, 1), state), when);
   }
 
   private static ChildEntry decided(DesiredState desired, Version when) {
@@ -92,7 +92,7 @@ public final class TestEntries {
   }
 
   /** The same entry, written again. */
-  public static ChildEntry again(ChildEntry entry, long grant) {
+  public static ChildEntry rewritten(ChildEntry entry, long grant) {
     return new ChildEntry(entry.desired(), entry.decided(), written(grant, 9), entry.report());
   }
 

@@ -1,13 +1,13 @@
 package io.supervised.engine.registry;
 
-/** States of one child as bytes. */
+/** Encoded entries of one child. */
 public final class TestFrames {
 
-  /** Where an entry of these tests says what is wished: behind the format, no decision, and a write under a grant by {@code p}. */
-  static final int WISH = 1 + (8 + 2 + 8 + 8 + 8) + (8 + 3 + 8 + 8 + 8);
+  /** The offset of the desired state in these entries: after the format, an empty decision version, and a write version with proposer {@code p}. */
+  static final int DESIRED_STATE_OFFSET = 1 + (8 + 2 + 8 + 8 + 8) + (8 + 3 + 8 + 8 + 8);
 
-  /** How much longer a state is since it says when its line began: the moves of its child, and a round. */
-  static final int SINCE_LINES = (8 + 16 + 8 + 2 + 8 + 8) + 8;
+  /** The trailing bytes of a state that previous versions did not write: the move history, and the round in which its lineage began. */
+  static final int LINEAGE_BYTES = (8 + 16 + 8 + 2 + 8 + 8) + 8;
 
   private TestFrames() {}
 
@@ -16,15 +16,15 @@ public final class TestFrames {
   }
 
   public static byte[] stopped(long grant) {
-    return EntryCodec.of(TestEntries.resting("cart-1", grant));
+    return EntryCodec.of(TestEntries.restarting("cart-1", grant));
   }
 
-  /** A state that was left in that round, of a line that began in another one. */
-  public static byte[] keptIn(long round, long begun) {
-    return EntryCodec.of(TestEntries.keptIn(round, begun));
+  /** A state that was saved in one round, and whose lineage began in another. */
+  public static byte[] savedStateIn(long round, long originRound) {
+    return EntryCodec.of(TestEntries.savedStateIn(round, originRound));
   }
 
-  /** As a later build may write it. */
+  /** An entry in the format of a newer version. */
   public static byte[] ofNewerFormat() {
     byte[] frame = running(1);
     frame[0]++;

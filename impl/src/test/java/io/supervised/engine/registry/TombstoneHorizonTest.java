@@ -1,8 +1,8 @@
 package io.supervised.engine.registry;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.registry.TestEntries.active;
-import static io.supervised.engine.registry.TestEntries.kept;
+import static io.supervised.engine.registry.TestEntries.savedState;
 import static io.supervised.engine.registry.TestEntries.started;
 import static io.supervised.engine.registry.TestEntries.written;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,12 +13,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Names that a segment has forgotten. */
+/** The horizon hides the names that a segment has purged. */
 @Tag("proves:state")
 class TombstoneHorizonTest {
 
   private final ChildRegistry registry = new ChildRegistry("horizon-test");
-  private final MapInMemory map = new MapInMemory();
+  private final InMemoryReplicatedMap map = new InMemoryReplicatedMap();
   private final TombstoneHorizon horizon = new TombstoneHorizon(written(2, 1));
 
   @AfterEach
@@ -31,8 +31,8 @@ class TombstoneHorizonTest {
   }
 
   @Test
-  void it_is_kept_beside_the_names_and_is_none_of_them() {
-    registry.open(map, new Heard());
+  void the_horizon_is_stored_in_the_registry_but_not_listed() {
+    registry.open(map, new RecordingWriteListener());
     assertThat(registry.horizon(TombstoneHorizon.NAME)).isEqualTo(TombstoneHorizon.NONE);
     registry.put(RegistryKey.stateOf(TombstoneHorizon.NAME), horizon.entry(written(3, 1)));
     await().atMost(SOON).until(() -> registry.horizon(TombstoneHorizon.NAME).equals(horizon));
@@ -40,7 +40,7 @@ class TombstoneHorizonTest {
   }
 
   @Test
-  void it_hides_names_that_users_have_started_before_and_no_others() {
+  void the_horizon_hides_only_names_that_users_started_before_it() {
     assertThat(horizon.hides(started(1, 7))).isTrue();
     assertThat(horizon.hides(started(2, 7))).isFalse();
     assertThat(horizon.hides(active("declared", 1))).isFalse();
@@ -49,13 +49,13 @@ class TombstoneHorizonTest {
   }
 
   @Test
-  void what_it_hides_is_removed_with_its_state_and_what_came_later_stays() throws Exception {
+  void a_purge_removes_hidden_entries_with_their_states_and_keeps_later_ones() throws Exception {
     put("old", started(1, 7));
-    put(RegistryKey.stateOf("old"), kept(1, 1));
+    put(RegistryKey.stateOf("old"), savedState(1, 1));
     put("new", started(2, 8));
-    put(RegistryKey.stateOf("new"), kept(1, 1));
-    registry.open(map, new Heard());
-    registry.forget(List.of("old", "new", "unknown"), horizon);
+    put(RegistryKey.stateOf("new"), savedState(1, 1));
+    registry.open(map, new RecordingWriteListener());
+    registry.purge(List.of("old", "new", "unknown"), horizon);
     assertThat(map.entries).containsOnlyKeys("new", RegistryKey.stateOf("new"));
   }
 }

@@ -45,16 +45,16 @@ class ReplicaGoldenTest {
                     Set.of(13),
                     Map.of(13, new ReplicaPeers.Digest(14, 15))),
                 lines(ReplicaRequest.PUSH, Set.of(16), true),
-                lines(ReplicaRequest.LEAVING, true, new ReplicaRequest.Heir(true, false, TABLE)),
+                lines(ReplicaRequest.LEAVING, true, new ReplicaRequest.Successor(true, false, TABLE)),
                 lines(ReplicaRequest.ENTRIES, Map.of("cart", new byte[] {17}), true),
                 lines(ReplicaRequest.INHERIT, Map.of(18, Set.of(REPLICA)), true),
                 lines(ReplicaRequest.COPY, false, new ReplicaRequest.Copy(true, VIEW)))
             .flatMap(lines -> lines));
   }
 
-  private static <Q, R> Stream<String> lines(ReplicaRequest<Q, R> request, Q question, R reply) {
+  private static <Q, R> Stream<String> lines(ReplicaRequest<Q, R> request, Q payload, R reply) {
     return Stream.of(
-        line("request-" + request.code(), request.question(), question),
+        line("request-" + request.code(), request.payload(), payload),
         line("reply-" + request.code(), request.reply(), reply));
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class AbsenceInterleavingsTest {
 
   @Test
-  void a_child_is_said_to_be_absent_only_if_it_was_at_one_moment_while_that_was_asked() {
+  void a_child_is_reported_absent_only_if_it_was_absent_at_some_point_during_the_query() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(2)
@@ -32,7 +32,7 @@ class AbsenceInterleavingsTest {
         new DesiredState.Started(new UUID(0, 1), SampleEntries.declared());
     private static final DesiredState ELSEWHERE = new DesiredState.Placed(7);
 
-    private final SegmentSupervisor segment = new Room(1).open().segment;
+    private final SegmentSupervisor segment = new SegmentFixture(1).open().segment;
     private boolean here;
     private int decisions = 1;
 

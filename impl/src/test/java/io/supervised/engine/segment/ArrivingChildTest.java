@@ -11,212 +11,212 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A child comes from another segment, with its state and its tokens, however often and late that is ordered. */
+/** A child arrives from another segment with its state and tokens, even if the handoff is duplicated or late. */
 @Tag("proves:move")
 class ArrivingChildTest {
 
   private static final int TO = 70;
   private static final String ON_B = "on=b";
 
-  private static Room leaving() {
-    return Room.leaving("x", TO, ON_B);
+  private static SegmentFixture leaving() {
+    return SegmentFixture.leaving("x", TO, ON_B);
   }
 
   @Test
-  void it_starts_where_it_goes_once_all_members_know() {
-    Room there = new Room(9).open();
-    there.declaredElsewhere.put("x", new DeclaredChild("x", SampleEntries.declared(), 7));
+  void a_child_starts_in_the_target_segment_once_its_arrival_is_replicated() {
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.declaredElsewhere.put("x", new DeclaredChild("x", SampleEntries.declared(), 7));
 
-    Owed reply = there.receive(leaving().lastHandedOver());
+    AsyncReply reply = target.receive(leaving().lastHandoff());
 
-    assertThat(there.diary).doesNotContain("start x EUR");
-    there.replicate();
+    assertThat(target.trace).doesNotContain("start x EUR");
+    target.replicate();
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
-    assertThat(there.diary).endsWith("start x EUR");
-    assertThat(there.index).isEqualTo(7);
-    assertThat(there.entry("x").desired())
+    assertThat(target.trace).endsWith("start x EUR");
+    assertThat(target.index).isEqualTo(7);
+    assertThat(target.entry("x").desired())
         .isInstanceOfSatisfying(
             DesiredState.Started.class,
             started -> assertThat(started.spec().constraint()).isEqualTo(ON_B));
   }
 
   @Test
-  void its_tokens_grow_though_the_other_segment_was_granted_before() {
-    Room from = Room.started("x"); // under grant 1
+  void tokens_increase_even_if_the_target_segment_has_an_older_grant() {
+    SegmentFixture from = SegmentFixture.started("x"); // under grant 1
     Token before = from.tokenOf("x");
     from.move("x", 5, TO, ON_B);
     from.replicate();
-    Room there = new Room(0).open();
-    there.receive(from.lastHandedOver());
-    there.replicate();
-    Token first = there.tokenOf("x");
+    SegmentFixture target = new SegmentFixture(0).open();
+    target.receive(from.lastHandoff());
+    target.replicate();
+    Token first = target.tokenOf("x");
     assertThat(first).isGreaterThan(before);
 
-    there.restart("x", 6);
+    target.restart("x", 6);
 
-    assertThat(there.tokenOf("x")).isGreaterThan(first);
+    assertThat(target.tokenOf("x")).isGreaterThan(first);
   }
 
   @Test
-  void its_tokens_grow_beyond_its_end() {
-    Room there = new Room(0).open();
-    there.receive(leaving().lastHandedOver());
-    there.replicate();
-    Token before = there.tokenOf("x");
-    there.terminate("x", 6);
-    there.replicate();
+  void tokens_increase_across_termination_after_a_move() {
+    SegmentFixture target = new SegmentFixture(0).open();
+    target.receive(leaving().lastHandoff());
+    target.replicate();
+    Token before = target.tokenOf("x");
+    target.terminate("x", 6);
+    target.replicate();
 
-    there.start("x", 7, "GBP");
-    there.replicate();
+    target.start("x", 7, "GBP");
+    target.replicate();
 
-    assertThat(there.tokenOf("x")).isGreaterThan(before);
+    assertThat(target.tokenOf("x")).isGreaterThan(before);
   }
 
   @Test
-  void an_order_that_comes_twice_starts_it_once() {
-    Handover order = leaving().lastHandedOver();
-    Room there = new Room(9).open();
-    there.receive(order);
-    there.replicate();
+  void a_duplicate_handoff_starts_the_child_once() {
+    Handover handover = leaving().lastHandoff();
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.receive(handover);
+    target.replicate();
 
-    Owed second = there.receive(order);
+    AsyncReply second = target.receive(handover);
 
     assertThat(second.kind()).isEqualTo(Kind.DONE);
-    assertThat(there.diary).containsOnlyOnce("start x EUR");
+    assertThat(target.trace).containsOnlyOnce("start x EUR");
   }
 
   @Test
-  void an_order_that_comes_after_its_end_does_not_bring_it_back() {
-    Handover order = leaving().lastHandedOver();
-    Room there = new Room(9).open();
-    there.receive(order);
-    there.replicate();
-    there.terminate("x", 6);
-    there.replicate();
+  void a_late_handoff_does_not_revive_a_terminated_child() {
+    Handover handover = leaving().lastHandoff();
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.receive(handover);
+    target.replicate();
+    target.terminate("x", 6);
+    target.replicate();
 
-    Owed late = there.receive(order);
-    there.replicate();
+    AsyncReply late = target.receive(handover);
+    target.replicate();
 
     assertThat(late.kind()).isEqualTo(Kind.DONE);
-    assertThat(there.segment.lacks("x")).isTrue();
+    assertThat(target.segment.lacks("x")).isTrue();
   }
 
   @Test
-  void an_order_that_comes_after_it_has_gone_on_does_not_bring_it_back() {
-    Handover order = leaving().lastHandedOver();
-    Room there = new Room(9).open();
-    there.receive(order);
-    there.replicate();
-    there.move("x", 6, 80, "on=c");
-    there.replicate();
-    there.segment.handedOver("x", 2, true);
-    there.replicate();
+  void a_late_handoff_does_not_bring_back_a_child_that_has_moved_again() {
+    Handover handover = leaving().lastHandoff();
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.receive(handover);
+    target.replicate();
+    target.move("x", 6, 80, "on=c");
+    target.replicate();
+    target.segment.onHandoffResult("x", 2, true);
+    target.replicate();
 
-    Owed late = there.receive(order);
-    there.replicate();
+    AsyncReply late = target.receive(handover);
+    target.replicate();
 
     assertThat(late.kind()).isEqualTo(Kind.DONE);
-    assertThat(there.entry("x").desired()).isEqualTo(new DesiredState.Placed(80));
+    assertThat(target.entry("x").desired()).isEqualTo(new DesiredState.Placed(80));
   }
 
   @Test
-  void its_state_is_there_before_it_starts() {
-    DesiredState.Kept state =
-        new DesiredState.Kept(new UUID(0, 1), new Snapshot(1, new byte[] {4}));
-    Room there = new Room(9).open();
-    there.left.put("x", state);
-    there.slowToRead = true;
-    there.receive(leaving().lastHandedOver());
-    there.replicate();
-    assertThat(there.diary).doesNotContain("start x EUR");
+  void the_state_is_imported_before_the_child_starts() {
+    DesiredState.SavedState state =
+        new DesiredState.SavedState(new UUID(0, 1), new Snapshot(1, new byte[] {4}));
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.statesElsewhere.put("x", state);
+    target.slowToRead = true;
+    target.receive(leaving().lastHandoff());
+    target.replicate();
+    assertThat(target.trace).doesNotContain("start x EUR");
 
-    there.read();
-    there.replicate();
+    target.read();
+    target.replicate();
 
-    assertThat(there.states)
+    assertThat(target.states)
         .hasEntrySatisfying("x", kept -> assertThat(kept.desired()).isEqualTo(state));
-    assertThat(there.life).isEqualTo(new UUID(0, 1));
-    assertThat(there.diary).endsWith("start x EUR");
+    assertThat(target.startId).isEqualTo(new UUID(0, 1));
+    assertThat(target.trace).endsWith("start x EUR");
   }
 
   @Test
-  void the_state_of_another_life_is_left() {
-    Room there = new Room(9).open();
-    there.left.put("x", new DesiredState.Kept(new UUID(0, 99), new Snapshot(1, new byte[] {4})));
+  void the_state_of_another_start_operation_is_not_imported() {
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.statesElsewhere.put("x", new DesiredState.SavedState(new UUID(0, 99), new Snapshot(1, new byte[] {4})));
 
-    there.receive(leaving().lastHandedOver());
+    target.receive(leaving().lastHandoff());
 
-    assertThat(there.states).isEmpty();
+    assertThat(target.states).isEmpty();
   }
 
   @Test
-  void a_second_order_that_reads_late_does_not_undo_what_was_kept_since() {
-    DesiredState.Kept old = new DesiredState.Kept(new UUID(0, 1), new Snapshot(1, new byte[] {4}));
-    Handover order = leaving().lastHandedOver();
-    Room there = new Room(9).open();
-    there.left.put("x", old);
-    there.slowToRead = true;
-    there.receive(order);
-    there.read();
-    Owed second = there.receive(order);
-    there.replicate();
+  void a_duplicate_handoff_with_a_slow_read_does_not_overwrite_a_newer_state() {
+    DesiredState.SavedState old = new DesiredState.SavedState(new UUID(0, 1), new Snapshot(1, new byte[] {4}));
+    Handover handover = leaving().lastHandoff();
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.statesElsewhere.put("x", old);
+    target.slowToRead = true;
+    target.receive(handover);
+    target.read();
+    AsyncReply second = target.receive(handover);
+    target.replicate();
     Snapshot newer = new Snapshot(1, new byte[] {5}, 1);
-    there.save("x", there.tokenOf("x"), newer);
+    target.save("x", target.tokenOf("x"), newer);
 
-    there.read();
+    target.read();
 
     assertThat(second.kind()).isEqualTo(Kind.DONE);
-    assertThat(there.states)
+    assertThat(target.states)
         .hasEntrySatisfying(
             "x",
             kept ->
-                assertThat(kept.desired()).isEqualTo(new DesiredState.Kept(new UUID(0, 1), newer)));
+                assertThat(kept.desired()).isEqualTo(new DesiredState.SavedState(new UUID(0, 1), newer)));
   }
 
   @Test
-  void a_holder_without_a_lease_takes_nothing() {
-    Room there = new Room(9).open();
-    there.leased = false;
+  void a_holder_without_a_lease_accepts_no_handoff() {
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.leased = false;
 
-    assertThat(there.receive(leaving().lastHandedOver()).kind()).isEqualTo(Kind.UNSETTLED);
+    assertThat(target.receive(leaving().lastHandoff()).kind()).isEqualTo(Kind.UNSETTLED);
   }
 
   @Test
-  void a_lease_that_ends_while_the_state_is_read_takes_nothing() {
-    Room there = new Room(9).open();
-    there.slowToRead = true;
-    Owed reply = there.receive(leaving().lastHandedOver());
-    there.leased = false;
+  void a_handoff_is_not_accepted_if_the_lease_expires_while_the_state_is_read() {
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.slowToRead = true;
+    AsyncReply reply = target.receive(leaving().lastHandoff());
+    target.leased = false;
 
-    there.read();
+    target.read();
 
     assertThat(reply.kind()).isEqualTo(Kind.UNSETTLED);
-    assertThat(there.writes).isEmpty();
+    assertThat(target.writes).isEmpty();
   }
 
   @Test
-  void a_move_to_where_it_is_bound_does_nothing() {
-    Room there = new Room(9).open();
-    there.receive(leaving().lastHandedOver());
-    there.replicate();
+  void a_move_to_the_current_constraint_does_nothing() {
+    SegmentFixture target = new SegmentFixture(9).open();
+    target.receive(leaving().lastHandoff());
+    target.replicate();
 
-    assertThat(there.move("x", 6, TO, ON_B).kind()).isEqualTo(Kind.DONE);
-    assertThat(there.diary).doesNotContain("stop x");
+    assertThat(target.move("x", 6, TO, ON_B).kind()).isEqualTo(Kind.DONE);
+    assertThat(target.trace).doesNotContain("stop x");
   }
 
   @Test
-  void a_temporary_child_goes_on() {
-    Room room = new Room(1).open();
-    room.start("x", 1, "EUR", Restart.TEMPORARY);
-    room.replicate();
-    room.move("x", 5, TO, ON_B);
-    room.replicate();
-    Room there = new Room(9, SampleEntries.ELSEWHERE).open();
+  void a_temporary_child_survives_a_move() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    fixture.start("x", 1, "EUR", Restart.TEMPORARY);
+    fixture.replicate();
+    fixture.move("x", 5, TO, ON_B);
+    fixture.replicate();
+    SegmentFixture target = new SegmentFixture(9, SampleEntries.ELSEWHERE).open();
 
-    there.receive(room.lastHandedOver());
-    there.replicate();
+    target.receive(fixture.lastHandoff());
+    target.replicate();
 
-    assertThat(there.diary).endsWith("start x EUR");
-    assertThat(there.news.moves).hasSize(1);
+    assertThat(target.trace).endsWith("start x EUR");
+    assertThat(target.recorded.moves).hasSize(1);
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PlacedNamesInterleavingsTest {
 
   @Test
-  void a_name_is_known_to_be_where_it_was_last_learned_to_be() {
+  void a_lookup_returns_the_most_recently_recorded_segment() {
     new ModelCheckingOptions()
         .threads(2)
         .actorsPerThread(3)

@@ -7,34 +7,34 @@ import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import org.junit.jupiter.api.Test;
 
-/** When a decision is known to all members. */
+/** Acknowledgement of a decision after it has been replicated to all members. */
 class ReplicatedDecisionTest {
 
   @Test
-  void who_asks_after_a_write_that_could_not_be_acknowledged_is_answered() {
-    Room next = new Room(2);
-    next.registry.putAll(Room.started("x").registry);
+  void a_request_after_an_unacknowledged_write_is_answered() {
+    SegmentFixture next = new SegmentFixture(2);
+    next.registry.putAll(SegmentFixture.started("x").registry);
     next.open();
-    next.replicateInDisorder(); // that it runs here, for which nobody waits
+    next.replicateDuringViewChange(); // the report that it runs here, which no caller awaits
 
-    Owed reply = next.start("x", 2, "EUR");
+    AsyncReply reply = next.start("x", 2, "EUR");
 
-    assertThat(reply.isOpen()).isTrue();
+    assertThat(reply.isPending()).isTrue();
     next.replicate();
     assertThat(reply.kind()).isEqualTo(Kind.PRESENT);
   }
 
   @Test
-  void an_earlier_write_says_nothing_to_who_asks_after_that() {
-    Room next = new Room(2);
-    next.registry.putAll(Room.started("x").registry);
+  void an_earlier_write_does_not_answer_a_later_request() {
+    SegmentFixture next = new SegmentFixture(2);
+    next.registry.putAll(SegmentFixture.started("x").registry);
     next.open();
     Version before = requireNonNull(next.writes.get("x")).written();
-    next.replicateInDisorder();
+    next.replicateDuringViewChange();
 
-    Owed reply = next.start("x", 2, "EUR");
-    next.segment.written("x", before, Room.GRID, Room.GRID);
+    AsyncReply reply = next.start("x", 2, "EUR");
+    next.segment.written("x", before, SegmentFixture.GRID, SegmentFixture.GRID);
 
-    assertThat(reply.isOpen()).isTrue();
+    assertThat(reply.isPending()).isTrue();
   }
 }

@@ -7,80 +7,80 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
 import org.junit.jupiter.api.Test;
 
-/** A child goes to another segment and comes back, with the answer to the first order still to come. */
+/** A child moves to another segment and back while the reply to the first handoff is still pending. */
 class ReturningChildTest {
 
   private static final int TO = 70;
 
-  private final Room here = Room.started("x");
-  private final Room there = new Room(9).open();
+  private final SegmentFixture here = SegmentFixture.started("x");
+  private final SegmentFixture there = new SegmentFixture(9).open();
 
   @Test
-  void its_tokens_grow() {
+  void tokens_increase_when_a_child_returns() {
     Token before = here.tokenOf("x");
-    go();
-    here.segment.handedOver("x", 1, true);
+    moveAway();
+    here.segment.onHandoffResult("x", 1, true);
 
-    comeBack();
+    moveBack();
 
     assertThat(here.tokenOf("x")).isGreaterThan(there.tokenOf("x")).isGreaterThan(before);
     assertThat(here.entry("x").moves()).isEqualTo(2);
   }
 
   @Test
-  void it_starts_here_though_nobody_has_said_that_it_had_arrived() {
-    go();
+  void a_child_starts_on_return_even_if_its_departure_was_not_confirmed() {
+    moveAway();
 
-    assertThat(comeBack().kind()).isEqualTo(Kind.DONE);
+    assertThat(moveBack().kind()).isEqualTo(Kind.DONE);
 
-    assertThat(here.diary).endsWith("start x EUR");
+    assertThat(here.trace).endsWith("start x EUR");
   }
 
   @Test
-  void what_it_has_left_here_is_forgotten_before_it_brings_something() {
-    go();
+  void the_old_state_is_deleted_before_the_new_one_is_imported() {
+    moveAway();
     here.states.put("x", here.entry("x"));
     here.slowToRead = true;
 
-    comeBack();
+    moveBack();
 
     assertThat(here.states).isEmpty();
     assertThat(here.entry("x").desired()).isEqualTo(new DesiredState.Placed(TO));
     here.read();
     here.replicate();
-    assertThat(here.diary).endsWith("start x EUR");
+    assertThat(here.trace).endsWith("start x EUR");
   }
 
   @Test
-  void a_late_answer_says_nothing_of_its_next_move() {
-    go();
-    comeBack();
+  void a_late_reply_does_not_confirm_the_next_move() {
+    moveAway();
+    moveBack();
     here.move("x", 7, 80, "on=c");
     here.replicate();
 
-    here.segment.handedOver("x", 1, true);
+    here.segment.onHandoffResult("x", 1, true);
 
     here.replicate();
     assertThat(here.entry("x").desired()).isInstanceOf(DesiredState.Moved.class);
-    assertThat(here.diary).endsWith("hand over x to 80 3");
+    assertThat(here.trace).endsWith("hand over x to 80 3");
   }
 
-  private void go() {
+  private void moveAway() {
     here.move("x", 5, TO, "on=b");
     here.replicate();
     there.receive(last(here));
     there.replicate();
   }
 
-  private Owed comeBack() {
-    there.move("x", 6, Room.NUMBER, "on=a");
+  private AsyncReply moveBack() {
+    there.move("x", 6, SegmentFixture.NUMBER, "on=a");
     there.replicate();
-    Owed reply = here.receive(last(there));
+    AsyncReply reply = here.receive(last(there));
     here.replicate();
     return reply;
   }
 
-  private static Handover last(Room room) {
-    return room.handedOver.get(room.handedOver.size() - 1);
+  private static Handover last(SegmentFixture fixture) {
+    return fixture.handoffs.get(fixture.handoffs.size() - 1);
   }
 }

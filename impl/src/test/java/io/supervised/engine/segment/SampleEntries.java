@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
-/** What beans, users and other nodes may have said of a child before a test. */
+/** Sample specifications and registry entries of children. */
 public final class SampleEntries {
 
   static final RestartLimit LIMIT = new RestartLimit(3, Duration.ofSeconds(5));
   static final ClusterNode ELSEWHERE = new ClusterNode("there", new UUID(0, 2));
 
-  /** A child that starts by itself. */
+  /** A declared child, which starts automatically. */
   static final DeclaredChild FIXED = new DeclaredChild("fixed", declared(), 0);
 
   private SampleEntries() {}
@@ -44,12 +44,12 @@ public final class SampleEntries {
         argument.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What a bean says of its child. */
+  /** The specification of a declared child. */
   static StoredSpec declared() {
     return stored("", Restart.PERMANENT, LIMIT);
   }
 
-  /** A child that another node has told of. */
+  /** The entry of a child that another node has reported as active. */
   static ChildEntry ranElsewhere(Restart restart) {
     ChildInfo report =
         new ChildInfo("x", "cart", ChildState.ACTIVE, ELSEWHERE, token(1, 0), 0, Instant.EPOCH);
@@ -64,7 +64,7 @@ public final class SampleEntries {
     return new Version(token(grant, 0), sequence);
   }
 
-  /** A child that a user has ended. */
+  /** The entry of a child that a user has terminated. */
   static ChildEntry ended(long grant, long operation) {
     return new ChildEntry(
         new DesiredState.Ended(new UUID(0, operation)), version(grant, 1), version(grant, 1), null);

@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildState;
-import io.supervised.engine.child.Exit;
+import io.supervised.engine.child.ExitReason;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
@@ -13,211 +13,211 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What users ask of a segment, and when they are told that it is done. */
+/** Users' commands to a segment, and their acknowledgement. */
 @Tag("proves:operations")
 class SegmentRegistrarTest {
 
   // ---- starting
 
   @Test
-  void a_child_starts_once_all_members_know_of_it_and_then_that_is_said() {
-    Room room = new Room(1).open();
-    Owed reply = room.start("x", 1, "EUR");
-    assertThat(reply.isOpen()).isTrue();
-    assertThat(room.diary).containsExactly("opened");
-    room.replicate();
+  void a_child_starts_and_is_acknowledged_once_its_entry_is_replicated() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    AsyncReply reply = fixture.start("x", 1, "EUR");
+    assertThat(reply.isPending()).isTrue();
+    assertThat(fixture.trace).containsExactly("opened");
+    fixture.replicate();
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).containsExactly("opened", "start x EUR");
+    assertThat(fixture.trace).containsExactly("opened", "start x EUR");
   }
 
   @Test
-  void a_start_that_is_asked_for_again_is_the_same_start() {
-    Room room = new Room(1).open();
-    Owed first = room.start("x", 1, "EUR");
-    Owed again = room.start("x", 1, "EUR");
-    room.replicate();
+  void a_repeated_start_is_idempotent() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    AsyncReply first = fixture.start("x", 1, "EUR");
+    AsyncReply again = fixture.start("x", 1, "EUR");
+    fixture.replicate();
     assertThat(first.kind()).isEqualTo(Kind.DONE);
     assertThat(again.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.start("x", 1, "EUR").kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).containsOnlyOnce("start x EUR");
+    assertThat(fixture.start("x", 1, "EUR").kind()).isEqualTo(Kind.DONE);
+    assertThat(fixture.trace).containsOnlyOnce("start x EUR");
   }
 
   @Test
   void an_equal_child_is_present_and_another_one_a_conflict() {
-    Room room = new Room(1).open();
-    room.start("x", 1, "EUR");
-    Owed equal = room.start("x", 2, "EUR");
-    assertThat(equal.isOpen()).isTrue(); // what is not sure yet can't be promised
-    room.replicate();
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    fixture.start("x", 1, "EUR");
+    AsyncReply equal = fixture.start("x", 2, "EUR");
+    assertThat(equal.isPending()).isTrue(); // an unreplicated start cannot be acknowledged
+    fixture.replicate();
     assertThat(equal.kind()).isEqualTo(Kind.PRESENT);
-    Reply conflict = room.start("x", 3, "USD").reply();
+    Reply conflict = fixture.start("x", 3, "USD").reply();
     assertThat(conflict.kind()).isEqualTo(Kind.CONFLICT);
     assertThat(conflict.detail()).isEqualTo("EUR");
   }
 
   @Test
-  void who_finds_a_child_present_is_told_on_which_node() {
-    Room room = Room.started("x");
-    assertThat(room.start("x", 2, "EUR").reply().asNode()).isEqualTo(room.self());
+  void the_reply_for_a_present_child_names_its_node() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    assertThat(fixture.start("x", 2, "EUR").reply().asNode()).isEqualTo(fixture.self());
   }
 
   @Test
-  void arguments_whose_bytes_differ_may_be_equal_all_the_same() {
-    Room room = Room.started("x");
-    assertThat(room.start("x", 2, "eur").kind()).isEqualTo(Kind.PRESENT);
+  void arguments_with_different_bytes_may_be_equal() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    assertThat(fixture.start("x", 2, "eur").kind()).isEqualTo(Kind.PRESENT);
   }
 
   @Test
-  void what_changes_while_arguments_are_compared_counts() {
-    Room room = Room.started("x");
-    room.slowToCompare = true;
-    Owed equal = room.start("x", 2, "eur");
-    Owed other = room.start("x", 3, "usd");
-    room.terminate("x", 4);
-    room.compare();
-    assertThat(equal.isOpen()).isTrue(); // it is the first to start it anew
-    room.compare();
-    room.replicate();
+  void a_change_during_the_comparison_of_arguments_is_taken_into_account() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToCompare = true;
+    AsyncReply equal = fixture.start("x", 2, "eur");
+    AsyncReply other = fixture.start("x", 3, "usd");
+    fixture.terminate("x", 4);
+    fixture.compare();
+    assertThat(equal.isPending()).isTrue(); // it is the first to start the child again
+    fixture.compare();
+    fixture.replicate();
     assertThat(equal.kind()).isEqualTo(Kind.DONE);
     assertThat(other.kind()).isEqualTo(Kind.CONFLICT);
-    assertThat(room.diary).endsWith("start x eur");
+    assertThat(fixture.trace).endsWith("start x eur");
   }
 
   @Test
-  void who_compares_while_the_segment_is_given_up_has_to_ask_the_next_holder() {
-    Room room = Room.started("x");
-    room.slowToCompare = true;
-    Owed equal = room.start("x", 2, "eur");
-    room.segment.close();
-    room.compare();
+  void a_start_is_unsettled_if_the_segment_closes_during_the_comparison() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToCompare = true;
+    AsyncReply equal = fixture.start("x", 2, "eur");
+    fixture.segment.close();
+    fixture.compare();
     assertThat(equal.kind()).isEqualTo(Kind.UNSETTLED);
   }
 
   @Test
   void a_declared_child_is_present_without_having_been_started() {
-    Room room = new Room(1, SampleEntries.FIXED).open();
-    assertThat(room.diary).containsExactly("start fixed ", "opened");
-    assertThat(room.start("fixed", 1, "").kind()).isEqualTo(Kind.PRESENT);
+    SegmentFixture fixture = new SegmentFixture(1, SampleEntries.FIXED).open();
+    assertThat(fixture.trace).containsExactly("start fixed ", "opened");
+    assertThat(fixture.start("fixed", 1, "").kind()).isEqualTo(Kind.PRESENT);
   }
 
   @Test
-  void a_write_in_the_middle_of_a_change_of_the_grid_is_made_again_before_anything_is_promised() {
-    Room room = new Room(1).open();
-    Owed reply = room.start("x", 1, "EUR");
-    room.replicateInDisorder();
-    assertThat(reply.isOpen()).isTrue();
-    assertThat(room.again).containsExactly("x");
-    room.segment.unsettled("x");
-    room.replicate();
+  void a_write_during_a_view_change_is_repeated_before_it_is_acknowledged() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    AsyncReply reply = fixture.start("x", 1, "EUR");
+    fixture.replicateDuringViewChange();
+    assertThat(reply.isPending()).isTrue();
+    assertThat(fixture.again).containsExactly("x");
+    fixture.segment.retryWrite("x");
+    fixture.replicate();
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
   }
 
   @Test
   void a_child_is_listed_as_soon_as_its_start_is_acknowledged() {
-    Room room = new Room(1).open();
-    Owed reply = room.start("x", 1, "EUR");
-    ChildEntry first = room.writes.get("x");
-    room.replicate();
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    AsyncReply reply = fixture.start("x", 1, "EUR");
+    ChildEntry first = fixture.writes.get("x");
+    fixture.replicate();
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
     assertThat(first)
         .isNotNull()
         .satisfies(entry -> assertThat(entry.child()).hasValueSatisfying(child -> {
           assertThat(child.state()).isEqualTo(ChildState.STARTING);
-          assertThat(child.token()).isEqualTo(room.tokenOf("x"));
+          assertThat(child.token()).isEqualTo(fixture.tokenOf("x"));
         }));
   }
 
   @Test
   void a_start_whose_holder_died_before_it_was_settled_is_settled_by_the_next() {
-    Room first = new Room(1).open();
-    Owed lost = first.start("x", 1, "EUR");
-    Room next = new Room(2);
-    next.registry.putAll(first.writes); // they came this far, and no acknowledgement did
+    SegmentFixture first = new SegmentFixture(1).open();
+    AsyncReply lost = first.start("x", 1, "EUR");
+    SegmentFixture next = new SegmentFixture(2);
+    next.registry.putAll(first.writes); // the writes arrived, but were not acknowledged
     next.open();
-    assertThat(lost.isOpen()).isTrue();
-    Owed again = next.start("x", 1, "EUR");
-    assertThat(again.isOpen()).isTrue();
+    assertThat(lost.isPending()).isTrue();
+    AsyncReply again = next.start("x", 1, "EUR");
+    assertThat(again.isPending()).isTrue();
     next.replicate();
     assertThat(again.kind()).isEqualTo(Kind.DONE);
-    assertThat(next.diary).containsOnlyOnce("start x EUR");
+    assertThat(next.trace).containsOnlyOnce("start x EUR");
   }
 
   @Test
-  void nothing_is_promised_by_a_node_without_a_lease() {
-    Room room = new Room(1).open();
-    room.leased = false;
-    assertThat(room.start("x", 1, "EUR").kind()).isEqualTo(Kind.UNSETTLED);
-    assertThat(room.terminate("x", 2).kind()).isEqualTo(Kind.UNSETTLED);
-    assertThat(room.writes).isEmpty();
+  void a_node_without_a_lease_acknowledges_nothing() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    fixture.leased = false;
+    assertThat(fixture.start("x", 1, "EUR").kind()).isEqualTo(Kind.UNSETTLED);
+    assertThat(fixture.terminate("x", 2).kind()).isEqualTo(Kind.UNSETTLED);
+    assertThat(fixture.writes).isEmpty();
   }
 
   @Test
-  void who_waits_when_the_segment_is_given_up_has_to_ask_the_next_holder() {
-    Room room = new Room(1).open();
-    Owed reply = room.start("x", 1, "EUR");
-    room.segment.close();
+  void a_pending_start_is_unsettled_when_the_segment_closes() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    AsyncReply reply = fixture.start("x", 1, "EUR");
+    fixture.segment.close();
     assertThat(reply.kind()).isEqualTo(Kind.UNSETTLED);
-    assertThat(room.diary).containsExactly("opened", "closed");
+    assertThat(fixture.trace).containsExactly("opened", "closed");
   }
 
   @Test
-  void a_start_that_was_not_settled_before_a_pause_of_the_lease_is_settled_after_it() {
-    Room room = new Room(1).open();
-    room.start("x", 1, "EUR");
-    room.segment.close();
-    room.leased = false;
-    room.replicateInDisorder();
-    room.leased = true;
-    room.open();
-    Owed again = room.start("x", 1, "EUR");
-    room.replicate();
+  void an_unsettled_start_is_settled_once_the_lease_is_regained() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    fixture.start("x", 1, "EUR");
+    fixture.segment.close();
+    fixture.leased = false;
+    fixture.replicateDuringViewChange();
+    fixture.leased = true;
+    fixture.open();
+    AsyncReply again = fixture.start("x", 1, "EUR");
+    fixture.replicate();
     assertThat(again.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).endsWith("start x EUR");
+    assertThat(fixture.trace).endsWith("start x EUR");
   }
 
   @Test
-  void a_child_that_may_not_run_on_this_node_is_known_and_waits_for_another() {
-    Room room = new Room(1).open();
-    room.suited = false;
-    Owed reply = room.start("x", 1, "EUR");
-    room.replicate();
+  void a_child_that_may_not_run_on_this_node_is_registered_and_waits_for_another() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    fixture.suited = false;
+    AsyncReply reply = fixture.start("x", 1, "EUR");
+    fixture.replicate();
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).containsExactly("opened");
-    assertThat(room.segment.lacks("x")).isFalse();
+    assertThat(fixture.trace).containsExactly("opened");
+    assertThat(fixture.segment.lacks("x")).isFalse();
   }
 
   @Test
-  void a_name_that_was_placed_elsewhere_is_asked_for_there_for_ever() {
-    Room room = new Room(1, SampleEntries.FIXED).open();
-    Owed placed = room.place("x", 70);
-    Owed again = room.place("x", 70);
-    assertThat(placed.isOpen()).isTrue();
-    room.replicate();
+  void commands_for_a_name_that_was_placed_elsewhere_are_redirected_permanently() {
+    SegmentFixture fixture = new SegmentFixture(1, SampleEntries.FIXED).open();
+    AsyncReply placed = fixture.place("x", 70);
+    AsyncReply again = fixture.place("x", 70);
+    assertThat(placed.isPending()).isTrue();
+    fixture.replicate();
     assertThat(placed.kind()).isEqualTo(Kind.DONE);
     assertThat(again.kind()).isEqualTo(Kind.DONE);
-    for (Owed reply :
-        List.of(room.start("x", 1, "EUR"), room.terminate("x", 2), room.place("x", 71))) {
+    for (AsyncReply reply :
+        List.of(fixture.start("x", 1, "EUR"), fixture.terminate("x", 2), fixture.place("x", 71))) {
       assertThat(reply.kind()).isEqualTo(Kind.ELSEWHERE);
       assertThat(reply.reply().asNumber()).isEqualTo(70);
     }
-    assertThat(room.place("fixed", 70).kind()).isEqualTo(Kind.CONFLICT);
-    assertThat(room.segment.lacks("x")).isFalse();
-    Room next = new Room(2);
-    next.registry.putAll(room.registry);
+    assertThat(fixture.place("fixed", 70).kind()).isEqualTo(Kind.CONFLICT);
+    assertThat(fixture.segment.lacks("x")).isFalse();
+    SegmentFixture next = new SegmentFixture(2);
+    next.registry.putAll(fixture.registry);
     next.open();
     assertThat(next.start("x", 1, "EUR").kind()).isEqualTo(Kind.ELSEWHERE);
-    assertThat(next.place("x", 70).isOpen()).isTrue();
+    assertThat(next.place("x", 70).isPending()).isTrue();
     assertThat(next.segment.lacks("x")).isFalse();
   }
 
   @Test
-  void each_constraint_has_one_group_and_there_are_only_so_many() {
-    Room room = new Room(1).open();
-    Owed first = room.group("on=a");
-    Owed second = room.group("on=b");
-    Owed again = room.group("on=a");
-    Owed third = room.group("on=c");
-    room.replicate();
+  void each_constraint_has_one_group_up_to_the_limit() {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    AsyncReply first = fixture.group("on=a");
+    AsyncReply second = fixture.group("on=b");
+    AsyncReply again = fixture.group("on=a");
+    AsyncReply third = fixture.group("on=c");
+    fixture.replicate();
     assertThat(first.reply().asNumber()).isZero();
     assertThat(second.reply().asNumber()).isEqualTo(1);
     assertThat(again.reply().asNumber()).isZero();
@@ -225,154 +225,154 @@ class SegmentRegistrarTest {
     assertThat(third.reply().detail()).contains("on=a", "on=b");
   }
 
-  // ---- ending
+  // ---- terminating
 
   @Test
-  void a_child_has_ended_when_all_know_and_it_has_stopped() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    Owed reply = room.terminate("x", 2);
-    assertThat(room.segment.lacks("x")).isTrue();
-    room.replicate();
-    assertThat(reply.isOpen()).isTrue();
-    room.stops("x");
+  void a_termination_completes_once_it_is_replicated_and_the_child_has_stopped() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    AsyncReply reply = fixture.terminate("x", 2);
+    assertThat(fixture.segment.lacks("x")).isTrue();
+    fixture.replicate();
+    assertThat(reply.isPending()).isTrue();
+    fixture.stops("x");
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.entry("x").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
+    assertThat(fixture.entry("x").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
   }
 
   @Test
-  void an_end_that_is_asked_for_again_is_the_same_end_and_another_one_finds_nothing() {
-    Room room = Room.started("x");
-    room.terminate("x", 2);
-    room.replicate();
-    Owed again = room.terminate("x", 2);
-    Owed other = room.terminate("x", 3);
-    room.replicate();
+  void a_repeated_termination_is_idempotent_and_another_one_finds_the_child_absent() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.terminate("x", 2);
+    fixture.replicate();
+    AsyncReply again = fixture.terminate("x", 2);
+    AsyncReply other = fixture.terminate("x", 3);
+    fixture.replicate();
     assertThat(again.kind()).isEqualTo(Kind.DONE);
     assertThat(other.kind()).isEqualTo(Kind.ABSENT);
-    assertThat(room.terminate("nobody", 4).kind()).isEqualTo(Kind.ABSENT);
+    assertThat(fixture.terminate("nobody", 4).kind()).isEqualTo(Kind.ABSENT);
   }
 
   @Test
-  void the_next_holder_knows_of_an_end_and_makes_sure_that_all_do_before_it_says_so() {
-    Room room = new Room(2, SampleEntries.FIXED);
-    room.registry.put("fixed", SampleEntries.ended(1, 7));
-    room.open();
-    assertThat(room.diary).containsExactly("opened");
-    Owed again = room.terminate("fixed", 7);
-    assertThat(again.isOpen()).isTrue();
-    room.replicate();
+  void the_next_holder_replicates_a_termination_again_before_it_acknowledges_it() {
+    SegmentFixture fixture = new SegmentFixture(2, SampleEntries.FIXED);
+    fixture.registry.put("fixed", SampleEntries.ended(1, 7));
+    fixture.open();
+    assertThat(fixture.trace).containsExactly("opened");
+    AsyncReply again = fixture.terminate("fixed", 7);
+    assertThat(again.isPending()).isTrue();
+    fixture.replicate();
     assertThat(again.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.entry("fixed").written()).isGreaterThan(SampleEntries.version(2, 0));
+    assertThat(fixture.entry("fixed").written()).isGreaterThan(SampleEntries.version(2, 0));
   }
 
   @Test
-  void a_child_that_only_sleeps_can_be_ended_and_then_is_over() {
-    Room room = Room.started("x");
-    room.putToSleep("x", 1);
-    room.replicate();
-    Owed ended = room.terminate("x", 2);
-    room.replicate();
-    Owed other = room.terminate("x", 3);
-    room.replicate();
+  void a_passivated_child_can_be_terminated() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.passivate("x", 1);
+    fixture.replicate();
+    AsyncReply ended = fixture.terminate("x", 2);
+    fixture.replicate();
+    AsyncReply other = fixture.terminate("x", 3);
+    fixture.replicate();
     assertThat(ended.kind()).isEqualTo(Kind.DONE);
     assertThat(other.kind()).isEqualTo(Kind.ABSENT);
-    assertThat(room.entry("x").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
+    assertThat(fixture.entry("x").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
   }
 
   @Test
-  void a_child_that_is_started_anew_while_it_stops_starts_when_it_has_stopped() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    Owed ended = room.terminate("x", 2);
-    Owed begun = room.start("x", 3, "USD");
-    room.replicate();
-    assertThat(ended.isOpen()).isTrue();
-    room.stops("x");
+  void a_new_start_waits_until_the_terminated_child_has_stopped() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    AsyncReply ended = fixture.terminate("x", 2);
+    AsyncReply begun = fixture.start("x", 3, "USD");
+    fixture.replicate();
+    assertThat(ended.isPending()).isTrue();
+    fixture.stops("x");
     assertThat(ended.kind()).isEqualTo(Kind.DONE);
     assertThat(begun.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).endsWith("stop x", "start x USD");
+    assertThat(fixture.trace).endsWith("stop x", "start x USD");
   }
 
   @Test
-  void tokens_of_a_name_grow_over_its_end_and_next_start() {
-    Room room = Room.started("x"); // the room throws if one does not
-    room.terminate("x", 2);
-    room.replicate();
-    room.start("x", 3, "EUR");
-    room.replicate();
-    assertThat(room.tokenOf("x")).isEqualTo(SampleEntries.token(1, 1));
+  void tokens_of_a_name_increase_across_termination_and_a_new_start() {
+    SegmentFixture fixture = SegmentFixture.started("x"); // the fixture throws if a token does not increase
+    fixture.terminate("x", 2);
+    fixture.replicate();
+    fixture.start("x", 3, "EUR");
+    fixture.replicate();
+    assertThat(fixture.tokenOf("x")).isEqualTo(SampleEntries.token(1, 1));
   }
 
   // ---- restarting
 
   @Test
-  void a_restart_stops_the_child_first_and_ends_a_pause() {
-    Room room = Room.started("x");
-    assertThat(room.restart("x", 5).kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).endsWith("start x EUR", "stop x", "start x EUR");
-    room.exits("x", Exit.CRASHED);
-    assertThat(room.restart("x", 6).kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).endsWith("pause x 100", "start x EUR");
+  void a_restart_stops_the_child_first_and_skips_the_backoff() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    assertThat(fixture.restart("x", 5).kind()).isEqualTo(Kind.DONE);
+    assertThat(fixture.trace).endsWith("start x EUR", "stop x", "start x EUR");
+    fixture.exits("x", ExitReason.CRASHED);
+    assertThat(fixture.restart("x", 6).kind()).isEqualTo(Kind.DONE);
+    assertThat(fixture.trace).endsWith("pause x 100", "start x EUR");
   }
 
   @Test
   void a_restart_is_done_when_the_old_instance_has_stopped() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    Owed reply = room.restart("x", 5);
-    assertThat(reply.isOpen()).isTrue();
-    room.stops("x");
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    AsyncReply reply = fixture.restart("x", 5);
+    assertThat(reply.isPending()).isTrue();
+    fixture.stops("x");
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).endsWith("stop x", "start x EUR");
+    assertThat(fixture.trace).endsWith("stop x", "start x EUR");
   }
 
   @Test
-  void a_restart_that_is_asked_for_again_is_the_same_restart() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    Owed first = room.restart("x", 5);
-    Owed again = room.restart("x", 5);
-    room.stops("x");
+  void a_repeated_restart_is_idempotent() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    AsyncReply first = fixture.restart("x", 5);
+    AsyncReply again = fixture.restart("x", 5);
+    fixture.stops("x");
     assertThat(first.kind()).isEqualTo(Kind.DONE);
     assertThat(again.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.restart("x", 5).kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).containsOnlyOnce("stop x");
-    room.stubborn = false;
-    room.restart("x", 6);
-    assertThat(room.restart("x", 5).kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).filteredOn("stop x"::equals).hasSize(2);
+    assertThat(fixture.restart("x", 5).kind()).isEqualTo(Kind.DONE);
+    assertThat(fixture.trace).containsOnlyOnce("stop x");
+    fixture.slowToStop = false;
+    fixture.restart("x", 6);
+    assertThat(fixture.restart("x", 5).kind()).isEqualTo(Kind.DONE);
+    assertThat(fixture.trace).filteredOn("stop x"::equals).hasSize(2);
   }
 
   @Test
-  void a_restart_that_the_segment_is_given_up_under_is_asked_for_at_the_next_holder() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    Owed reply = room.restart("x", 5);
-    room.segment.close();
+  void a_pending_restart_is_unsettled_when_the_segment_closes() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    AsyncReply reply = fixture.restart("x", 5);
+    fixture.segment.close();
     assertThat(reply.kind()).isEqualTo(Kind.UNSETTLED);
   }
 
   @Test
-  void a_child_that_ends_itself_is_told_before_it_has_stopped() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    Owed ended = room.terminateFromWithin("x", 2);
-    assertThat(ended.isOpen()).isTrue(); // until all know
-    room.replicate();
+  void a_child_that_terminates_itself_gets_the_reply_before_it_has_stopped() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    AsyncReply ended = fixture.terminateItself("x", 2);
+    assertThat(ended.isPending()).isTrue(); // until it is replicated
+    fixture.replicate();
     assertThat(ended.kind()).isEqualTo(Kind.DONE);
-    assertThat(room.terminateFromWithin("x", 2).kind()).isEqualTo(Kind.DONE);
-    assertThat(room.diary).endsWith("stop x");
-    room.stops("x");
-    assertThat(room.segment.lacks("x")).isTrue();
+    assertThat(fixture.terminateItself("x", 2).kind()).isEqualTo(Kind.DONE);
+    assertThat(fixture.trace).endsWith("stop x");
+    fixture.stops("x");
+    assertThat(fixture.segment.lacks("x")).isTrue();
   }
 
   @Test
-  void a_child_that_restarts_itself_is_told_before_it_has_stopped() {
-    Room room = Room.started("x");
-    room.stubborn = true;
-    assertThat(room.restartFromWithin("x", 2).kind()).isEqualTo(Kind.DONE);
-    room.stops("x");
-    assertThat(room.diary).endsWith("stop x", "start x EUR");
+  void a_child_that_restarts_itself_gets_the_reply_before_it_has_stopped() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.slowToStop = true;
+    assertThat(fixture.restartItself("x", 2).kind()).isEqualTo(Kind.DONE);
+    fixture.stops("x");
+    assertThat(fixture.trace).endsWith("stop x", "start x EUR");
   }
 }

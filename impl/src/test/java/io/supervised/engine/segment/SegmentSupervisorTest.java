@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Restart;
-import io.supervised.engine.child.Exit;
+import io.supervised.engine.child.ExitReason;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -19,25 +19,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of the children of a segment that nobody asks anything of. */
+/** Supervision of a segment's children, apart from users' commands. */
 @Tag("proves:operations")
 class SegmentSupervisorTest {
 
-  // ---- the life of a child
+  // ---- the lifecycle of a child
 
   @Test
   void a_crashed_child_waits_longer_each_time_and_starts_again() {
-    Room room = new Room(1, SampleEntries.FIXED).open();
-    for (long pause : new long[] {100, 200, 400}) {
-      room.exits("fixed", Exit.CRASHED);
-      assertThat(room.diary).endsWith("pause fixed " + pause);
-      room.replicate();
-      assertThat(room.entry("fixed").child()).map(ChildInfo::state).contains(ChildState.RESTARTING);
-      room.pauseEnds("fixed");
-      assertThat(room.diary).endsWith("start fixed ");
+    SegmentFixture fixture = new SegmentFixture(1, SampleEntries.FIXED).open();
+    for (long delay : new long[] {100, 200, 400}) {
+      fixture.exits("fixed", ExitReason.CRASHED);
+      assertThat(fixture.trace).endsWith("pause fixed " + delay);
+      fixture.replicate();
+      assertThat(fixture.entry("fixed").child()).map(ChildInfo::state).contains(ChildState.RESTARTING);
+      fixture.endBackoff("fixed");
+      assertThat(fixture.trace).endsWith("start fixed ");
     }
-    room.replicate();
-    assertThat(room.entry("fixed").child())
+    fixture.replicate();
+    assertThat(fixture.entry("fixed").child())
         .hasValueSatisfying(child -> assertThat(child.restarts()).isEqualTo(3));
   }
 
@@ -51,16 +51,16 @@ class SegmentSupervisorTest {
     "TEMPORARY, CRASHED, false",
     "TEMPORARY, NOT_TRIED, true"
   })
-  void whether_a_child_that_ends_by_itself_starts_again(
-      Restart restart, Exit exit, boolean starts) {
-    Room room = new Room(1).open();
-    room.start("x", 1, "EUR", restart);
-    room.replicate();
-    room.exits("x", exit);
-    room.replicate();
-    assertThat(room.diary.contains("pause x 100")).isEqualTo(starts);
-    assertThat(room.entry("x").desired() instanceof DesiredState.Ended).isEqualTo(!starts);
-    assertThat(room.segment.lacks("x")).isEqualTo(!starts);
+  void the_restart_type_decides_whether_a_child_that_ends_by_itself_restarts(
+      Restart restart, ExitReason exit, boolean starts) {
+    SegmentFixture fixture = new SegmentFixture(1).open();
+    fixture.start("x", 1, "EUR", restart);
+    fixture.replicate();
+    fixture.exits("x", exit);
+    fixture.replicate();
+    assertThat(fixture.trace.contains("pause x 100")).isEqualTo(starts);
+    assertThat(fixture.entry("x").desired() instanceof DesiredState.Ended).isEqualTo(!starts);
+    assertThat(fixture.segment.lacks("x")).isEqualTo(!starts);
   }
 
   @ParameterizedTest
@@ -70,96 +70,96 @@ class SegmentSupervisorTest {
     "TEMPORARY, true, true",
     "TEMPORARY, false, false"
   })
-  void whether_a_child_starts_on_the_next_node(
-      Restart restart, boolean handedOver, boolean starts) {
-    Room before = new Room(1, SampleEntries.ELSEWHERE).open();
+  void a_child_starts_on_the_next_node_unless_it_is_temporary_and_its_node_died(
+      Restart restart, boolean handedOff, boolean starts) {
+    SegmentFixture before = new SegmentFixture(1, SampleEntries.ELSEWHERE).open();
     before.start("x", 1, "EUR", restart);
     before.replicate();
-    if (handedOver) {
+    if (handedOff) {
       before.segment.close();
       before.replicate();
     }
-    Room room = new Room(2);
-    room.registry.putAll(before.registry);
-    room.open();
-    assertThat(room.diary.contains("start x EUR")).isEqualTo(starts);
-    room.replicate();
-    assertThat(room.entry("x").desired() instanceof DesiredState.Ended).isEqualTo(!starts);
+    SegmentFixture fixture = new SegmentFixture(2);
+    fixture.registry.putAll(before.registry);
+    fixture.open();
+    assertThat(fixture.trace.contains("start x EUR")).isEqualTo(starts);
+    fixture.replicate();
+    assertThat(fixture.entry("x").desired() instanceof DesiredState.Ended).isEqualTo(!starts);
   }
 
   @Test
   void a_segment_is_closed_when_the_last_child_has_stopped() {
-    Room room = new Room(
+    SegmentFixture fixture = new SegmentFixture(
             1, SampleEntries.FIXED, new DeclaredChild("second", SampleEntries.declared(), 1))
         .open();
-    room.stubborn = true;
-    room.segment.close();
-    room.stops("fixed");
-    assertThat(room.diary).doesNotContain("closed");
-    room.stops("second");
-    assertThat(room.diary).endsWith("closed");
+    fixture.slowToStop = true;
+    fixture.segment.close();
+    fixture.stops("fixed");
+    assertThat(fixture.trace).doesNotContain("closed");
+    fixture.stops("second");
+    assertThat(fixture.trace).endsWith("closed");
   }
 
   @Test
-  void what_can_not_be_read_is_not_run() {
-    Room room = new Room(1, SampleEntries.FIXED);
-    room.segment.open();
-    room.segment.notLoaded();
-    assertThat(room.diary).containsExactly("closed");
+  void a_segment_whose_entries_cannot_be_read_closes() {
+    SegmentFixture fixture = new SegmentFixture(1, SampleEntries.FIXED);
+    fixture.segment.open();
+    fixture.segment.notLoaded();
+    assertThat(fixture.trace).containsExactly("closed");
   }
 
   @Test
-  void before_all_is_read_no_child_is_said_to_be_missing() {
-    Room room = new Room(1, SampleEntries.FIXED);
-    room.segment.open();
-    room.segment.loaded(new HashMap<>() {
+  void no_child_is_reported_absent_while_the_segment_loads() {
+    SegmentFixture fixture = new SegmentFixture(1, SampleEntries.FIXED);
+    fixture.segment.open();
+    fixture.segment.loaded(new HashMap<>() {
       private static final long serialVersionUID = 1L;
 
       @Override
       public void forEach(BiConsumer<? super String, ? super ChildEntry> action) {
-        assertThat(room.segment.lacks("fixed")).isFalse(); // as a call at this moment would find it
+        assertThat(fixture.segment.lacks("fixed")).isFalse(); // as a call at this moment would find it
         super.forEach(action);
       }
     });
-    assertThat(room.segment.lacks("fixed")).isFalse();
-    assertThat(room.segment.lacks("nobody")).isTrue();
+    assertThat(fixture.segment.lacks("fixed")).isFalse();
+    assertThat(fixture.segment.lacks("nobody")).isTrue();
   }
 
-  // ---- two parts of the grid meet
+  // ---- two partitions merge
 
   @Test
-  void a_later_decision_that_comes_to_light_is_followed() {
-    Room room = Room.started("x");
-    room.segment.superseded("x", SampleEntries.ended(5, 9));
-    assertThat(room.diary).endsWith("stop x");
-    assertThat(room.segment.lacks("x")).isTrue();
+  void a_newer_decision_of_another_holder_is_adopted() {
+    SegmentFixture fixture = SegmentFixture.started("x");
+    fixture.segment.superseded("x", SampleEntries.ended(5, 9));
+    assertThat(fixture.trace).endsWith("stop x");
+    assertThat(fixture.segment.lacks("x")).isTrue();
   }
 
   @Test
   void a_report_that_missed_a_member_is_written_once_more_when_the_grid_grows() {
-    Room room = new Room(2, SampleEntries.FIXED).open();
-    ChildEntry report = Objects.requireNonNull(room.writes.remove("fixed"));
-    room.registry.put("fixed", report);
-    room.segment.written("fixed", report.written(), Room.GRID, GridView.NONE);
+    SegmentFixture fixture = new SegmentFixture(2, SampleEntries.FIXED).open();
+    ChildEntry report = Objects.requireNonNull(fixture.writes.remove("fixed"));
+    fixture.registry.put("fixed", report);
+    fixture.segment.written("fixed", report.written(), SegmentFixture.GRID, GridView.NONE);
 
-    room.segment.refreshed(Map.copyOf(room.registry));
-    assertThat(room.writes).containsKey("fixed");
-    room.replicate();
-    room.segment.refreshed(Map.copyOf(room.registry));
+    fixture.segment.refreshed(Map.copyOf(fixture.registry));
+    assertThat(fixture.writes).containsKey("fixed");
+    fixture.replicate();
+    fixture.segment.refreshed(Map.copyOf(fixture.registry));
 
-    assertThat(room.writes).isEmpty();
-    assertThat(room.entry("fixed").report()).isEqualTo(report.report());
+    assertThat(fixture.writes).isEmpty();
+    assertThat(fixture.entry("fixed").report()).isEqualTo(report.report());
   }
 
   @Test
-  void what_was_decided_here_later_is_told_again_to_who_does_not_know() {
-    Room room = new Room(2, SampleEntries.FIXED).open();
-    room.terminate("fixed", 3);
-    room.replicate();
-    room.registry.put("fixed", SampleEntries.ranElsewhere(Restart.PERMANENT));
-    room.segment.refreshed(room.registry);
-    room.replicate();
-    assertThat(room.entry("fixed").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 3)));
-    assertThat(room.diary).doesNotContain("start fixed EUR");
+  void a_newer_local_decision_is_rewritten_over_a_stale_entry() {
+    SegmentFixture fixture = new SegmentFixture(2, SampleEntries.FIXED).open();
+    fixture.terminate("fixed", 3);
+    fixture.replicate();
+    fixture.registry.put("fixed", SampleEntries.ranElsewhere(Restart.PERMANENT));
+    fixture.segment.refreshed(fixture.registry);
+    fixture.replicate();
+    assertThat(fixture.entry("fixed").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 3)));
+    assertThat(fixture.trace).doesNotContain("start fixed EUR");
   }
 }

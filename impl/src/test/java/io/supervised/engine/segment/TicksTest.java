@@ -3,86 +3,86 @@ package io.supervised.engine.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Restart;
-import io.supervised.engine.child.Exit;
+import io.supervised.engine.child.ExitReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Ticks of timetables: who may run one, and what the next holder knows. */
+/** Cron ticks: the permission to run one, and their replication to the next holder. */
 @Tag("proves:cron")
 class TicksTest {
 
   private static final Instant NOON = Instant.parse("2026-11-26T12:00:00Z");
 
-  private final Room room = Room.started("x");
+  private final SegmentFixture fixture = SegmentFixture.started("x");
 
   @Test
-  void a_tick_may_run_once_all_members_know_of_it() {
+  void a_tick_may_run_once_it_is_replicated() {
     CompletableFuture<Boolean> tick = tick(NOON);
     assertThat(tick).isNotDone();
-    room.replicateInDisorder();
+    fixture.replicateDuringViewChange();
     assertThat(tick).isNotDone();
-    room.segment.unsettled("x");
-    room.replicate();
+    fixture.segment.retryWrite("x");
+    fixture.replicate();
     assertThat(tick).isCompletedWithValue(true);
   }
 
   @Test
-  void the_next_holder_knows_what_has_run() {
+  void the_next_holder_knows_the_last_tick() {
     assertThat(tick(NOON)).isNotDone();
-    room.replicate();
-    room.segment.close();
-    Room next = new Room(2);
-    next.registry.putAll(room.registry);
+    fixture.replicate();
+    fixture.segment.close();
+    SegmentFixture next = new SegmentFixture(2);
+    next.registry.putAll(fixture.registry);
     next.open();
     assertThat(next.ticks).containsEntry("clean", NOON);
   }
 
   @Test
-  void no_tick_runs_again_nor_an_earlier_one() {
+  void a_repeated_or_earlier_tick_does_not_run() {
     assertThat(tick(NOON)).isNotDone();
-    room.replicate();
+    fixture.replicate();
     assertThat(tick(NOON)).isCompletedWithValue(false);
     assertThat(tick(NOON.minusSeconds(60))).isCompletedWithValue(false);
   }
 
   @Test
-  void a_tick_that_a_clock_far_ahead_has_run_hinders_no_other_one() {
+  void a_tick_from_a_clock_that_is_far_ahead_blocks_no_other_tick() {
     assertThat(tick(NOON.plus(Duration.ofDays(1)))).isNotDone();
-    room.replicate();
+    fixture.replicate();
     assertThat(tick(NOON)).isNotDone();
-    room.replicate();
+    fixture.replicate();
     assertThat(tick(NOON)).isCompletedWithValue(false);
   }
 
   @Test
-  void another_life_of_the_child_may_run_none() {
-    room.exits("x", Exit.CRASHED);
+  void an_ended_activation_may_run_no_tick() {
+    fixture.exits("x", ExitReason.CRASHED);
     assertThat(tick(NOON)).isCompletedWithValue(false);
   }
 
   @Test
-  void a_holder_that_has_to_give_the_segment_away_runs_none_that_is_not_known_to_all() {
+  void a_closing_segment_runs_no_unreplicated_tick() {
     CompletableFuture<Boolean> tick = tick(NOON);
-    room.segment.close();
+    fixture.segment.close();
     assertThat(tick).isCompletedWithValue(false);
     assertThat(tick(NOON.plusSeconds(60))).isCompletedWithValue(false);
   }
 
   @Test
-  void a_child_that_a_user_starts_anew_has_missed_nothing() {
+  void a_child_that_is_terminated_and_started_again_has_no_missed_ticks() {
     assertThat(tick(NOON)).isNotDone();
-    room.replicate();
-    room.terminate("x", 2);
-    room.replicate();
-    room.start("x", 3, "EUR", Restart.PERMANENT);
-    room.replicate();
-    assertThat(room.ticks).isEmpty();
+    fixture.replicate();
+    fixture.terminate("x", 2);
+    fixture.replicate();
+    fixture.start("x", 3, "EUR", Restart.PERMANENT);
+    fixture.replicate();
+    assertThat(fixture.ticks).isEmpty();
   }
 
   private CompletableFuture<Boolean> tick(Instant time) {
-    return room.segment.tick("x", room.tokenOf("x"), "clean", time).toCompletableFuture();
+    return fixture.segment.tick("x", fixture.tokenOf("x"), "clean", time).toCompletableFuture();
   }
 }

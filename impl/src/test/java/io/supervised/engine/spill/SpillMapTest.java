@@ -56,7 +56,7 @@ class SpillMapTest {
   }
 
   @Test
-  void it_behaves_like_a_map_and_its_snapshots_never_change() {
+  void a_spill_map_behaves_like_a_map_and_its_snapshots_never_change() {
     Random random = new Random(1);
     SpillMap map = new SpillMap(file, 0);
     Map<String, byte[]> model = new HashMap<>();
@@ -105,7 +105,7 @@ class SpillMapTest {
   }
 
   @Test
-  void overwritten_entries_give_their_space_back() throws IOException {
+  void the_space_of_overwritten_entries_is_reclaimed() throws IOException {
     SpillMap map = new SpillMap(file, 0);
     for (int step = 0; step < 2_000; step++) {
       map.put("key-" + step % 10, new byte[1_000]);
@@ -135,9 +135,9 @@ class SpillMapTest {
 
   @Test
   void passivated_children_stay_resident_while_the_disk_is_full() {
-    Eviction eviction = new Eviction(file);
-    Eviction.Segment segment = eviction.newSegment();
-    byte[] state = TestFrames.keptIn(1, 1);
+    HeapEvictor eviction = new HeapEvictor(file);
+    HeapEvictor.Segment segment = eviction.newSegment();
+    byte[] state = TestFrames.savedStateIn(1, 1);
     ChildEntry started = TestEntries.started(1, 1);
     Version later = TestEntries.written(1, 2);
     for (String child : List.of("active", "idle")) {
@@ -150,7 +150,7 @@ class SpillMapTest {
         "idle",
         EntryCodec.of(new ChildEntry(
             new DesiredState.Passivated(
-                started.desired().life(), started.storedSpec().orElseThrow()),
+                started.desired().startId(), started.storedSpec().orElseThrow()),
             later,
             later,
             null)));

@@ -287,7 +287,7 @@ class ExactValuesTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("views")
-  void a_view_is_refused_only_beside_its_collection(List<Object> pair) throws Exception {
+  void a_view_is_refused_only_together_with_its_collection(List<Object> pair) throws Exception {
     Release<Views> release = new Release<>(new Views());
     release.bean.source = pair.get(0);
     release.bean.view = pair.get(1);
@@ -353,7 +353,7 @@ class ExactValuesTest {
   }
 
   @Test
-  void a_call_keeps_to_the_allow_list_and_names_the_path() {
+  void a_call_enforces_the_allow_list_and_names_the_path() {
     assertThatThrownBy(() -> passed(person(1, new Views()), 3))
         .hasMessageContaining("SUPV00335: argument 2 -> next");
     byte[] bytes = new Release<>(new Box("")).codec.encode(new Object[] {new Entity()}, "argument");

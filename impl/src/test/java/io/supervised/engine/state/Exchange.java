@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A state with much that plain JSON cannot tell. Release 95a146de exported it as {@code released/95a146de/state.json}. */
+/** A state with many values that plain JSON cannot represent. Release 95a146de exported it as {@code released/95a146de/state.json}. */
 @SuppressWarnings("JdkObsolete")
 class Exchange {
   enum Phase {

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An instance of a bean without a node. Only the classes that the bean names are allowed, as if no other release were deployed. */
-final class Release<T> implements Subject {
+final class Release<T> implements StateOwner {
   static final FormatGate CURRENT = () -> FormatGate.CURRENT;
   static final int MAX_BYTES = 200_000;
 

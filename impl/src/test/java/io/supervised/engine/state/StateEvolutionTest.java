@@ -146,7 +146,7 @@ class StateEvolutionTest {
   }
 
   @Test
-  void what_does_not_fit_is_refused_with_child_path_and_types() {
+  void an_incompatible_value_is_refused_with_child_path_and_types() {
     Second large = new Second();
     large.lines.add(new Second.Item(1L << 40, "c", ""));
     assertThatThrownBy(() -> load(save(large), new First()))
@@ -283,7 +283,7 @@ class StateEvolutionTest {
 
   @Test
   void mistakes_in_annotations_are_definition_errors() {
-    assertThat(StateRules.objections(Wrong.class))
+    assertThat(StateRules.definitionErrors(Wrong.class))
         .hasSize(2)
         .anyMatch(text -> text.contains("migrate"))
         .anyMatch(text -> text.contains("'sum'"));

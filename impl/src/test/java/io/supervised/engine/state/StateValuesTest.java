@@ -284,7 +284,7 @@ class StateValuesTest {
   }
 
   @Test
-  void the_allow_list_holds_for_writing_reading_and_json() throws Exception {
+  void the_allow_list_applies_to_writing_reading_and_json() throws Exception {
     assertThatThrownBy(() -> save(new Narrow())).hasMessageContainingAll("SUPV00335", "value");
     for (Object value : List.of(new Ok<>(1), Color.RED, new Custom(1))) {
       assertThatThrownBy(() -> load(save(new Box(value)), new Narrow()))

@@ -1,12 +1,12 @@
 package io.supervised.engine.store;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.LogBook;
-import io.supervised.engine.jdbc.Transactions;
+import io.supervised.engine.LogCapture;
+import io.supervised.engine.jdbc.TransactionRunner;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.spill.SpillFile;
@@ -39,7 +39,7 @@ class DatabaseLocksTest {
 
   private static final String LOCK_ALL = "UPDATE supervised_entry SET newness = newness";
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private DataSource source;
 
   @AfterEach
@@ -49,11 +49,11 @@ class DatabaseLocksTest {
 
   @ParameterizedTest
   @EnumSource
-  void locks_and_lost_commits_cost_no_write(DatabaseServer.Kind kind) throws Exception {
+  void no_write_is_lost_to_locks_or_lost_commits(DatabaseServer.Kind kind) throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       source = server.source();
       noLockOutlivesAStatement();
-      lockedRowsFailNoOther();
+      lockedRowsDoNotFailOtherRows();
       aClaimEndsTheTransactionOfAFrozenOwner();
       anIdleTransactionEnds();
       aBorrowedSessionIsUnchanged(kind);
@@ -74,23 +74,23 @@ class DatabaseLocksTest {
       }
       return result;
     });
-    StoreBackend table = open(watched, "statements").medium();
+    StoreBackend table = open(watched, "statements").backend();
     calls.add("armed");
     table.write(changes(1, "a", "b", "c"));
     calls.subList(1, calls.size()).clear();
     table.write(changes(2, "a", "b", "c"));
     assertThat(calls).containsExactly("armed", "executeUpdate");
-    List<Change> mixed = new ArrayList<>(changes(3, "a", "d"));
-    mixed.add(new Change("b", TestFrames.running(2), true));
-    mixed.add(new Change("c", TestFrames.running(1), true));
+    List<EntryChange> mixed = new ArrayList<>(changes(3, "a", "d"));
+    mixed.add(new EntryChange("b", TestFrames.running(2), true));
+    mixed.add(new EntryChange("c", TestFrames.running(1), true));
     table.write(mixed);
     table.checkForLoss(key -> null);
-    assertThat(table.hasGoneBack()).isFalse();
+    assertThat(table.hasRolledBack()).isFalse();
     assertThat(open(source, "statements").entries())
         .containsOnly(entry("a", 3), entry("c", 2), entry("d", 3));
   }
 
-  private void lockedRowsFailNoOther() throws Exception {
+  private void lockedRowsDoNotFailOtherRows() throws Exception {
     Map<String, byte[]> memory = new ConcurrentHashMap<>();
     IntStream.range(0, 40).forEach(number -> memory.put("k" + number, TestFrames.running(1)));
     Store store = start("locks", memory);
@@ -139,7 +139,7 @@ class DatabaseLocksTest {
         source,
         (operation, arguments, real) ->
             operation.getName().matches("abort|cancel") ? null : real.proceed());
-    assertThatThrownBy(() -> new Transactions(() -> frozen, EntryTable.DEFINITION)
+    assertThatThrownBy(() -> new TransactionRunner(() -> frozen, EntryTable.DEFINITION)
             .within(Duration.ofSeconds(2), connection -> {
               connection.commit(); // the limit also holds for later transactions
               execute(connection, LOCK_ALL);
@@ -149,7 +149,7 @@ class DatabaseLocksTest {
         .isInstanceOf(SQLException.class);
     try {
       assertThat(locked).succeedsWithin(SOON);
-      new Transactions(() -> source, EntryTable.DEFINITION)
+      new TransactionRunner(() -> source, EntryTable.DEFINITION)
           .withoutSetup(SOON, connection -> execute(connection, LOCK_ALL));
     } finally {
       thawed.complete(null);
@@ -165,7 +165,7 @@ class DatabaseLocksTest {
       pooled.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
       DataSource pool = enlisted(pooled);
       String before = query(pooled, settings);
-      open(pool, "pooled").medium().write(changes(1, "a"));
+      open(pool, "pooled").backend().write(changes(1, "a"));
       assertThat(query(pooled, settings)).isEqualTo(before);
       assertThat(pooled.getAutoCommit()).isFalse();
     }
@@ -196,8 +196,8 @@ class DatabaseLocksTest {
     return store;
   }
 
-  private static Place.Opened open(DataSource from, String cluster) {
-    return new Database(() -> from, new Origin(cluster, 64))
+  private static StoreLocation.Opened open(DataSource from, String cluster) {
+    return new DatabaseLocation(() -> from, new Origin(cluster, 64))
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
   }
 
@@ -212,9 +212,9 @@ class DatabaseLocksTest {
     return Intercepted.only(transaction);
   }
 
-  private static List<Change> changes(int grant, String... keys) {
+  private static List<EntryChange> changes(int grant, String... keys) {
     return List.of(keys).stream()
-        .map(key -> Change.write(key, TestFrames.running(grant)))
+        .map(key -> EntryChange.write(key, TestFrames.running(grant)))
         .toList();
   }
 

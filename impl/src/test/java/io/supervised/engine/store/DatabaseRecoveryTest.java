@@ -1,10 +1,10 @@
 package io.supervised.engine.store;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -38,9 +38,9 @@ class DatabaseRecoveryTest {
 
   private static final byte[] OLD = TestFrames.running(9);
   private static final byte[] NEW = TestFrames.running(10);
-  private static final FailurePolicy PATIENT = new FailurePolicy(true, SOON);
+  private static final FailurePolicy LONG_TIMEOUT = new FailurePolicy(true, SOON);
 
-  private final LogBook log = new LogBook();
+  private final LogCapture log = new LogCapture();
   private final TestDatabase database = new TestDatabase();
   private final Map<String, byte[]> memory = new ConcurrentHashMap<>();
   private final AtomicBoolean down = new AtomicBoolean();
@@ -57,7 +57,7 @@ class DatabaseRecoveryTest {
 
   @Test
   void an_outage_is_a_problem_with_its_backlog_until_the_store_has_caught_up() {
-    Store store = start(source, PATIENT);
+    Store store = start(source, LONG_TIMEOUT);
     down.set(true);
     write(store, "cart", OLD);
     assertThat(store.write("bill", OLD)).as("no further write waits").isCompleted();
@@ -66,11 +66,11 @@ class DatabaseRecoveryTest {
       assertThat(problem.message()).contains("SUPV00424", "08001");
       assertThat(problem.count()).isEqualTo(2);
     });
-    assertThat(store.figures())
-        .contains(new StoreFigures("table supervised_entry", true, true, Duration.ZERO, 2));
+    assertThat(store.metrics())
+        .contains(new StoreMetrics("table supervised_entry", true, true, Duration.ZERO, 2));
     down.set(false);
     await().atMost(SOON).until(() -> store.problems().isEmpty());
-    assertThat(store.figures().orElseThrow().writeLatency()).isPositive();
+    assertThat(store.metrics().orElseThrow().writeLatency()).isPositive();
     assertThat(stored()).containsOnlyKeys("cart", "bill");
     assertThat(log.with("SUPV00424", "SUPV00425")).hasSize(2);
   }
@@ -86,7 +86,7 @@ class DatabaseRecoveryTest {
   }
 
   @Test
-  void a_stop_does_not_wait_for_a_connection_that_hangs_for_ever() {
+  void a_stop_does_not_wait_for_a_hanging_connection() {
     AtomicBoolean hang = new AtomicBoolean();
     Store store = start(
         Intercepted.of(DataSource.class, source, (operation, arguments, real) -> {
@@ -124,7 +124,7 @@ class DatabaseRecoveryTest {
 
   @Test
   void a_rejected_row_blocks_no_other_and_is_reported_without_its_content() throws Exception {
-    Store store = start(source, PATIENT);
+    Store store = start(source, LONG_TIMEOUT);
     database.execute("ALTER TABLE supervised_entry ALTER content VARBINARY(1000)");
     var unused = store.write("large", Arrays.copyOf(OLD, 5_000));
     write(store, "small", OLD);
@@ -143,7 +143,7 @@ class DatabaseRecoveryTest {
 
   @Test
   void a_horizon_waits_for_the_children_that_it_would_hide() throws Exception {
-    Store store = start(source, PATIENT);
+    Store store = start(source, LONG_TIMEOUT);
     String horizon = RegistryKey.stateOf(TombstoneHorizon.NAME);
     database.execute("ALTER TABLE supervised_entry ALTER content VARBINARY(1000)");
     write(store, "large", Arrays.copyOf(OLD, 5_000));
@@ -158,7 +158,7 @@ class DatabaseRecoveryTest {
   @Test
   void the_collation_does_not_decide_which_entry_is_newer() throws Exception {
     database.execute("SET COLLATION DANISH");
-    Store store = start(source, PATIENT);
+    Store store = start(source, LONG_TIMEOUT);
     write(store, "cart", TestFrames.running(0xaa));
     write(store, "cart", TestFrames.running(0xab));
     write(store, "cart", TestFrames.running(0xaa));
@@ -178,10 +178,10 @@ class DatabaseRecoveryTest {
           }
           return result;
         }),
-        PATIENT);
+        LONG_TIMEOUT);
     write(first, "cart", OLD);
     write(first, "bill", OLD);
-    Store second = start(source, PATIENT);
+    Store second = start(source, LONG_TIMEOUT);
     assertThat(second.write("cart", TestFrames.running(99))).succeedsWithin(SOON);
     AtomicBoolean confirmed = new AtomicBoolean();
     first.confirm("cart", NEW, () -> confirmed.set(true), () -> {});
@@ -194,7 +194,7 @@ class DatabaseRecoveryTest {
 
   @Test
   void a_late_removal_leaves_a_newer_row() {
-    Store store = start(source, PATIENT);
+    Store store = start(source, LONG_TIMEOUT);
     write(store, "cart", NEW);
     write(store, "bill", OLD);
     assertThat(store.remove("cart", OLD)).succeedsWithin(SOON);
@@ -204,7 +204,7 @@ class DatabaseRecoveryTest {
 
   @Test
   void a_dropped_table_is_created_and_filled_again() throws Exception {
-    Store store = start(source, PATIENT);
+    Store store = start(source, LONG_TIMEOUT);
     write(store, "cart", OLD);
     database.execute("DROP TABLE supervised_entry");
     write(store, "bill", OLD);
@@ -218,12 +218,12 @@ class DatabaseRecoveryTest {
       calls.add(operation.getName());
       return real.proceed();
     });
-    StoreBackend table = new Database(() -> counted, new Origin("shop", 64))
-        .open("a", PATIENT, new SpillFile(Path.of("unused")))
-        .medium();
-    table.write(List.of(Change.write("cart", OLD), Change.write("bill", OLD)));
+    StoreBackend table = new DatabaseLocation(() -> counted, new Origin("shop", 64))
+        .open("a", LONG_TIMEOUT, new SpillFile(Path.of("unused")))
+        .backend();
+    table.write(List.of(EntryChange.write("cart", OLD), EntryChange.write("bill", OLD)));
     calls.clear();
-    table.write(List.of(Change.write("cart", NEW), Change.write("bill", NEW)));
+    table.write(List.of(EntryChange.write("cart", NEW), EntryChange.write("bill", NEW)));
     assertThat(calls)
         .filteredOn(call -> call.matches("execute.*|commit|.*Isolation"))
         .containsExactly("executeBatch", "commit");

@@ -1,11 +1,11 @@
 package io.supervised.engine.store;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.tiebreak.DatabaseServer;
 import java.sql.Connection;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The store in databases that applications have; the plain build knows H2 alone. */
+/** Tests the store on real database servers; the default build uses only H2. */
 @Tag("processes")
 class DatabaseServersTest {
 
@@ -41,13 +41,13 @@ class DatabaseServersTest {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       Store one = store(server);
       one.open("a");
-      one.keep(entries::forEach);
+      one.startAndCatchUp(entries::forEach);
       one.write("large", TestFrames.running(1)).toCompletableFuture().get();
       one.write("\u0004cart-7", TestFrames.running(1)).toCompletableFuture().get();
       one.close();
       assertThat(store(server).open("b")).containsAllEntriesOf(entries);
       rowsFollowTheTransaction(server);
-      badRowsBlockNoOther(server);
+      badRowsDoNotBlockOtherRows(server);
       if (kind == DatabaseServer.Kind.POSTGRESQL) {
         execute(server, "ALTER DATABASE postgres SET default_transaction_read_only = on");
         assertThatThrownBy(() -> store(server).open("a"))
@@ -85,13 +85,13 @@ class DatabaseServersTest {
   }
 
   /** One row is locked; the other exceeds a constraint, and the packet size of MariaDB. */
-  private static void badRowsBlockNoOther(DatabaseServer server) throws Exception {
+  private static void badRowsDoNotBlockOtherRows(DatabaseServer server) throws Exception {
     execute(server, "ALTER TABLE supervised_entry ADD CHECK (LENGTH(content) < 2000000)");
-    LogBook log = new LogBook();
+    LogCapture log = new LogCapture();
     Store store =
         store(server).with(new FailurePolicy(true, Duration.ofSeconds(1), Duration.ofSeconds(3)));
     store.open("a");
-    store.keep(none -> {});
+    store.startAndCatchUp(none -> {});
     try (Connection transaction = server.source().getConnection()) {
       enlisted(transaction).updateInTransaction("order", TestFrames.running(4));
       var unused = store.write("order", TestFrames.running(5));

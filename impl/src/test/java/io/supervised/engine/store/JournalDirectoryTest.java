@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes write to a directory is there for later ones. */
+/** Entries that nodes write to a directory are available to nodes that start later. */
 class JournalDirectoryTest {
 
   private static final byte[] OLD = TestFrames.running(3);
@@ -26,48 +26,48 @@ class JournalDirectoryTest {
   private Path directory;
 
   @Test
-  void of_each_child_the_newest_entry_is_there_whoever_wrote_it_and_in_whichever_order() {
-    live("a", Map.of("one", NEW, "two", OLD));
-    live("b", Map.of("one", OLD, "three", OLD));
+  void the_newest_entry_of_each_child_wins_regardless_of_writer_and_order() {
+    runIncarnation("a", Map.of("one", NEW, "two", OLD));
+    runIncarnation("b", Map.of("one", OLD, "three", OLD));
     assertThat(opened("a"))
         .containsOnly(Map.entry("one", NEW), Map.entry("two", OLD), Map.entry("three", OLD));
   }
 
   @Test
-  void an_entry_that_was_written_is_there_although_its_node_was_killed() throws Exception {
+  void a_written_entry_survives_a_kill_of_its_node() throws Exception {
     Store store = store("shop", 64);
     store.open("a");
-    store.keep(present -> present.accept("one", OLD));
+    store.startAndCatchUp(present -> present.accept("one", OLD));
     store.write("one", NEW).toCompletableFuture().get();
     assertThat(opened("b")).containsOnly(Map.entry("one", NEW));
     store.close();
   }
 
   @Test
-  void a_journal_is_gone_once_the_next_life_of_its_node_has_written_all_it_held() throws Exception {
-    live("a", Map.of("one", OLD));
-    live("b", Map.of("two", OLD));
+  void a_journal_is_deleted_once_the_next_incarnation_has_rewritten_its_entries() throws Exception {
+    runIncarnation("a", Map.of("one", OLD));
+    runIncarnation("b", Map.of("two", OLD));
     List<Path> before = journals();
-    live("a", Map.of("one", OLD, "two", OLD));
+    runIncarnation("a", Map.of("one", OLD, "two", OLD));
     assertThat(journals()).hasSize(2).doesNotContain(before.get(0)).contains(before.get(1));
   }
 
   @Test
-  void a_last_record_that_was_cut_off_is_none_and_no_damage() throws Exception {
-    live("a", Map.of("one", OLD));
+  void an_incomplete_last_record_is_ignored_and_not_treated_as_damage() throws Exception {
+    runIncarnation("a", Map.of("one", OLD));
     Path journal = journals().get(0);
     byte[] whole = Files.readAllBytes(journal);
     Files.write(journal, new byte[] {whole[12], whole[13]}, StandardOpenOption.APPEND);
-    live("a", Map.of("one", OLD));
+    runIncarnation("a", Map.of("one", OLD));
     assertThat(opened("a")).containsOnlyKeys("one");
     assertThat(all()).noneMatch(file -> file.toString().endsWith(".damaged"));
   }
 
   @Test
-  void behind_damage_the_next_whole_entry_is_read_and_the_file_is_put_aside() throws Exception {
+  void intact_entries_after_damage_are_read_and_the_file_is_renamed() throws Exception {
     Store store = store("shop", 64);
     store.open("a");
-    store.keep(present -> {
+    store.startAndCatchUp(present -> {
       present.accept("one", OLD);
       present.accept("two", OLD);
       present.accept("three", OLD);
@@ -78,13 +78,13 @@ class JournalDirectoryTest {
     bytes[bytes.length / 2] ^= 1;
     Files.write(journal, bytes);
     assertThat(opened("a")).containsOnlyKeys("one", "three");
-    live("a", Map.of());
+    runIncarnation("a", Map.of());
     assertThat(all()).contains(Path.of(journal + ".damaged"));
   }
 
   @Test
-  void what_a_later_version_has_written_stops_the_start_and_stays() throws Exception {
-    live("a", Map.of("one", OLD));
+  void a_journal_in_a_newer_format_fails_the_start_and_is_unchanged() throws Exception {
+    runIncarnation("a", Map.of("one", OLD));
     Path journal = journals().get(0);
     byte[] bytes = Files.readAllBytes(journal);
     bytes[JournalFormat.START - 1]++;
@@ -96,9 +96,9 @@ class JournalDirectoryTest {
   }
 
   @Test
-  void journals_of_other_clusters_are_left_alone_and_those_with_other_segments_stop_the_start()
+  void journals_of_other_clusters_are_ignored_and_another_segment_count_fails_the_start()
       throws Exception {
-    live("a", Map.of("one", OLD));
+    runIncarnation("a", Map.of("one", OLD));
     assertThat(store("stock", 64).open("a")).isEmpty();
     assertThatThrownBy(() -> store("shop", 256).open("a"))
         .isInstanceOf(StartupException.class)
@@ -107,7 +107,7 @@ class JournalDirectoryTest {
   }
 
   @Test
-  void a_path_that_is_no_directory_stops_the_start() throws Exception {
+  void a_path_that_is_not_a_directory_fails_the_start() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     assertThatThrownBy(
             () -> Store.in(file, "shop", 64, false, Clock.systemUTC()).open("a"))
@@ -115,10 +115,10 @@ class JournalDirectoryTest {
         .hasMessageContaining("supervised.store.path");
   }
 
-  private void live(String node, Map<String, byte[]> entries) {
+  private void runIncarnation(String node, Map<String, byte[]> entries) {
     Store store = store("shop", 64);
     store.open(node);
-    store.keep(entries::forEach);
+    store.startAndCatchUp(entries::forEach);
     store.close();
   }
 

@@ -1,6 +1,6 @@
 package io.supervised.engine.store;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -37,7 +37,7 @@ class JournalRecoveryTest {
     byte[] whole = Files.readAllBytes(journal);
     for (int length = 0; length < whole.length; length++) {
       Files.write(journal, Arrays.copyOf(whole, length));
-      assertThat(open(FileOperations.REAL).medium().problems())
+      assertThat(open(FileOperations.REAL).backend().problems())
           .as("%d bytes", length)
           .extracting(Problem::kind)
           .containsExactly("store-damaged");
@@ -45,7 +45,7 @@ class JournalRecoveryTest {
   }
 
   @Test
-  void a_flipped_bit_in_the_header_costs_no_entry_or_fails_the_start() throws Exception {
+  void a_flipped_bit_in_the_header_either_loses_no_entry_or_fails_the_start() throws Exception {
     Path journal = journal();
     byte[] whole = Files.readAllBytes(journal);
     int origin = JournalFormat.START + JournalFormat.HEAD;
@@ -57,9 +57,9 @@ class JournalRecoveryTest {
       if (bit / 8 >= origin && bit / 8 < afterOrigin) {
         assertThatThrownBy(() -> open(FileOperations.REAL)).hasMessageContaining("SUPV01006");
       } else {
-        Place.Opened opened = open(FileOperations.REAL);
+        StoreLocation.Opened opened = open(FileOperations.REAL);
         assertThat(opened.entries()).as("bit %d", bit).containsOnlyKeys("cart", "bill");
-        assertThat(opened.medium().problems()).as("bit %d", bit).hasSize(1);
+        assertThat(opened.backend().problems()).as("bit %d", bit).hasSize(1);
       }
     }
   }
@@ -93,7 +93,7 @@ class JournalRecoveryTest {
   @Test
   void retries_on_a_full_disk_take_no_additional_space() throws Exception {
     AtomicBoolean full = new AtomicBoolean();
-    StoreBackend medium = open(Intercepted.of(
+    StoreBackend backend = open(Intercepted.of(
             FileOperations.class, FileOperations.REAL, (operation, arguments, real) -> {
               Object result = real.proceed();
               if (full.get() && operation.getName().equals("write")) {
@@ -101,41 +101,41 @@ class JournalRecoveryTest {
               }
               return result;
             }))
-        .medium();
-    compact(medium);
+        .backend();
+    compact(backend);
     Path journal = files().get(0);
     long size = Files.size(journal);
     full.set(true);
     for (int retry = 0; retry < 5; retry++) {
-      assertThatThrownBy(() -> medium.write(List.of(Change.write("bill", ENTRY))))
+      assertThatThrownBy(() -> backend.write(List.of(EntryChange.write("bill", ENTRY))))
           .isInstanceOf(IOException.class);
-      assertThatThrownBy(() -> compact(medium)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> compact(backend)).isInstanceOf(IOException.class);
     }
     assertThat(files()).containsExactly(journal);
     assertThat(Files.size(journal)).isLessThan(2 * size);
-    medium.close();
+    backend.close();
   }
 
   @Test
   void compaction_keeps_entries_that_are_not_in_memory_yet_and_deletes_only_after_syncing()
       throws Exception {
     List<String> operations = new ArrayList<>();
-    StoreBackend medium = open(Intercepted.of(
+    StoreBackend backend = open(Intercepted.of(
             FileOperations.class, FileOperations.REAL, (operation, arguments, real) -> {
               operations.add(operation.getName());
               return real.proceed();
             }))
-        .medium();
-    compact(medium);
-    medium.write(List.of(Change.write("bill", ENTRY)));
-    compact(medium);
+        .backend();
+    compact(backend);
+    backend.write(List.of(EntryChange.write("bill", ENTRY)));
+    compact(backend);
     assertThat(operations).endsWith("sync", "rename", "syncDirectory", "delete");
     assertThat(open(FileOperations.REAL).entries()).containsOnlyKeys("cart", "bill");
-    medium.close();
+    backend.close();
   }
 
-  private static void compact(StoreBackend medium) throws Exception {
-    medium.synchronize(CART::forEach, missing -> {});
+  private static void compact(StoreBackend backend) throws Exception {
+    backend.synchronize(CART::forEach, missing -> {});
   }
 
   private Path journal() throws IOException {
@@ -148,11 +148,11 @@ class JournalRecoveryTest {
   private Store start() {
     Store store = Store.in(directory, "shop", 64, false, Clock.systemUTC());
     store.open("a");
-    store.keep(CART::forEach);
+    store.startAndCatchUp(CART::forEach);
     return store;
   }
 
-  private Place.Opened open(FileOperations disk) {
+  private StoreLocation.Opened open(FileOperations disk) {
     return new JournalDirectory(directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
   }

@@ -1,10 +1,10 @@
 package io.supervised.engine.store;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.LogBook;
+import io.supervised.engine.LogCapture;
 import io.supervised.engine.store.JournalFormat.Origin;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class LenientDirectorySyncTest {
   @Test
   void a_store_works_with_one_warning_where_directories_cannot_be_synced() {
     Path directory = parent.resolve("new");
-    LogBook log = new LogBook("io.supervised.store");
+    LogCapture log = new LogCapture("io.supervised.store");
     try {
       Store store = new Store(
           new JournalDirectory(
@@ -30,7 +30,7 @@ class LenientDirectorySyncTest {
           FailurePolicy.DEFAULT,
           Clock.systemUTC());
       store.open("a");
-      store.keep(action -> {});
+      store.startAndCatchUp(action -> {});
       assertThat(store.write("cart", new byte[] {1})).succeedsWithin(SOON);
       assertThat(store.problems()).isEmpty();
       store.close();

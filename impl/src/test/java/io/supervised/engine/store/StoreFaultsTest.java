@@ -1,6 +1,6 @@
 package io.supervised.engine.store;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.StartupException;
@@ -85,12 +85,12 @@ class StoreFaultsTest {
     forEachOperation(fault, run -> {
       try (TestDatabase database = new TestDatabase()) {
         DataSource faulty = Intercepted.of(DataSource.class, database.source(), run);
-        run.execute(new Database(database::source, ORIGIN), new Database(() -> faulty, ORIGIN));
+        run.execute(new DatabaseLocation(database::source, ORIGIN), new DatabaseLocation(() -> faulty, ORIGIN));
       }
     });
   }
 
-  private static Place directory(Path directory, FileOperations disk) {
+  private static StoreLocation directory(Path directory, FileOperations disk) {
     return new JournalDirectory(directory, ORIGIN, true, Clock.systemUTC(), disk);
   }
 
@@ -142,7 +142,7 @@ class StoreFaultsTest {
       this.target = target;
     }
 
-    void execute(Place healthy, Place faulty) throws Exception {
+    void execute(StoreLocation healthy, StoreLocation faulty) throws Exception {
       memory.put("child-0", TestFrames.running(1));
       start(healthy).close();
       Map<String, byte[]> confirmed = new HashMap<>(memory);
@@ -171,13 +171,13 @@ class StoreFaultsTest {
       } finally {
         store.close();
       }
-      Place.Opened after = healthy.open("reader", POLICY, new SpillFile(Path.of("unused")));
+      StoreLocation.Opened after = healthy.open("reader", POLICY, new SpillFile(Path.of("unused")));
       assertThat(after.entries()).containsExactlyInAnyOrderEntriesOf(memory);
-      assertThat(after.medium().problems()).isEmpty();
+      assertThat(after.backend().problems()).isEmpty();
     }
 
-    private Store start(Place place) {
-      Store store = new Store(place, POLICY, Clock.systemUTC());
+    private Store start(StoreLocation location) {
+      Store store = new Store(location, POLICY, Clock.systemUTC());
       try {
         store.open("a");
         store.start(memory::forEach, memory::get);
@@ -200,8 +200,8 @@ class StoreFaultsTest {
       memory.put(key, entry); // as the data grid does, after the store
     }
 
-    private static Map<String, byte[]> read(Place place) {
-      return place.open("reader", POLICY, new SpillFile(Path.of("unused"))).entries();
+    private static Map<String, byte[]> read(StoreLocation location) {
+      return location.open("reader", POLICY, new SpillFile(Path.of("unused"))).entries();
     }
 
     @Override

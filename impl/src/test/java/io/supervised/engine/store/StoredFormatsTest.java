@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What earlier versions have written is read for ever. Files are added here, and never changed or removed. */
+/** Journals of earlier versions must stay readable. Files are added here, and never changed or removed. */
 class StoredFormatsTest {
 
   @TempDir
@@ -38,22 +38,22 @@ class StoredFormatsTest {
             started -> assertThat(started.spec().bean()).isEqualTo("cart"));
     assertThat(entry(entries, "cart-8").desired()).isInstanceOf(DesiredState.Ended.class);
     assertThat(entry(entries, "cart-9").desired()).isEqualTo(new DesiredState.Placed(13));
-    assertThat(entry(entries, RegistryKey.placed(13, "cart-9")).runs()).isTrue();
+    assertThat(entry(entries, RegistryKey.placed(13, "cart-9")).shouldRun()).isTrue();
     assertThat(entry(entries, RegistryKey.stateOf("cart-7")).desired())
-        .isInstanceOfSatisfying(DesiredState.Kept.class, kept -> {
+        .isInstanceOfSatisfying(DesiredState.SavedState.class, kept -> {
           assertThat(kept.state().version()).isEqualTo(2);
           assertThat(kept.state().bytes()).isEqualTo("five".getBytes(UTF_8));
         });
   }
 
   @Test
-  void a_journal_with_its_committed_length_is_read_as_whole() throws Exception {
+  void a_journal_with_its_committed_length_is_read_as_intact() throws Exception {
     copy("with-committed-length.journal");
-    Place.Opened opened = new JournalDirectory(
+    StoreLocation.Opened opened = new JournalDirectory(
             directory, new Origin("shop", 64), false, Clock.systemUTC(), FileOperations.REAL)
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
     assertThat(opened.entries()).hasSize(6);
-    assertThat(opened.medium().problems()).isEmpty();
+    assertThat(opened.backend().problems()).isEmpty();
   }
 
   private static ChildEntry entry(Map<String, byte[]> entries, String key) {

@@ -11,7 +11,7 @@ class InterfaceStubTest {
 
   @Test
   void every_method_is_routed() {
-    Answers answers = Answers.from(new Texts());
+    RecordingHandler answers = RecordingHandler.from(new Texts());
     Shelf stub = StubClass.of(Shelf.class).create(answers);
     assertThat(stub.count()).isEqualTo(3);
     assertThat(stub.first()).isEqualTo("first");
@@ -24,7 +24,7 @@ class InterfaceStubTest {
     StubClass<Shelf> stubs = StubClass.of(Shelf.class);
     Texts real = new Texts();
     List<String> routed = new ArrayList<>();
-    Source<String> stub = stubs.create(Answers.by((method, args) -> {
+    Source<String> stub = stubs.create(RecordingHandler.by((method, args) -> {
       routed.add(method.getName());
       return method.invoke(real, args);
     }));
@@ -34,14 +34,14 @@ class InterfaceStubTest {
   }
 
   @Test
-  void a_method_that_two_super_interfaces_declare_is_one() {
+  void a_method_that_two_super_interfaces_declare_is_listed_once() {
     StubClass<Shelf> stubs = StubClass.of(Shelf.class);
     assertThat(stubs.methods()).extracting(Method::getName).containsOnlyOnce("count");
   }
 
   @Test
-  void an_interface_of_the_jdk_will_do() {
-    Answers answers = Answers.with(null);
+  void a_jdk_interface_can_be_stubbed() {
+    RecordingHandler answers = RecordingHandler.with(null);
     StubClass.of(Runnable.class).create(answers).run();
     assertThat(answers.calls).containsExactly("run[]");
   }

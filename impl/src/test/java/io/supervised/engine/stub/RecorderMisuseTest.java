@@ -18,7 +18,7 @@ class RecorderMisuseTest {
   }
 
   @Test
-  void only_asking_for_the_identity_is_refused() {
+  void calling_only_identity_methods_is_refused() {
     assertRefused(
         cart -> assertThat(cart.toString()).isNotEmpty(), "SUPV00134", "toString do not count");
   }

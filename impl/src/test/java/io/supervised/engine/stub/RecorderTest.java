@@ -74,7 +74,7 @@ class RecorderTest {
   class an_exception_of_the_lambda {
 
     @Test
-    void before_the_call_is_passed_on() {
+    void propagates_if_thrown_before_the_call() {
       IllegalStateException own = new IllegalStateException("no such item");
       assertThatThrownBy(() -> Recorder.record(CART, cart -> cart.add(failing(own), 1)))
           .isSameAs(own);

@@ -9,7 +9,7 @@ class StubBridgeTest {
 
   @Test
   void a_bridge_of_a_generic_super_class_reaches_the_override() {
-    Answers answers = Answers.from(new Cart());
+    RecordingHandler answers = RecordingHandler.from(new Cart());
     Base<String> stub = StubClass.of(Cart.class).create(answers);
     assertThat(stub.generic("a")).isEqualTo("cart a");
     assertThat(answers.calls).containsExactly("generic[a]");
@@ -17,7 +17,7 @@ class StubBridgeTest {
 
   @Test
   void a_bridge_of_a_generic_interface_reaches_the_override() {
-    Answers answers = Answers.from(new Cart());
+    RecordingHandler answers = RecordingHandler.from(new Cart());
     Priced<Integer> stub = StubClass.of(Cart.class).create(answers);
     assertThat(stub.price(3)).isEqualTo(6);
     assertThat(answers.calls).containsExactly("price[3]");
@@ -25,7 +25,7 @@ class StubBridgeTest {
 
   @Test
   void a_bridge_of_a_narrowed_result_reaches_the_override() {
-    Answers answers = Answers.from(new Cart());
+    RecordingHandler answers = RecordingHandler.from(new Cart());
     Base<String> stub = StubClass.of(Cart.class).create(answers);
     Object self = stub.narrowed();
     assertThat(self).isInstanceOf(Cart.class);
@@ -35,7 +35,7 @@ class StubBridgeTest {
   @Test
   void a_bridge_that_only_widens_visibility_is_routed_and_not_run_on_the_stub() throws Exception {
     assertThat(Shown.class.getDeclaredMethod("put", Object.class).isBridge()).isTrue();
-    Answers answers = Answers.from(new Shown());
+    RecordingHandler answers = RecordingHandler.from(new Shown());
     Shown stub = StubClass.of(Shown.class).create(answers);
     assertThat(stub.put(1)).isEqualTo("unseen 1");
     assertThat(stub.put("a")).isEqualTo("shown a");
@@ -43,10 +43,10 @@ class StubBridgeTest {
   }
 
   @Test
-  void a_bridge_that_calls_super_beside_an_overload_that_looks_like_its_target_is_routed()
+  void a_bridge_that_calls_super_is_routed_despite_a_similar_overload()
       throws Exception {
     assertThat(Narrow.class.getDeclaredMethod("take", Number.class).isBridge()).isTrue();
-    Answers answers = Answers.from(new Narrow());
+    RecordingHandler answers = RecordingHandler.from(new Narrow());
     Takes stub = StubClass.of(Narrow.class).create(answers);
     assertThat(stub.take(1)).isEqualTo("wide 1");
     assertThat(answers.calls).containsExactly("take[1]");
@@ -54,7 +54,7 @@ class StubBridgeTest {
 
   @Test
   void a_bridge_of_a_generic_default_method_reaches_the_override() {
-    Answers answers = Answers.from(new Cart());
+    RecordingHandler answers = RecordingHandler.from(new Cart());
     Priced<Integer> stub = StubClass.of(Cart.class).create(answers);
     assertThat(stub.scaled(4)).isEqualTo("integer 4");
     assertThat(answers.calls).containsExactly("scaled[4]");

@@ -13,7 +13,7 @@ class StubBypassTest {
   }
 
   @Test
-  void methods_that_a_stub_answers_are_none_of_them() {
+  void routed_methods_are_not_reported() {
     assertThat(StubBypass.of(Polite.class, Cart.class)).isEmpty();
   }
 

@@ -20,7 +20,7 @@ class StubCreationTest {
   @Test
   void runs_no_constructor_and_no_initialiser() {
     Expensive.made.clear();
-    Expensive stub = StubClass.of(Expensive.class).create(Answers.with(null));
+    Expensive stub = StubClass.of(Expensive.class).create(RecordingHandler.with(null));
     assertThat(Expensive.made).isEmpty();
     assertThat(stub.field).isNull();
 
@@ -29,8 +29,8 @@ class StubCreationTest {
   }
 
   @Test
-  void keeps_the_finalizer_of_the_bean_away_from_the_stub() throws Exception {
-    Answers answers = Answers.with(null);
+  void does_not_run_the_finalizer_of_the_bean_on_the_stub() throws Exception {
+    RecordingHandler answers = RecordingHandler.with(null);
     Finalized stub = StubClass.of(Finalized.class).create(answers);
     Finalized.finalized.clear();
     Finalized.class.getDeclaredMethod("finalize").invoke(stub);
@@ -45,8 +45,8 @@ class StubCreationTest {
   @Test
   void gives_each_stub_its_own_handler() {
     StubClass<Expensive> stubs = StubClass.of(Expensive.class);
-    Expensive one = stubs.create(Answers.with("one"));
-    Expensive other = stubs.create(Answers.with("other"));
+    Expensive one = stubs.create(RecordingHandler.with("one"));
+    Expensive other = stubs.create(RecordingHandler.with("other"));
     assertThat(one.name()).isEqualTo("one");
     assertThat(other.name()).isEqualTo("other");
     assertThat(one.name()).isEqualTo("one");
@@ -55,9 +55,9 @@ class StubCreationTest {
   @Test
   void shares_the_generated_class_between_two_users() {
     StubClass<Expensive> first = StubClass.of(Expensive.class);
-    Expensive before = first.create(Answers.with("before"));
+    Expensive before = first.create(RecordingHandler.with("before"));
     StubClass<Expensive> second = StubClass.of(Expensive.class);
-    Expensive after = second.create(Answers.with("after"));
+    Expensive after = second.create(RecordingHandler.with("after"));
     assertThat(after.getClass()).isSameAs(before.getClass());
     assertThat(before.name()).isEqualTo("before");
     assertThat(after.name()).isEqualTo("after");
@@ -65,9 +65,9 @@ class StubCreationTest {
   }
 
   @Test
-  void leaves_nothing_in_the_class_but_methods() {
+  void stores_only_methods_in_the_generated_class() {
     Class<?> generated =
-        StubClass.of(Expensive.class).create(Answers.with(null)).getClass();
+        StubClass.of(Expensive.class).create(RecordingHandler.with(null)).getClass();
     assertThat(generated.getName()).isEqualTo(Expensive.class.getName() + "$$SupervisedStub");
     assertThat(Stream.of(generated.getDeclaredFields())
             .filter(field -> Modifier.isStatic(field.getModifiers())))
@@ -78,13 +78,13 @@ class StubCreationTest {
 
   @Test
   void works_for_a_private_nested_class() {
-    assertThat(StubClass.of(Private.class).create(Answers.with("routed")).name())
+    assertThat(StubClass.of(Private.class).create(RecordingHandler.with("routed")).name())
         .isEqualTo("routed");
   }
 
   @Test
   void lets_expression_languages_find_the_properties() throws Exception {
-    Object stub = StubClass.of(Expensive.class).create(Answers.with("x"));
+    Object stub = StubClass.of(Expensive.class).create(RecordingHandler.with("x"));
     assertThat(Introspector.getBeanInfo(stub.getClass()).getPropertyDescriptors())
         .anySatisfy(property -> {
           assertThat(property.getName()).isEqualTo("title");
@@ -94,7 +94,7 @@ class StubCreationTest {
 
   @Test
   void does_not_let_a_stub_be_serialized_as_if_it_were_the_bean() throws Exception {
-    Object stub = StubClass.of(Stored.class).create(Answers.with(null));
+    Object stub = StubClass.of(Stored.class).create(RecordingHandler.with(null));
     try (ObjectOutputStream out = new ObjectOutputStream(new ByteArrayOutputStream())) {
       assertThatThrownBy(() -> out.writeObject(stub)).isInstanceOf(NotSerializableException.class);
     }

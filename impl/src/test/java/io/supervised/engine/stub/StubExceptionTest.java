@@ -26,7 +26,7 @@ class StubExceptionTest {
   @ParameterizedTest
   @MethodSource("everyKind")
   void the_stub_of_a_class_throws_what_its_handler_throws(Throwable thrown) {
-    Shop stub = StubClass.of(Shop.class).create(Answers.by((method, args) -> {
+    Shop stub = StubClass.of(Shop.class).create(RecordingHandler.by((method, args) -> {
       throw thrown;
     }));
     assertThat(catchThrowable(stub::open)).isSameAs(thrown);
@@ -43,7 +43,7 @@ class StubExceptionTest {
   }
 
   private static Opens throwing(Throwable thrown) {
-    return StubClass.of(Opens.class).create(Answers.by((method, args) -> {
+    return StubClass.of(Opens.class).create(RecordingHandler.by((method, args) -> {
       throw thrown;
     }));
   }

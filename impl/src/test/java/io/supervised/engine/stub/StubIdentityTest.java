@@ -15,8 +15,8 @@ class StubIdentityTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Plain.class, Overriding.class, Declaring.class, Comparator.class})
-  void a_stub_answers_for_its_identity_itself(Class<?> type) {
-    Answers answers = Answers.with(null);
+  void a_stub_handles_the_identity_methods_itself(Class<?> type) {
+    RecordingHandler answers = RecordingHandler.with(null);
     StubClass<?> stubs = StubClass.of(type);
     Object stub = stubs.create(answers);
     Object other = stubs.create(answers);
@@ -40,23 +40,23 @@ class StubIdentityTest {
 
   @Test
   void methods_that_only_share_their_names_are_routed() {
-    Answers answers = Answers.with(true);
+    RecordingHandler answers = RecordingHandler.with(true);
     Overriding stub = StubClass.of(Overriding.class).create(answers);
     assertThat(stub.equals("a", "b")).isTrue();
     assertThat(answers.calls).containsExactly("equals[a, b]");
   }
 
   @Test
-  void a_stub_is_told_from_other_objects() {
-    Answers answers = Answers.with(null);
+  void a_stub_is_distinguished_from_other_objects() {
+    RecordingHandler answers = RecordingHandler.with(null);
     assertThat(StubClass.isStub(StubClass.of(Plain.class).create(answers))).isTrue();
     assertThat(StubClass.isStub(StubClass.of(Runnable.class).create(answers))).isTrue();
     assertThat(StubClass.isStub(new Plain())).isFalse();
     assertThat(StubClass.isStub(new Plain() {})).isFalse();
-    assertThat(StubClass.isStub(proxyOfSomebodyElse())).isFalse();
+    assertThat(StubClass.isStub(foreignProxy())).isFalse();
   }
 
-  private static Object proxyOfSomebodyElse() {
+  private static Object foreignProxy() {
     return Proxy.newProxyInstance(
         Runnable.class.getClassLoader(),
         new Class<?>[] {Runnable.class},

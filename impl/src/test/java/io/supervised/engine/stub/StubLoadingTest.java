@@ -32,8 +32,8 @@ class StubLoadingTest {
   class a_class_in_a_loader {
 
     @Test
-    void that_does_not_see_this_library_gets_a_stub_beside_it() throws Exception {
-      try (URLClassLoader loader = Compiled.into(folder, "Cart.java", BEAN).aloneLoader()) {
+    void that_does_not_see_this_library_gets_a_stub_in_that_loader() throws Exception {
+      try (URLClassLoader loader = CompiledClasses.into(folder, "Cart.java", BEAN).isolatedLoader()) {
         assertThatThrownBy(() -> loader.loadClass(StubHandler.class.getName()))
             .isInstanceOf(ClassNotFoundException.class);
         assertStubbed(loader);
@@ -41,26 +41,26 @@ class StubLoadingTest {
     }
 
     @Test
-    void that_is_a_child_of_ours_gets_a_stub_beside_it() throws Exception {
+    void that_is_a_child_of_ours_gets_a_stub_in_that_loader() throws Exception {
       try (URLClassLoader loader =
-          Compiled.into(folder, "Cart.java", BEAN).loader(StubClass.class.getClassLoader())) {
+          CompiledClasses.into(folder, "Cart.java", BEAN).loader(StubClass.class.getClassLoader())) {
         assertStubbed(loader);
       }
     }
 
     @Test
-    void is_not_confused_with_its_double_in_another_loader() throws Exception {
-      Compiled classes = Compiled.into(folder, "Cart.java", BEAN);
-      try (URLClassLoader one = classes.aloneLoader();
-          URLClassLoader other = classes.aloneLoader()) {
+    void is_not_confused_with_its_copy_in_another_loader() throws Exception {
+      CompiledClasses classes = CompiledClasses.into(folder, "Cart.java", BEAN);
+      try (URLClassLoader one = classes.isolatedLoader();
+          URLClassLoader other = classes.isolatedLoader()) {
         assertStubbed(one);
         assertStubbed(other);
       }
     }
 
     @Test
-    void of_a_sealed_jar_gets_a_stub_all_the_same() throws Exception {
-      Compiled.into(folder, "Cart.java", BEAN);
+    void of_a_sealed_jar_gets_a_stub() throws Exception {
+      CompiledClasses.into(folder, "Cart.java", BEAN);
       Path manifest = Files.writeString(folder.resolve("manifest"), "Sealed: true\n");
       Path jar = folder.resolve("sealed.jar");
       ToolProvider.findFirst("jar")
@@ -84,7 +84,7 @@ class StubLoadingTest {
 
     private static void assertStubbed(ClassLoader loader) throws ClassNotFoundException {
       Class<?> bean = loader.loadClass("shop.Cart");
-      Object stub = StubClass.of(bean).create(Answers.with("routed"));
+      Object stub = StubClass.of(bean).create(RecordingHandler.with("routed"));
       assertThat(stub.getClass().getClassLoader()).isSameAs(loader);
       assertThat(stub.getClass().getPackage()).isSameAs(bean.getPackage());
       assertThat(stub).isInstanceOf(bean);
@@ -97,7 +97,7 @@ class StubLoadingTest {
 
     @Test
     void has_the_protected_methods_routed_and_not_the_package_private_ones() throws Exception {
-      Compiled classes = Compiled.into(folder, "Base.java", """
+      CompiledClasses classes = CompiledClasses.into(folder, "Base.java", """
           package base;
           public class Base {
             protected String forSubclasses() { return "real"; }
@@ -110,12 +110,12 @@ class StubLoadingTest {
             @Override public String get() { return forSubclasses(); }
           }
           """);
-      try (URLClassLoader loader = classes.aloneLoader()) {
+      try (URLClassLoader loader = classes.isolatedLoader()) {
         StubClass<?> stubs = StubClass.of(loader.loadClass("shop.Cart"));
         assertThat(stubs.methods())
             .extracting(m -> m.getName() + ":" + m.getReturnType().getSimpleName())
             .containsExactly("forSubclasses:String", "get:Object", "get:String");
-        Object stub = stubs.create(Answers.with("routed"));
+        Object stub = stubs.create(RecordingHandler.with("routed"));
         assertThat(stubs.methods().get(0).invoke(stub)).isEqualTo("routed");
       }
     }
@@ -130,10 +130,10 @@ class StubLoadingTest {
       Path childFolder = Files.createDirectory(folder.resolve("child"));
       String base = "package shop; public class Base { void mine() {} final void mineToo() {} }";
       String cart = "package shop; public class Cart extends Base { void own() {} }";
-      Compiled parentClasses = Compiled.into(parentFolder, "Base.java", base);
-      Compiled childClasses = Compiled.into(childFolder, "Base.java", base, "Cart.java", cart);
+      CompiledClasses parentClasses = CompiledClasses.into(parentFolder, "Base.java", base);
+      CompiledClasses childClasses = CompiledClasses.into(childFolder, "Base.java", base, "Cart.java", cart);
       Files.delete(childFolder.resolve("shop/Base.class"));
-      try (URLClassLoader parent = parentClasses.aloneLoader();
+      try (URLClassLoader parent = parentClasses.isolatedLoader();
           URLClassLoader child = childClasses.loader(parent)) {
         Class<?> bean = child.loadClass("shop.Cart");
         assertThat(bean.getSuperclass().getClassLoader()).isSameAs(parent);
@@ -143,27 +143,27 @@ class StubLoadingTest {
   }
 
   @Test
-  void a_method_may_have_a_name_of_any_alphabet() throws Exception {
-    Compiled classes = Compiled.into(
+  void a_method_may_have_a_non_ascii_name() throws Exception {
+    CompiledClasses classes = CompiledClasses.into(
         folder,
         "Cart.java",
         "package shop; public class Cart { int gr\u00f6\u00dfe\ud835\udd38() { return 1; } }");
-    try (URLClassLoader loader = classes.aloneLoader()) {
+    try (URLClassLoader loader = classes.isolatedLoader()) {
       StubClass<?> stubs = StubClass.of(loader.loadClass("shop.Cart"));
-      Object stub = stubs.create(Answers.with(7));
+      Object stub = stubs.create(RecordingHandler.with(7));
       assertThat(stubs.methods().get(0).invoke(stub)).isEqualTo(7);
     }
   }
 
   @Test
-  void a_class_that_has_the_name_of_the_stub_by_chance_is_reported() throws Exception {
-    Compiled classes = Compiled.into(
+  void a_class_whose_name_collides_with_the_stub_is_reported() throws Exception {
+    CompiledClasses classes = CompiledClasses.into(
         folder,
         "Cart.java",
         "package shop; public class Cart {}",
         "Cart$$SupervisedStub.java",
         "package shop; public class Cart$$SupervisedStub {}");
-    try (URLClassLoader loader = classes.aloneLoader()) {
+    try (URLClassLoader loader = classes.isolatedLoader()) {
       Class<?> bean = loader.loadClass("shop.Cart");
       assertThatThrownBy(() -> StubClass.of(bean))
           .isInstanceOf(SupervisedException.class)
@@ -173,12 +173,12 @@ class StubLoadingTest {
   }
 
   @Test
-  void an_error_of_the_static_initialiser_is_passed_on() throws Exception {
-    Compiled classes = Compiled.into(
+  void an_error_of_the_static_initialiser_propagates() throws Exception {
+    CompiledClasses classes = CompiledClasses.into(
         folder,
         "Cart.java",
         "package shop; public class Cart { static final int N = Integer.parseInt(\"none\"); }");
-    try (URLClassLoader loader = classes.aloneLoader()) {
+    try (URLClassLoader loader = classes.isolatedLoader()) {
       Class<?> bean = loader.loadClass("shop.Cart");
       assertThatThrownBy(() -> StubClass.of(bean))
           .isInstanceOf(ExceptionInInitializerError.class)

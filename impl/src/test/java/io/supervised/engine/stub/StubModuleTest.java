@@ -31,13 +31,13 @@ class StubModuleTest {
   @Test
   void a_class_gets_a_stub_if_its_package_is_open() throws Exception {
     Class<?> bean = inModule("opens shop;");
-    Object stub = StubClass.of(bean).create(Answers.with("routed"));
+    Object stub = StubClass.of(bean).create(RecordingHandler.with("routed"));
     assertThat(((Supplier<?>) stub).get()).isEqualTo("routed");
     assertThat(stub.getClass().getModule()).isSameAs(bean.getModule());
   }
 
   @Test
-  void a_class_gets_none_if_its_package_is_only_exported_and_the_message_says_what_to_add()
+  void a_class_in_a_package_that_is_only_exported_is_refused_with_the_remedy()
       throws Exception {
     Class<?> bean = inModule("exports shop;");
     assertThatThrownBy(() -> StubClass.of(bean))
@@ -50,7 +50,7 @@ class StubModuleTest {
   }
 
   @Test
-  void a_class_gets_none_if_it_belongs_to_the_jdk() {
+  void a_jdk_class_gets_no_stub() {
     assertThatThrownBy(() -> StubClass.of(ArrayList.class))
         .isInstanceOf(SupervisedException.class)
         .hasMessageStartingWith("SUPV00130")
@@ -59,7 +59,7 @@ class StubModuleTest {
   }
 
   private Class<?> inModule(String directive) throws IOException, ClassNotFoundException {
-    Compiled.into(
+    CompiledClasses.into(
         folder, "Cart.java", BEAN, "module-info.java", "module com.example { " + directive + " }");
     ModuleLayer boot = ModuleLayer.boot();
     Configuration configuration = boot.configuration()

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several threads ask for the first stub of a class at once. */
+/** Several threads request the first stub of a class concurrently. */
 class StubRaceTest {
 
   private static final int THREADS = 8;
@@ -30,17 +30,17 @@ class StubRaceTest {
   Path folder;
 
   @Test
-  void threads_that_all_find_no_class_and_define_it_at_once_share_one() throws Exception {
-    Compiled classes = Compiled.into(folder, "Cart.java", """
+  void threads_that_define_the_stub_class_concurrently_share_one_class() throws Exception {
+    CompiledClasses classes = CompiledClasses.into(folder, "Cart.java", """
         package shop;
         public class Cart implements java.util.function.Supplier<String> {
           @Override public String get() { return "real"; }
         }
         """);
-    try (MissingTogether loader = new MissingTogether(classes)) {
+    try (BarrierClassLoader loader = new BarrierClassLoader(classes)) {
       Class<?> bean = loader.loadClass("shop.Cart");
       Set<Class<?>> generated = new HashSet<>();
-      for (Object stub : atOnce(() -> StubClass.of(bean).create(Answers.with("routed")))) {
+      for (Object stub : concurrently(() -> StubClass.of(bean).create(RecordingHandler.with("routed")))) {
         generated.add(stub.getClass());
         assertThat(((Supplier<?>) stub).get()).isEqualTo("routed");
       }
@@ -49,7 +49,7 @@ class StubRaceTest {
     }
   }
 
-  private static List<Object> atOnce(Callable<Object> action) throws Exception {
+  private static List<Object> concurrently(Callable<Object> action) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     try {
       List<Object> results = new ArrayList<>();
@@ -62,8 +62,8 @@ class StubRaceTest {
     }
   }
 
-  /** Answers that there is no stub class only when all threads have asked for it. */
-  private static final class MissingTogether extends URLClassLoader {
+  /** Reports the stub class as missing only after all threads have requested it. */
+  private static final class BarrierClassLoader extends URLClassLoader {
 
     static {
       registerAsParallelCapable();
@@ -72,7 +72,7 @@ class StubRaceTest {
     private final AtomicInteger missed = new AtomicInteger();
     private final CyclicBarrier all = new CyclicBarrier(THREADS);
 
-    MissingTogether(Compiled classes) {
+    BarrierClassLoader(CompiledClasses classes) {
       super(new URL[] {classes.url()}, ClassLoader.getPlatformClassLoader());
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class StubRoutingTest {
 
-  private final Answers answers = Answers.from(new Cart());
+  private final RecordingHandler answers = RecordingHandler.from(new Cart());
   private final Cart stub = StubClass.of(Cart.class).create(answers);
 
   @Test
@@ -34,7 +34,7 @@ class StubRoutingTest {
   }
 
   @Test
-  void methods_are_told_apart_when_overloaded() {
+  void overloaded_methods_are_distinguished() {
     assertThat(stub.add(1)).isEqualTo("int");
     assertThat(stub.add(Integer.valueOf(1))).isEqualTo("Integer");
     assertThat(stub.add((Object) 1)).isEqualTo("Object");

@@ -43,13 +43,13 @@ class StubRulesTest {
 
   @ParameterizedTest
   @MethodSource("oneObjectionEach")
-  void an_objection_names_the_culprit_and_the_remedy(Class<?> type, String sentence) {
-    assertThat(StubRules.objections(type)).singleElement().asString().contains(sentence);
+  void a_definition_error_names_the_cause_and_the_remedy(Class<?> type, String sentence) {
+    assertThat(StubRules.definitionErrors(type)).singleElement().asString().contains(sentence);
   }
 
   @Test
-  void all_objections_to_a_class_are_listed() {
-    assertThat(StubRules.objections(ManyFaults.class))
+  void all_definition_errors_of_a_class_are_listed() {
+    assertThat(StubRules.definitionErrors(ManyFaults.class))
         .satisfiesExactly(
             first -> assertThat(first).contains("is abstract"),
             second -> assertThat(second).contains("an inner class"),
@@ -60,13 +60,13 @@ class StubRulesTest {
   }
 
   @Test
-  void there_is_no_objection_to_what_cannot_go_wrong() {
-    assertThat(StubRules.objections(Fine.class)).isEmpty();
-    assertThat(StubRules.objections(Object.class)).isEmpty();
+  void harmless_declarations_are_accepted() {
+    assertThat(StubRules.definitionErrors(Fine.class)).isEmpty();
+    assertThat(StubRules.definitionErrors(Object.class)).isEmpty();
   }
 
   @Test
-  void a_class_with_objections_gets_no_stub() {
+  void a_class_with_definition_errors_gets_no_stub() {
     assertThatThrownBy(() -> StubClass.of(ManyFaults.class))
         .isInstanceOf(SupervisedException.class)
         .hasMessageStartingWith("SUPV00131: ")
@@ -76,7 +76,7 @@ class StubRulesTest {
 
   @Test
   void a_stub_gets_no_stub() {
-    Object stub = StubClass.of(Fine.class).create(Answers.with(null));
+    Object stub = StubClass.of(Fine.class).create(RecordingHandler.with(null));
     assertThatThrownBy(() -> StubClass.of(stub.getClass()))
         .isInstanceOf(SupervisedException.class)
         .hasMessageStartingWith("SUPV00131: ");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class StubTypesTest {
 
   private final Kinds stub =
-      StubClass.of(Kinds.class).create(Answers.by((method, args) -> args[0]));
+      StubClass.of(Kinds.class).create(RecordingHandler.by((method, args) -> args[0]));
 
   @Test
   void each_type_of_argument_and_result_passes_unchanged() {
@@ -26,8 +26,8 @@ class StubTypesTest {
   }
 
   @Test
-  void each_of_many_arguments_arrives_in_its_place() {
-    Answers answers = Answers.with(7L);
+  void many_arguments_keep_their_positions() {
+    RecordingHandler answers = RecordingHandler.with(7L);
     Kinds kinds = StubClass.of(Kinds.class).create(answers);
     assertThat(kinds.many(1, 2.5, 'c', 4L, "five", 6.5f, (byte) 7, new int[] {8}, (short) 9, true))
         .isEqualTo(7L);
@@ -35,17 +35,17 @@ class StubTypesTest {
   }
 
   @Test
-  void a_result_that_does_not_fit_is_refused() {
+  void a_result_of_the_wrong_type_is_refused() {
     assertThatThrownBy(
-            () -> StubClass.of(Kinds.class).create(Answers.with("text")).echo(1))
+            () -> StubClass.of(Kinds.class).create(RecordingHandler.with("text")).echo(1))
         .isInstanceOf(ClassCastException.class);
     assertThatThrownBy(
-            () -> StubClass.of(Kinds.class).create(Answers.with(null)).echo(1))
+            () -> StubClass.of(Kinds.class).create(RecordingHandler.with(null)).echo(1))
         .isInstanceOf(NullPointerException.class);
   }
 
   @Test
-  void the_order_is_that_of_the_signatures() {
+  void methods_are_ordered_by_signature() {
     assertThat(StubClass.of(Kinds.class).methods())
         .extracting(method -> method.getName() + StubMethods.descriptor(method))
         .isSorted()

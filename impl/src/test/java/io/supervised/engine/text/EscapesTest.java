@@ -27,7 +27,7 @@ class EscapesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"DOMAIN\\user", "\\u0041", "caf\u00e9 \ud83d\ude00"})
-  void a_visible_name_stays_as_it_is(String name) {
+  void a_visible_name_is_unchanged(String name) {
     assertThat(Escapes.escape(name)).isEqualTo(name);
     assertThat(Escapes.unescape(name)).isEqualTo(name);
   }

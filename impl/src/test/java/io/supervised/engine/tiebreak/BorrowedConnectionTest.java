@@ -1,6 +1,6 @@
 package io.supervised.engine.tiebreak;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,11 +12,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The connections belong to the application, which may use them again, in whatever way its pool closes them. */
+/** The connections belong to the application, which may reuse them, however its pool implements closing. */
 class BorrowedConnectionTest {
 
-  private static final Half HALF = new Half(1);
-  private static final Half CROWD = new Half(2, 120);
+  private static final ClusterHalf HALF = new ClusterHalf(1);
+  private static final ClusterHalf LARGE_HALF = new ClusterHalf(2, 120);
 
   private final TestDatabase database = new TestDatabase();
   private final Connection pooled;
@@ -33,14 +33,14 @@ class BorrowedConnectionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_connection_is_given_back_as_it_was(boolean autoCommit) throws Exception {
+  void a_connection_is_returned_with_its_original_settings(boolean autoCommit) throws Exception {
     pooled.setAutoCommit(autoCommit);
     pooled.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
     JdbcTieBreaker tieBreaker = pooling(connection -> {});
     tieBreaker.ask(row -> TieBreakerVote.on(row, HALF.prepare(1)));
     assertThat(pooled.getAutoCommit()).isEqualTo(autoCommit);
     assertThat(pooled.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
-    assertThat(remembered()).isEqualTo(HALF.ballot(1));
+    assertThat(storedPromise()).isEqualTo(HALF.ballot(1));
   }
 
   @ParameterizedTest
@@ -49,21 +49,21 @@ class BorrowedConnectionTest {
       throws Exception {
     pooled.setAutoCommit(autoCommit);
     JdbcTieBreaker tieBreaker = pooling(Connection::commit);
-    tieBreaker.ask(row -> TieBreakerVote.on(row, CROWD.prepare(1)));
+    tieBreaker.ask(row -> TieBreakerVote.on(row, LARGE_HALF.prepare(1)));
     database.execute("ALTER TABLE supervised_tie_breaker ADD CHECK (part < 1)");
-    assertThatThrownBy(() -> tieBreaker.ask(row -> TieBreakerVote.on(row, CROWD.accept(1))))
+    assertThatThrownBy(() -> tieBreaker.ask(row -> TieBreakerVote.on(row, LARGE_HALF.accept(1))))
         .isInstanceOf(SQLException.class);
-    assertThat(remembered()).isEqualTo(CROWD.ballot(1));
+    assertThat(storedPromise()).isEqualTo(LARGE_HALF.ballot(1));
   }
 
-  private JdbcTieBreaker pooling(TestDatabase.Instead closing) {
+  private JdbcTieBreaker pooling(TestDatabase.Replacement closing) {
     return new JdbcTieBreaker(
-        () -> TestDatabase.sourceOf(() -> TestDatabase.except(pooled, "close", closing)),
+        () -> TestDatabase.sourceOf(() -> TestDatabase.overriding(pooled, "close", closing)),
         "shop",
         SOON);
   }
 
-  private Epoch remembered() throws Exception {
+  private Epoch storedPromise() throws Exception {
     JdbcTieBreaker another = new JdbcTieBreaker(database::source, "shop", SOON);
     return another.ask(row -> new TieBreakerVote(row, null)).row().promised();
   }

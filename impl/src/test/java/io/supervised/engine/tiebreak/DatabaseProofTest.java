@@ -1,6 +1,6 @@
 package io.supervised.engine.tiebreak;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,12 +13,12 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.jdbc.DatabaseRole;
 import io.supervised.engine.jdbc.SharedDatabase;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.peer.PeerEvents;
 import io.supervised.engine.peer.PeerNetwork;
 import io.supervised.engine.peer.PeerOptions;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -36,14 +36,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Proofs over real sockets, between nodes that have nothing else. */
+/** Proofs over real sockets, between nodes that have only a control network. */
 class DatabaseProofTest {
 
   private static final DataSource DOWN = TestDatabase.sourceOf(() -> {
     throw new SQLException("the database is down");
   });
 
-  private final List<NodePorts> places = FreePlaces.draw(3);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(3);
   private final List<Prover> provers = new ArrayList<>();
   private final TestDatabase ours = new TestDatabase();
   private final TestDatabase other = new TestDatabase();
@@ -172,7 +172,7 @@ class DatabaseProofTest {
 
   private final class Prover implements PeerEvents {
     final String name = "n" + provers.size();
-    final Address address = places.get(provers.size()).life();
+    final Address address = endpoints.get(provers.size()).lifeAddress();
     final NodeId id = new NodeId(UUID.randomUUID());
     final PeerNetwork network;
     final DatabaseProof proof;
@@ -182,12 +182,12 @@ class DatabaseProofTest {
           new PeerOptions(
               "proof-test",
               address,
-              places.stream().map(NodePorts::life).toList(),
+              endpoints.stream().map(NodePorts::lifeAddress).toList(),
               lease,
               true,
               () -> new Time(0, 0),
               "proof-test-",
-              Sockets.PLAIN,
+              NodeSocketFactory.PLAIN,
               Optional.empty(),
               false),
           id,
@@ -212,7 +212,7 @@ class DatabaseProofTest {
     }
 
     @Override
-    public void met(Address at, NodeId node) {}
+    public void connected(Address at, NodeId node) {}
 
     @Override
     public void refused(Address at, Time begun) {}

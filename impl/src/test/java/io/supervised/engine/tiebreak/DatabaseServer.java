@@ -2,7 +2,7 @@ package io.supervised.engine.tiebreak;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.supervised.engine.Patience;
+import io.supervised.engine.TestTimeouts;
 import io.supervised.engine.TestPorts;
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.awaitility.Awaitility;
 /** A database server that is installed on this machine, run on loopback with a folder of its own below {@code target}. */
 public final class DatabaseServer implements AutoCloseable {
 
-  /** Those that tests know. */
+  /** The supported servers. */
   public enum Kind {
     POSTGRESQL("jdbc:postgresql://127.0.0.1:%d/postgres?user=test") {
       @Override
@@ -142,7 +142,7 @@ public final class DatabaseServer implements AutoCloseable {
   /** Returns once the server accepts connections. */
   public void startAgain() {
     process = start(folder, kind.run(folder, port));
-    Awaitility.await().atMost(Patience.START).ignoreExceptions().until(() -> {
+    Awaitility.await().atMost(TestTimeouts.START).ignoreExceptions().until(() -> {
       connect().close();
       return true;
     });
@@ -152,12 +152,12 @@ public final class DatabaseServer implements AutoCloseable {
     return DriverManager.getConnection(url);
   }
 
-  /** Each call for a connection makes a new one. */
+  /** A data source that opens a new connection for each request. */
   public DataSource source() {
     return TestDatabase.sourceOf(this::connect);
   }
 
-  /** Lets the server hang, as if the network were cut off, or go on. */
+  /** Suspends the server, as if the network had failed, or resumes it. */
   void hang(boolean hang) {
     run(folder, words("kill", hang ? "-STOP" : "-CONT", process.pid()));
   }
@@ -188,11 +188,11 @@ public final class DatabaseServer implements AutoCloseable {
 
   /** Debian keeps the programs of servers out of the path of users. */
   private static Path program(String name) {
-    Stream<Path> places = Stream.concat(
+    Stream<Path> directories = Stream.concat(
         Stream.of(System.getenv("PATH").split(File.pathSeparator, -1)).map(Path::of),
         Stream.concat(Stream.of(Path.of("/usr/sbin")), postgresqls()));
     List<Path> found =
-        places.map(place -> place.resolve(name)).filter(Files::isExecutable).toList();
+        directories.map(directory -> directory.resolve(name)).filter(Files::isExecutable).toList();
     assumeTrue(!found.isEmpty(), name + " is not installed");
     return found.get(0);
   }

@@ -3,7 +3,7 @@ package io.supervised.engine.tiebreak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.Patience;
+import io.supervised.engine.TestTimeouts;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Epoch;
@@ -76,7 +76,7 @@ class JdbcNodeTableTest {
     assertThat(beat(table, A, 8, 5, row(B, 5)).rows()).containsExactly(row(A, 8));
     assertThat(beat(new JdbcNodeTable(() -> source, "Shop"), B, 1, 1).rows())
         .containsExactly(row(B, 1));
-    table.remove(A, Patience.START);
+    table.remove(A, TestTimeouts.START);
     assertThat(beat(table, B, 6, 5).rows()).containsExactly(row(B, 6));
   }
 
@@ -86,7 +86,7 @@ class JdbcNodeTableTest {
     return table.exchange(
         new Effect.Heartbeat(
             row(node, beat), new Epoch(generation, node), List.of(expired), Time.NEVER),
-        Patience.START);
+        TestTimeouts.START);
   }
 
   private static NodeRow row(NodeId node, long beat) {

@@ -1,6 +1,6 @@
 package io.supervised.engine.tiebreak;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 class JdbcTieBreakerTest {
 
-  private static final Half LEFT = new Half(1);
-  private static final Half RIGHT = new Half(2);
+  private static final ClusterHalf LEFT = new ClusterHalf(1);
+  private static final ClusterHalf RIGHT = new ClusterHalf(2);
 
   private final TestDatabase database = new TestDatabase();
   private final JdbcTieBreaker tieBreaker = client();
@@ -43,33 +43,33 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void the_first_question_makes_the_table_and_is_answered_from_an_empty_memory() throws Exception {
+  void the_first_request_creates_the_table_and_starts_from_an_empty_state() throws Exception {
     TieBreakerVote vote = tieBreaker.ask(row -> {
       assertThat(row).isEqualTo(Acceptor.of(Epoch.NONE));
       return TieBreakerVote.on(row, LEFT.prepare(7));
     });
     assertThat(vote.answer())
-        .isEqualTo(new Promise(Half.BASE, LEFT.ballot(7), null, Map.of(), 0, false));
+        .isEqualTo(new Promise(ClusterHalf.BASE, LEFT.ballot(7), null, Map.of(), 0, false));
   }
 
   @Test
-  void the_half_that_comes_first_is_accepted_and_the_other_is_told_of_it() throws Exception {
+  void the_first_half_is_accepted_and_the_other_receives_its_proposal() throws Exception {
     ask(LEFT.prepare(7));
-    assertThat(ask(LEFT.accept(7))).isEqualTo(new Accepted(Half.BASE, LEFT.ballot(7)));
+    assertThat(ask(LEFT.accept(7))).isEqualTo(new Accepted(ClusterHalf.BASE, LEFT.ballot(7)));
     Proposal accepted = new Proposal(LEFT.ballot(7), LEFT.record(7));
     assertThat(ask(RIGHT.prepare(8)))
-        .isEqualTo(new Promise(Half.BASE, RIGHT.ballot(8), accepted, Map.of(), 0, false));
+        .isEqualTo(new Promise(ClusterHalf.BASE, RIGHT.ballot(8), accepted, Map.of(), 0, false));
   }
 
   @Test
-  void a_ballot_that_was_overtaken_is_rejected() throws Exception {
+  void a_superseded_ballot_is_rejected() throws Exception {
     ask(LEFT.prepare(7));
     ask(RIGHT.prepare(8));
-    assertThat(ask(LEFT.accept(7))).isEqualTo(new Reject(Half.BASE, RIGHT.ballot(8)));
+    assertThat(ask(LEFT.accept(7))).isEqualTo(new Reject(ClusterHalf.BASE, RIGHT.ballot(8)));
   }
 
   @Test
-  void a_node_that_starts_anew_sees_what_was_decided_before() throws Exception {
+  void a_restarted_node_reads_the_previous_decision() throws Exception {
     ask(LEFT.prepare(7));
     ask(LEFT.accept(7));
     TieBreakerVote vote = client().ask(row -> new TieBreakerVote(row, null));
@@ -78,15 +78,15 @@ class JdbcTieBreakerTest {
 
   @Test
   void an_epoch_of_many_members_fits() throws Exception {
-    Half crowd = new Half(3, 120);
-    ask(crowd.prepare(1));
-    ask(crowd.accept(1));
+    ClusterHalf largeHalf = new ClusterHalf(3, 120);
+    ask(largeHalf.prepare(1));
+    ask(largeHalf.accept(1));
     TieBreakerVote vote = client().ask(row -> new TieBreakerVote(row, null));
-    assertThat(vote.row().accepted()).isEqualTo(new Proposal(crowd.ballot(1), crowd.record(1)));
+    assertThat(vote.row().accepted()).isEqualTo(new Proposal(largeHalf.ballot(1), largeHalf.record(1)));
   }
 
   @Test
-  void a_row_that_others_changed_meanwhile_is_asked_again() throws Exception {
+  void a_request_is_retried_after_a_concurrent_update() throws Exception {
     tieBreaker.ask(row -> {
       if (row.promised().equals(Epoch.NONE)) {
         askAs(client(), RIGHT.prepare(8));
@@ -98,7 +98,7 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void a_row_that_others_change_all_the_time_ends_in_an_exception_and_not_in_an_answer() {
+  void constant_concurrent_updates_cause_an_exception_and_no_answer() {
     long[] round = {1};
     assertThatThrownBy(() -> tieBreaker.ask(row -> {
           askAs(client(), RIGHT.prepare(++round[0]));
@@ -109,7 +109,7 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void a_database_that_is_not_there_ends_in_its_own_exception() {
+  void the_exception_of_an_unreachable_database_is_propagated() {
     JdbcTieBreaker lost = new JdbcTieBreaker(
         () -> TestDatabase.sourceOf(() -> {
           throw new SQLException("no route to the database", "08001");
@@ -122,12 +122,12 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void a_database_that_hangs_is_given_up_in_time_and_asked_again_when_it_answers()
+  void a_hanging_database_times_out_and_is_used_again_once_it_responds()
       throws Exception {
     CountDownLatch back = new CountDownLatch(1);
     DataSource hanging = TestDatabase.sourceOf(() -> {
       while (back.getCount() > 0) {
-        Thread.onSpinWait(); // as a driver that no interrupt wakes
+        Thread.onSpinWait(); // like a driver that ignores interrupts
       }
       return database.connect();
     });
@@ -144,7 +144,7 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void a_table_with_other_columns_ends_in_one_error_that_says_how_it_should_be() throws Exception {
+  void a_table_with_other_columns_causes_an_error_with_the_expected_definition() throws Exception {
     database.execute("CREATE TABLE supervised_tie_breaker (part INTEGER, version BIGINT)");
     assertThatThrownBy(() -> ask(LEFT.prepare(7)))
         .isInstanceOf(SQLException.class)
@@ -153,7 +153,7 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void the_check_at_the_start_makes_the_table_and_remembers_nothing() throws Exception {
+  void the_initial_check_creates_the_table_and_stores_no_state() throws Exception {
     tieBreaker.check();
     database.execute("SELECT cluster_name, part, version, content FROM supervised_tie_breaker");
     assertThat(tieBreaker.ask(row -> new TieBreakerVote(row, null)).row())

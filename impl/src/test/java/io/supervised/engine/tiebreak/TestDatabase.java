@@ -9,7 +9,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 
-/** A real database in the memory of this process, that nobody else uses. */
+/** A private in-memory database. */
 public final class TestDatabase implements AutoCloseable {
 
   private final JdbcDataSource source = new JdbcDataSource();
@@ -18,7 +18,7 @@ public final class TestDatabase implements AutoCloseable {
     source.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=20000");
   }
 
-  /** Each call for a connection makes a new one. */
+  /** A data source that opens a new connection for each request. */
   public DataSource source() {
     return source;
   }
@@ -35,36 +35,36 @@ public final class TestDatabase implements AutoCloseable {
     }
   }
 
-  /** Where connections come from in a test. */
-  public interface Origin {
+  /** Supplies connections in a test. */
+  public interface ConnectionSupplier {
     Connection connection() throws SQLException;
   }
 
-  public static DataSource sourceOf(Origin origin) {
+  public static DataSource sourceOf(ConnectionSupplier supplier) {
     return (DataSource) Proxy.newProxyInstance(
         TestDatabase.class.getClassLoader(),
         new Class<?>[] {DataSource.class},
         (self, method, arguments) -> {
           if (method.getName().equals("getConnection")) {
-            return origin.connection();
+            return supplier.connection();
           }
           throw new UnsupportedOperationException(method.getName());
         });
   }
 
-  /** What a connection does in the place of what it is told. */
-  interface Instead {
+  /** The action that replaces a method of a connection. */
+  interface Replacement {
     void on(Connection connection) throws SQLException;
   }
 
-  /** The connection, but for one method. */
-  static Connection except(Connection real, String name, Instead instead) {
+  /** Wraps a connection, and replaces one method. */
+  static Connection overriding(Connection real, String name, Replacement replacement) {
     return (Connection) Proxy.newProxyInstance(
         TestDatabase.class.getClassLoader(),
         new Class<?>[] {Connection.class},
         (self, method, arguments) -> {
           if (method.getName().equals(name)) {
-            instead.on(real);
+            replacement.on(real);
             return null;
           }
           try {

@@ -35,8 +35,8 @@ class TieBreakerTableTest {
   }
 
   @BeforeEach
-  void make() throws SQLException {
-    Tables.TIE_BREAKER.makeIfMissing(here);
+  void createTable() throws SQLException {
+    Tables.TIE_BREAKER.createIfMissing(here);
   }
 
   @AfterEach
@@ -52,7 +52,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void what_was_written_is_read_by_everybody() throws SQLException {
+  void a_write_is_visible_on_every_connection() throws SQLException {
     assertThat(table.replace(here, table.read(here), "one")).isTrue();
     assertThat(table.read(there)).isEqualTo(new Row(1, "one"));
     assertThat(table.replace(there, table.read(there), "two")).isTrue();
@@ -61,7 +61,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void of_two_who_read_the_same_row_one_may_change_it() throws SQLException {
+  void only_one_of_two_concurrent_updates_succeeds() throws SQLException {
     table.replace(here, table.read(here), "before");
     Row read = table.read(here);
     assertThat(table.read(there)).isEqualTo(read);
@@ -71,7 +71,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void of_two_who_saw_no_row_one_may_write_the_first() throws SQLException {
+  void only_one_of_two_concurrent_inserts_succeeds() throws SQLException {
     assertThat(table.replace(there, new Row(0, ""), "there")).isTrue();
     assertThat(table.replace(here, new Row(0, ""), "here")).isFalse();
     assertThat(table.read(here)).isEqualTo(new Row(1, "there"));
@@ -98,7 +98,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void a_row_whose_end_is_missing_is_refused_and_not_taken_for_an_empty_one() throws SQLException {
+  void a_row_without_its_last_part_is_refused_and_not_read_as_empty() throws SQLException {
     table.replace(here, table.read(here), "x".repeat(5_000));
     database.execute("DELETE FROM supervised_tie_breaker WHERE part = 2");
     assertThatThrownBy(() -> table.read(there))
@@ -108,11 +108,11 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void half_of_what_somebody_writes_is_read_again() throws SQLException {
+  void a_read_that_sees_a_partial_write_is_repeated() throws SQLException {
     String text = "x".repeat(3_000);
     table.replace(here, table.read(here), text);
     database.execute("UPDATE supervised_tie_breaker SET part = 9 WHERE part = 1");
-    Connection seeingHalf = TestDatabase.except(
+    Connection seeingHalf = TestDatabase.overriding(
         there,
         "rollback",
         during -> database.execute("UPDATE supervised_tie_breaker SET part = 1 WHERE part = 9"));
@@ -120,7 +120,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void a_database_that_takes_one_cluster_for_another_is_no_tie_breaker_for_both()
+  void a_case_insensitive_database_refuses_a_second_cluster_with_a_colliding_name()
       throws SQLException {
     database.execute("ALTER TABLE supervised_tie_breaker ALTER COLUMN cluster_name"
         + " VARCHAR_IGNORECASE(200) NOT NULL");
@@ -132,7 +132,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void a_row_whose_beginning_is_missing_is_refused_too() throws SQLException {
+  void a_row_without_its_first_part_is_refused() throws SQLException {
     table.replace(here, table.read(here), "x".repeat(3_000));
     database.execute("DELETE FROM supervised_tie_breaker WHERE part = 0");
     assertThatThrownBy(() -> table.read(there))
@@ -141,7 +141,7 @@ class TieBreakerTableTest {
   }
 
   @Test
-  void nodes_that_miss_the_table_at_the_same_time_all_find_it() throws Exception {
+  void nodes_can_create_the_missing_table_concurrently() throws Exception {
     ExecutorService nodes = Executors.newFixedThreadPool(2);
     try {
       for (int round = 0; round < 20; round++) {
@@ -159,7 +159,7 @@ class TieBreakerTableTest {
 
   private Row makeAndRead(Connection connection, CyclicBarrier together) throws Exception {
     together.await();
-    Tables.TIE_BREAKER.makeIfMissing(connection);
+    Tables.TIE_BREAKER.createIfMissing(connection);
     Row row = table.read(connection);
     connection.rollback();
     return row;

@@ -1,13 +1,13 @@
 package io.supervised.engine.tls;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.tls.Authority.Issued;
+import io.supervised.engine.tls.TestCertificateAuthority.Issued;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -28,53 +28,53 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.wildfly.security.asn1.DERDecoder;
 import org.wildfly.security.x500.X500;
 
-/** Certificates that an operator has. */
+/** Certificates that an operator provides. */
 @Tag("proves:trust")
 class CertificateFilesTest {
 
-  private static final Talk GOOD = new Talk("hello", "hello");
+  private static final TlsExchange GOOD = new TlsExchange("hello", "hello");
 
   @TempDir
   Path folder;
 
-  private Authority company;
+  private TestCertificateAuthority company;
   private KeyPair keys;
 
   @BeforeEach
-  void an_authority() throws GeneralSecurityException {
-    company = new Authority("company");
-    keys = Authority.pair("EC");
+  void create_the_authority() throws GeneralSecurityException {
+    company = new TestCertificateAuthority("company");
+    keys = TestCertificateAuthority.pair("EC");
   }
 
-  private static TlsSockets node(CertificateFiles.Form files, List<String> peers) {
-    return TlsSockets.of(new CertificateFiles(files, peers, List.of("host-1", "host-2")), "node");
+  private static TlsSocketFactory node(CertificateFiles.Format files, List<String> peers) {
+    return TlsSocketFactory.of(new CertificateFiles(files, peers, List.of("host-1", "host-2")), "node");
   }
 
   /** A node on that host. */
-  private TlsSockets on(String host) throws GeneralSecurityException, IOException {
+  private TlsSocketFactory on(String host) throws GeneralSecurityException, IOException {
     Path own = Files.createDirectories(folder.resolve(host));
-    return node(company.files(own, company.issue(host, keys, Authority.A_DAY)), List.of());
+    return node(company.files(own, company.issue(host, keys, TestCertificateAuthority.A_DAY)), List.of());
   }
 
   @Test
   void one_certificate_can_serve_all_nodes() throws Exception {
-    assertThat(Talk.between(on("shop"), on("shop"))).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(on("shop"), on("shop"))).isEqualTo(GOOD);
   }
 
   @Test
-  void each_listed_host_may_have_its_own() throws Exception {
-    assertThat(Talk.between(on("host-2"), on("host-1")).called()).isEqualTo("hello");
+  void each_listed_host_may_have_its_own_certificate() throws Exception {
+    assertThat(TlsExchange.between(on("host-2"), on("host-1")).acceptor()).isEqualTo("hello");
   }
 
   @Test
-  void what_the_authority_has_signed_for_others_is_refused() throws Exception {
-    assertThat(Talk.between(on("payroll"), on("host-2")).called()).contains("[payroll, payroll]");
+  void a_certificate_of_the_same_authority_for_another_name_is_refused() throws Exception {
+    assertThat(TlsExchange.between(on("payroll"), on("host-2")).acceptor()).contains("[payroll, payroll]");
   }
 
   @Test
   void peers_can_be_named_by_patterns() throws Exception {
-    PemFiles files = company.files(folder, company.issue("a.shop.svc", keys, Authority.A_DAY));
-    assertThat(Talk.between(node(files, List.of("*.shop.svc")), node(files, List.of("*.SHOP.*"))))
+    PemFiles files = company.files(folder, company.issue("a.shop.svc", keys, TestCertificateAuthority.A_DAY));
+    assertThat(TlsExchange.between(node(files, List.of("*.shop.svc")), node(files, List.of("*.SHOP.*"))))
         .isEqualTo(GOOD);
     assertThatThrownBy(() -> node(files, List.of("*.bank.svc")))
         .isInstanceOf(StartupException.class)
@@ -83,30 +83,30 @@ class CertificateFilesTest {
   }
 
   @Test
-  void a_new_certificate_counts_from_the_next_connection_on() throws Exception {
-    PemFiles files = company.files(folder, company.issue("shop", keys, Authority.A_DAY));
+  void a_new_certificate_applies_from_the_next_connection() throws Exception {
+    PemFiles files = company.files(folder, company.issue("shop", keys, TestCertificateAuthority.A_DAY));
     CertificateFiles credentials = new CertificateFiles(files, List.of(), List.of());
     Credentials.Content before = credentials.read();
     assertThat(credentials.read()).isEqualTo(before);
-    company.files(folder, company.issue("shop", Authority.pair("EC"), Authority.A_DAY));
+    company.files(folder, company.issue("shop", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
     assertThat(credentials.read()).isNotEqualTo(before);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"})
-  void keys_are_read_in_each_form_in_which_they_are_written(String label) throws Exception {
-    KeyPair pair = Authority.pair(label.startsWith("EC") ? "EC" : "RSA");
-    PemFiles files = company.files(folder, company.issue("shop", pair, Authority.A_DAY));
+  void keys_are_read_in_each_pem_format(String label) throws Exception {
+    KeyPair pair = TestCertificateAuthority.pair(label.startsWith("EC") ? "EC" : "RSA");
+    PemFiles files = company.files(folder, company.issue("shop", pair, TestCertificateAuthority.A_DAY));
     byte[] key = pair.getPrivate().getEncoded();
     if (!label.equals("PRIVATE KEY")) {
       key = label.startsWith("EC") ? Sec1.of(pair) : inner(key);
     }
-    String text = Authority.pem(label, key).replace("\n", "\r\n");
+    String text = TestCertificateAuthority.pem(label, key).replace("\n", "\r\n");
     Files.writeString(files.key(), "\uFEFFBag Attributes\r\n" + text);
-    assertThat(Talk.between(node(files, List.of()), node(files, List.of()))).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(node(files, List.of()), node(files, List.of()))).isEqualTo(GOOD);
   }
 
-  /** What PKCS #8 wraps. */
+  /** Extracts the key that PKCS #8 wraps. */
   private static byte[] inner(byte[] key) {
     DERDecoder in = new DERDecoder(key);
     in.startSequence();
@@ -116,8 +116,8 @@ class CertificateFilesTest {
   }
 
   @Test
-  void key_stores_do_as_well() throws Exception {
-    Issued issued = company.issue("shop", keys, Authority.A_DAY);
+  void key_stores_are_supported() throws Exception {
+    Issued issued = company.issue("shop", keys, TestCertificateAuthority.A_DAY);
     KeyStore own = KeyStore.getInstance("PKCS12");
     own.load(null, null);
     own.setKeyEntry(
@@ -125,16 +125,16 @@ class CertificateFilesTest {
     KeyStore trust = KeyStore.getInstance("PKCS12");
     trust.load(null, null);
     trust.setCertificateEntry("company", company.certificate);
-    KeyStores stores =
-        new KeyStores(stored(own, "keys", "one"), "one", stored(trust, "trust", "two"), "two");
-    assertThat(Talk.between(node(stores, List.of()), node(stores, List.of()))).isEqualTo(GOOD);
+    KeyStoreFiles stores =
+        new KeyStoreFiles(stored(own, "keys", "one"), "one", stored(trust, "trust", "two"), "two");
+    assertThat(TlsExchange.between(node(stores, List.of()), node(stores, List.of()))).isEqualTo(GOOD);
     KeyStore jks = KeyStore.getInstance("JKS");
     jks.load(null, null);
     jks.setCertificateEntry("company", company.certificate);
-    KeyStores noPassword = new KeyStores(stores.keys(), "one", stored(jks, "jks", "two"), "");
-    assertThat(Talk.between(node(noPassword, List.of()), node(stores, List.of())))
+    KeyStoreFiles noPassword = new KeyStoreFiles(stores.keys(), "one", stored(jks, "jks", "two"), "");
+    assertThat(TlsExchange.between(node(noPassword, List.of()), node(stores, List.of())))
         .isEqualTo(GOOD);
-    KeyStores wrong = new KeyStores(stores.keys(), "three", stores.trust(), "two");
+    KeyStoreFiles wrong = new KeyStoreFiles(stores.keys(), "three", stores.trust(), "two");
     assertThatThrownBy(() -> node(wrong, List.of()))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("the password of " + stores.keys() + " is wrong")
@@ -151,20 +151,20 @@ class CertificateFilesTest {
   }
 
   @Test
-  void what_can_not_serve_is_refused_at_the_start_with_its_reason() throws Exception {
-    refuses(company.issue("shop", keys, Authority.A_DAY.negated()), "NotAfter");
-    refuses(
-        company.issue("shop", keys, Authority.A_DAY, List.of(X500.OID_KP_SERVER_AUTH)),
+  void an_unusable_certificate_is_refused_at_startup_with_the_reason() throws Exception {
+    assertRefused(company.issue("shop", keys, TestCertificateAuthority.A_DAY.negated()), "NotAfter");
+    assertRefused(
+        company.issue("shop", keys, TestCertificateAuthority.A_DAY, List.of(X500.OID_KP_SERVER_AUTH)),
         "client authentication");
-    refuses(
+    assertRefused(
         new Issued(
-            company.issue("shop", keys, Authority.A_DAY).certificate(),
-            Authority.pair("EC").getPrivate()),
+            company.issue("shop", keys, TestCertificateAuthority.A_DAY).certificate(),
+            TestCertificateAuthority.pair("EC").getPrivate()),
         "the key does not belong to the certificate");
-    refuses(new Authority("other").issue("shop", keys, Authority.A_DAY), "certification path");
+    assertRefused(new TestCertificateAuthority("other").issue("shop", keys, TestCertificateAuthority.A_DAY), "certification path");
   }
 
-  private void refuses(Issued issued, String reason) throws IOException, GeneralSecurityException {
+  private void assertRefused(Issued issued, String reason) throws IOException, GeneralSecurityException {
     PemFiles files = company.files(folder, issued);
     assertThatThrownBy(() -> node(files, List.of()))
         .isInstanceOf(StartupException.class)
@@ -172,9 +172,9 @@ class CertificateFilesTest {
   }
 
   @Test
-  void a_file_that_is_missing_or_of_another_kind_is_named() throws Exception {
-    PemFiles files = company.files(folder, company.issue("shop", keys, Authority.A_DAY));
-    Files.writeString(files.key(), Authority.pem("ENCRYPTED PRIVATE KEY", new byte[9]));
+  void the_error_names_a_missing_or_unsuitable_file() throws Exception {
+    PemFiles files = company.files(folder, company.issue("shop", keys, TestCertificateAuthority.A_DAY));
+    Files.writeString(files.key(), TestCertificateAuthority.pem("ENCRYPTED PRIVATE KEY", new byte[9]));
     assertThatThrownBy(() -> node(files, List.of()))
         .hasMessageContaining("the key in " + files.key() + " is encrypted");
     Files.writeString(files.key(), "nothing");
@@ -187,8 +187,8 @@ class CertificateFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"::1", "[::1]", "0:0:0:0:0:0:0:0001"})
   void ipv6_addresses_match_in_any_spelling(String peer) throws Exception {
-    PemFiles files = company.files(folder, company.issue("0:0:0:0:0:0:0:1", keys, Authority.A_DAY));
-    assertThat(node(files, List.of(peer)).areSecure()).isTrue();
+    PemFiles files = company.files(folder, company.issue("0:0:0:0:0:0:0:1", keys, TestCertificateAuthority.A_DAY));
+    assertThat(node(files, List.of(peer)).isSecure()).isTrue();
     assertThatThrownBy(() -> node(files, List.of("::2"))).hasMessageContaining("SUPV00382");
   }
 

@@ -5,7 +5,7 @@ import java.security.KeyPair;
 import java.security.interfaces.ECPrivateKey;
 import org.wildfly.security.asn1.DEREncoder;
 
-/** The older form of a key on an elliptic curve, which OpenSSL writes by itself. */
+/** Encodes an elliptic curve key in the older SEC 1 format, which OpenSSL writes by default. */
 final class Sec1 {
 
   private static final String CURVE = "1.2.840.10045.3.1.7"; // of 256 bits

@@ -13,66 +13,66 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that know one secret, and others. */
+/** Authentication between nodes with the same secret and with different ones. */
 @Tag("proves:trust")
 class SharedSecretTest {
 
   private static final String SECRET = "correct horse battery".replace(' ', '-');
   private static final String OTHER = "another-secret-of-somebody";
-  private static final Talk GOOD = new Talk("hello", "hello");
+  private static final TlsExchange GOOD = new TlsExchange("hello", "hello");
 
   private static final Clock CLOCK = Clock.systemUTC();
 
   /** Shared, because deriving a key takes a second. */
-  private static final TlsSockets MEMBER = node(SECRET, CLOCK);
+  private static final TlsSocketFactory MEMBER = node(SECRET, CLOCK);
 
-  private static TlsSockets node(String secret, Clock at) {
-    return TlsSockets.of(SharedSecret.of(secret, "shop", at), "node");
+  private static TlsSocketFactory node(String secret, Clock at) {
+    return TlsSocketFactory.of(SharedSecret.of(secret, "shop", at), "node");
   }
 
   @Test
-  void nodes_with_the_same_secret_understand_each_other() throws Exception {
-    assertThat(Talk.between(node(SECRET, CLOCK), MEMBER)).isEqualTo(GOOD);
+  void nodes_with_the_same_secret_can_communicate() throws Exception {
+    assertThat(TlsExchange.between(node(SECRET, CLOCK), MEMBER)).isEqualTo(GOOD);
   }
 
   @Test
-  void a_node_with_another_secret_is_refused_and_told_so() throws Exception {
-    Talk talk = Talk.between(node(OTHER, CLOCK), MEMBER);
-    assertThat(talk.caller()).contains("different secret");
-    assertThat(talk.called()).contains("rejected");
+  void a_node_with_another_secret_is_refused_with_the_reason() throws Exception {
+    TlsExchange exchange = TlsExchange.between(node(OTHER, CLOCK), MEMBER);
+    assertThat(exchange.initiator()).contains("different secret");
+    assertThat(exchange.acceptor()).contains("rejected");
   }
 
   @Test
-  void the_same_secret_in_another_cluster_is_another_one() throws Exception {
-    TlsSockets bank = TlsSockets.of(SharedSecret.of(SECRET, "bank", CLOCK), "node");
-    assertThat(Talk.between(bank, MEMBER).caller()).contains("cluster name");
+  void the_same_secret_with_another_cluster_name_is_refused() throws Exception {
+    TlsSocketFactory bank = TlsSocketFactory.of(SharedSecret.of(SECRET, "bank", CLOCK), "node");
+    assertThat(TlsExchange.between(bank, MEMBER).initiator()).contains("cluster name");
   }
 
   @Test
-  void a_node_that_does_not_encrypt_is_refused_by_name() throws Exception {
-    assertThat(Talk.between(Sockets.PLAIN, MEMBER).called()).isEqualTo("it does not use TLS");
+  void a_node_without_tls_is_refused_with_the_reason() throws Exception {
+    assertThat(TlsExchange.between(NodeSocketFactory.PLAIN, MEMBER).acceptor()).isEqualTo("it does not use TLS");
   }
 
   @Test
   void clocks_may_be_hours_apart_but_not_weeks() throws Exception {
-    TlsSockets late = node(SECRET, Clock.offset(CLOCK, Duration.ofHours(-20)));
-    assertThat(Talk.between(late, MEMBER)).isEqualTo(GOOD);
-    assertThat(Talk.between(MEMBER, late)).isEqualTo(GOOD);
+    TlsSocketFactory late = node(SECRET, Clock.offset(CLOCK, Duration.ofHours(-20)));
+    assertThat(TlsExchange.between(late, MEMBER)).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(MEMBER, late)).isEqualTo(GOOD);
     Clock wrong = Clock.offset(CLOCK, Duration.ofDays(-14));
-    assertThat(Talk.between(MEMBER, node(SECRET, wrong)).caller()).contains("NotAfter");
+    assertThat(TlsExchange.between(MEMBER, node(SECRET, wrong)).initiator()).contains("NotAfter");
   }
 
   @Test
-  void while_a_secret_is_changed_both_are_accepted() throws Exception {
-    TlsSockets changing = node(OTHER + "\n" + SECRET + "\n", CLOCK);
-    TlsSockets prepared = node(SECRET + " " + OTHER, CLOCK);
-    assertThat(Talk.between(MEMBER, prepared)).isEqualTo(GOOD);
-    assertThat(Talk.between(changing, prepared)).isEqualTo(GOOD);
-    assertThat(Talk.between(changing, MEMBER).caller()).contains("rejected");
+  void both_secrets_are_accepted_during_a_rotation() throws Exception {
+    TlsSocketFactory changing = node(OTHER + "\n" + SECRET + "\n", CLOCK);
+    TlsSocketFactory prepared = node(SECRET + " " + OTHER, CLOCK);
+    assertThat(TlsExchange.between(MEMBER, prepared)).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(changing, prepared)).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(changing, MEMBER).initiator()).contains("rejected");
   }
 
   @Test
-  void a_short_secret_is_refused_without_saying_it() {
+  void a_short_secret_is_refused_without_being_revealed() {
     assertThatThrownBy(() -> node("tiny-one", CLOCK))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("at least 16 characters")
@@ -92,7 +92,7 @@ class SharedSecretTest {
   }
 
   @Test
-  void a_certificate_is_made_anew_every_day() throws IOException {
+  void the_certificate_is_renewed_every_day() throws IOException {
     SharedSecret today = SharedSecret.of(SECRET, "shop", CLOCK);
     SharedSecret tomorrow =
         SharedSecret.of(SECRET, "shop", Clock.offset(CLOCK, Duration.ofDays(1)));

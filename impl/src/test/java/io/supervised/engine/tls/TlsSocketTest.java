@@ -1,6 +1,6 @@
 package io.supervised.engine.tls;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An end that calls another one which says nothing. */
+/** A client socket whose server never responds. */
 class TlsSocketTest {
 
   private final ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Socket socket = TlsSockets.of(
+  private final Socket socket = TlsSocketFactory.of(
           SharedSecret.of("known-to-this-end", "shop", Clock.systemUTC()), "node")
       .client();
 
@@ -27,24 +27,24 @@ class TlsSocketTest {
 
   @AfterEach
   void close() throws Exception {
-    silent.close(); // with it the connection, if nobody else could end that
+    silent.close(); // also ends the connection, if the test could not close it
     threads.shutdownNow();
   }
 
   @Test
-  void it_can_be_closed_while_it_waits_for_the_other_end() throws Exception {
+  void a_socket_can_be_closed_during_the_handshake() throws Exception {
     socket.setSoTimeout(Math.toIntExact(SOON.multipliedBy(2).toMillis()));
     socket.connect(silent.getLocalSocketAddress());
     Socket other = silent.accept();
     CompletableFuture<Boolean> refused =
-        CompletableFuture.supplyAsync(this::failsToShakeHands, threads);
+        CompletableFuture.supplyAsync(this::handshakeFails, threads);
     assertThat(other.getInputStream().read()).isNotNegative(); // the handshake has begun
-    CompletableFuture.runAsync(this::end, threads).get(SOON.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture.runAsync(this::closeSocket, threads).get(SOON.toMillis(), TimeUnit.MILLISECONDS);
     assertThat(refused.get(SOON.toMillis(), TimeUnit.MILLISECONDS)).isTrue();
     other.close();
   }
 
-  private boolean failsToShakeHands() {
+  private boolean handshakeFails() {
     try {
       socket.getInputStream();
       return false;
@@ -53,7 +53,7 @@ class TlsSocketTest {
     }
   }
 
-  private void end() {
+  private void closeSocket() {
     try {
       socket.close();
     } catch (Exception unclean) {

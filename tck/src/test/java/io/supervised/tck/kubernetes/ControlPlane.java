@@ -3,7 +3,7 @@ package io.supervised.tck.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.supervised.engine.Patience;
+import io.supervised.engine.TestTimeouts;
 import io.supervised.engine.TestPorts;
 import java.io.File;
 import java.io.IOException;
@@ -106,7 +106,7 @@ final class ControlPlane implements AutoCloseable {
   /** Repeats a kubectl command until its output contains the pattern. */
   void await(String arguments, String pattern) {
     Awaitility.await()
-        .atMost(Patience.START)
+        .atMost(TestTimeouts.START)
         .pollInterval(Duration.ofMillis(300))
         .failFast(
             "a server has exited; see the logs in " + folder,

@@ -66,7 +66,7 @@ public final class AppNode {
           case "node.joined" -> node.localNode();
           case "node.heap" -> liveHeap();
           case "node.balanced" ->
-            node.hasQuorum() && node.isAtRest() ? node.nodes().size() : 0;
+            node.hasQuorum() && node.isBalanced() ? node.nodes().size() : 0;
           default -> commands.execute(List.of(line.split(" ", -1)));
         };
         System.out.println(REPLY + reply);

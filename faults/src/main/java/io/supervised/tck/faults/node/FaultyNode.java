@@ -73,7 +73,7 @@ public final class FaultyNode {
     Witness witness = Witness.open(settings.witness(), settings.allChildren());
     RecordedInstances workers = RecordedInstances.workers(log, witness, settings.effectMillis());
     List<SupervisedBean> beans = new ArrayList<>();
-    beans.add(SupervisedBean.of(Children.BEAN, workers.type(), workers).times(settings.children()));
+    beans.add(SupervisedBean.of(Children.BEAN, workers.type(), workers).withInstances(settings.children()));
     if (settings.counters().count() > 0) {
       beans.add(counters(
           settings.counters(), RecordedInstances.counters(log, witness, settings.children())));
@@ -84,8 +84,8 @@ public final class FaultyNode {
 
   private static SupervisedBean counters(Counters counters, RecordedInstances instances) {
     return SupervisedBean.of(Counters.BEAN, instances.type(), instances)
-        .times(counters.count())
-        .keeping(StateRules.of(instances.type(), counters.durability(), SAVE_EVERY, 0)
+        .withInstances(counters.count())
+        .withState(StateRules.of(instances.type(), counters.durability(), SAVE_EVERY, 0)
             .orElseThrow());
   }
 

@@ -27,7 +27,7 @@ final class NodeEvents implements SupervisorListener {
   }
 
   @Override
-  public void leads() {
+  public void becameLeader() {
     log.write(EventKind.LEADER);
   }
 

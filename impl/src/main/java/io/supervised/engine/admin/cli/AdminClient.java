@@ -68,7 +68,7 @@ final class AdminClient {
   }
 
   /** Lets the node stay silent for this long, at most 24 days, in addition to the usual 30 seconds. */
-  AdminClient waiting(Duration extra) {
+  AdminClient withExtraTimeout(Duration extra) {
     readTimeout = TIMEOUT.plus(extra);
     return this;
   }
@@ -144,10 +144,10 @@ final class AdminClient {
           ExitCodes.UNREACHABLE,
           "No TLS connection to " + url + ": " + untrusted.getMessage()
               + ". Check the scheme and host name in --url, and give the CA certificate with --cacert");
-    } catch (IOException silence) {
+    } catch (IOException noResponse) {
       throw new CommandFailure(
           ExitCodes.UNREACHABLE,
-          "No response from " + url + ": " + silence.getMessage()
+          "No response from " + url + ": " + noResponse.getMessage()
               + ". Set supervised.admin.port on a node, and give its address with --url or SUPERVISED_ADMIN_URL (https:// if it uses TLS)");
     }
   }

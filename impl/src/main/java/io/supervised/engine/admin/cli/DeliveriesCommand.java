@@ -20,7 +20,7 @@ final class DeliveriesCommand extends Subcommand {
   @Override
   public Integer call() {
     return print(client()
-        .waiting(AdminClient.CHILD_TIMEOUT)
+        .withExtraTimeout(AdminClient.CHILD_TIMEOUT)
         .get(Target.of("api", "children", child, "deliveries").with("limit", limit)));
   }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 abstract class DeliveryCommand extends Subcommand {
 
   /** The node answers when it has finished. */
-  private static final Duration LONGEST_SWEEP = Duration.ofDays(1);
+  private static final Duration SWEEP_TIMEOUT = Duration.ofDays(1);
 
   @Parameters(
       index = "0",
@@ -43,11 +43,11 @@ abstract class DeliveryCommand extends Subcommand {
           ExitCodes.USAGE, "Give a child with an id or --parked, or else --bean or --all");
     } else if (child != null && id != null) {
       return print(client()
-          .waiting(AdminClient.CHILD_TIMEOUT)
+          .withExtraTimeout(AdminClient.CHILD_TIMEOUT)
           .post(Target.of("api", "children", child, action).with("id", id)));
     }
     String answer = client()
-        .waiting(LONGEST_SWEEP)
+        .withExtraTimeout(SWEEP_TIMEOUT)
         .post(Target.of("api", "parked", action)
             .with("child", child)
             .with("bean", bean)

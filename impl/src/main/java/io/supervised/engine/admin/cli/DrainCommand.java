@@ -29,7 +29,7 @@ final class DrainCommand extends Subcommand {
     }
     Target drain = Target.of("api", "drain");
     String answer = wait
-        ? client().waiting(limit).post(drain.with("wait", limit))
+        ? client().withExtraTimeout(limit).post(drain.with("wait", limit))
         : client().post(drain);
     print(answer);
     if (hasField(answer, "done", "true")) {

@@ -39,7 +39,7 @@ final class ReplaceStateCommand extends Subcommand {
         .with("revision", revision)
         .with("dry-run", dryRun ? "true" : null);
     try (InputStream answer = client()
-        .waiting(AdminClient.CHILD_TIMEOUT)
+        .withExtraTimeout(AdminClient.CHILD_TIMEOUT)
         .upload(target, new ByteArrayInputStream(content()))) {
       return print(new String(answer.readAllBytes(), UTF_8));
     }

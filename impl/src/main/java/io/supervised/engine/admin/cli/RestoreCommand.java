@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 final class RestoreCommand extends BackupFileCommand {
 
   /** The node answers when it has finished. */
-  private static final Duration LONGEST_RESTORE = Duration.ofDays(1);
+  private static final Duration RESTORE_TIMEOUT = Duration.ofDays(1);
 
   @Option(
       names = "--replace",
@@ -46,7 +46,7 @@ final class RestoreCommand extends BackupFileCommand {
         poller.scheduleWithFixedDelay(this::printProgress, millis, millis, TimeUnit.MILLISECONDS);
     try (InputStream content = Files.newInputStream(file);
         InputStream answer = client()
-            .waiting(LONGEST_RESTORE)
+            .withExtraTimeout(RESTORE_TIMEOUT)
             .upload(Target.of("api", "restore").with("replace", replace), content)) {
       return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
     } finally {

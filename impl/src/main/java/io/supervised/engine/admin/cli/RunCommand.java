@@ -15,7 +15,7 @@ final class RunCommand extends Subcommand {
   @Override
   public Integer call() {
     String answer = client()
-        .waiting(AdminClient.CHILD_TIMEOUT)
+        .withExtraTimeout(AdminClient.CHILD_TIMEOUT)
         .post(Target.of("api", "children", child, "run").with("method", method));
     print(answer);
     return hasField(answer, "result", root().json ? "\"failed\"" : "failed")

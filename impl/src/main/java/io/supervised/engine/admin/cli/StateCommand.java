@@ -14,7 +14,7 @@ final class StateCommand extends Subcommand {
   @Override
   public Integer call() {
     String json = client()
-        .waiting(AdminClient.CHILD_TIMEOUT)
+        .withExtraTimeout(AdminClient.CHILD_TIMEOUT)
         .get(Target.of("api", "children", child, "state"));
     root().out.writeBytes(json.getBytes(UTF_8)); // the console's charset might lose characters
     if (root().out.checkError()) {

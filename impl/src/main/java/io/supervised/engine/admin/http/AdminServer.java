@@ -36,7 +36,7 @@ public final class AdminServer implements AutoCloseable {
   public AdminServer(
       AdminOptions options,
       Optional<SSLContext> tls,
-      Routes routes,
+      AdminRouteTable routes,
       ClassLoader loader,
       LongSupplier nanoTime)
       throws IOException {
@@ -46,9 +46,9 @@ public final class AdminServer implements AutoCloseable {
     watchdog = Executors.newSingleThreadScheduledExecutor(factory);
     StallGuard stalls = new StallGuard(nanoTime);
     var unused = watchdog.scheduleWithFixedDelay(stalls::disconnectOverdue, 1, 1, TimeUnit.SECONDS);
-    Dispatcher dispatcher = new Dispatcher(routes, new Access(options), stalls);
+    AdminDispatcher dispatcher = new AdminDispatcher(routes, new AccessControl(options), stalls);
     server.setExecutor(exchange -> threads.execute(() -> {
-      stalls.begin(Dispatcher.STALL_LIMIT);
+      stalls.begin(AdminDispatcher.STALL_LIMIT);
       try {
         exchange.run();
       } finally {

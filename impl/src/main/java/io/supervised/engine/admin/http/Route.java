@@ -2,7 +2,7 @@ package io.supervised.engine.admin.http;
 
 import java.io.IOException;
 
-/** Handles the requests that match one pattern in {@link Routes}. Called concurrently; may block for as long as its work takes. */
+/** Handles the requests that match one pattern in {@link AdminRouteTable}. Called concurrently; may block for as long as its work takes. */
 @FunctionalInterface
 public interface Route {
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextTable {
 
-  private static final int WIDEST = 60;
+  private static final int MAX_WIDTH = 60;
 
   /** Fields that hold sentences instead of names, and so are never pasted into a command. */
   private static final Set<String> PROSE =
@@ -76,7 +76,7 @@ public final class TextTable {
         members.forEach((key, member) -> {
           String name = String.valueOf(key);
           int width =
-              Math.max(title(name).length(), Math.min(WIDEST, cell(name, member).length()));
+              Math.max(title(name).length(), Math.min(MAX_WIDTH, cell(name, member).length()));
           widths.merge(name, width, Math::max);
           if (member instanceof Number
               && !name.equals(widths.keySet().iterator().next())) {
@@ -85,19 +85,19 @@ public final class TextTable {
         });
       }
     }
-    String form = widths.entrySet().stream()
+    String format = widths.entrySet().stream()
         .map(column ->
             "%" + (numbers.contains(column.getKey()) ? "" : "-") + column.getValue() + "s")
         .collect(Collectors.joining("  "));
     StringBuilder out = new StringBuilder();
-    line(out, form, widths.keySet().stream().map(TextTable::title));
+    line(out, format, widths.keySet().stream().map(TextTable::title));
     all.forEach(row ->
-        line(out, form, widths.keySet().stream().map(name -> cell(name, row.get(name)))));
+        line(out, format, widths.keySet().stream().map(name -> cell(name, row.get(name)))));
     return out.toString();
   }
 
-  private static void line(StringBuilder out, String form, Stream<String> cells) {
-    out.append(String.format(form, cells.toArray()).stripTrailing()).append('\n');
+  private static void line(StringBuilder out, String format, Stream<String> cells) {
+    out.append(String.format(format, cells.toArray()).stripTrailing()).append('\n');
   }
 
   private static String title(String name) {

@@ -13,17 +13,17 @@ import org.jgroups.util.ByteArrayDataOutputStream;
  */
 public final class DirectBundler extends TransferQueueBundler {
 
-  private static final int USUAL_BYTES = 1_024;
+  private static final int INITIAL_BUFFER_BYTES = 1_024;
 
   private final ReentrantLock sending = new ReentrantLock();
-  private final ByteArrayDataOutputStream buffer = new ByteArrayDataOutputStream(USUAL_BYTES);
+  private final ByteArrayDataOutputStream buffer = new ByteArrayDataOutputStream(INITIAL_BUFFER_BYTES);
   private final BatchingPolicy policy = new BatchingPolicy(System.nanoTime());
 
   @Override
   public void send(Message message) throws Exception {
     boolean replicates = message.isFlagSet(Message.Flag.OOB) && message.hasPayload();
     policy.count(replicates, System.nanoTime());
-    if (policy.isBatching() || !isSentAlone(message)) {
+    if (policy.isBatching() || !trySendDirectly(message)) {
       super.send(message);
     }
   }
@@ -38,7 +38,7 @@ public final class DirectBundler extends TransferQueueBundler {
     super.addAndSendIfSizeExceeded(message);
   }
 
-  private boolean isSentAlone(Message message) throws Exception {
+  private boolean trySendDirectly(Message message) throws Exception {
     // the data grid's writes are unordered; views and other ordered multicasts keep their thread
     boolean orderedMulticast = message.getDest() == null && !message.isFlagSet(Message.Flag.OOB);
     if (!running || orderedMulticast || !queue.isEmpty() || !sending.tryLock()) {

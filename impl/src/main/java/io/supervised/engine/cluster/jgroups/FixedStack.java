@@ -27,7 +27,7 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
     implements ProtocolStackConfigurator {
 
   /** The replacements for protocols that the XML names. */
-  private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> OURS = Map.of(
+  private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> REPLACEMENTS = Map.of(
       TCP.class,
       GridTransport.class,
       TCPPING.class,
@@ -44,7 +44,7 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
   public static FixedStack of(String xml) throws IOException {
     ByteArrayInputStream bytes = new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8));
     return new FixedStack(XmlConfigurator.getInstance(bytes).getProtocolStack().stream()
-        .<ProtocolConfiguration>map(Fixed::new)
+        .<ProtocolConfiguration>map(FixedConfiguration::new)
         .toList());
   }
 
@@ -69,10 +69,10 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
    * Returns a copy of the attributes each time. JGroups removes an attribute once it has set it, sets the transport's address twice, and
    * falls back to system properties for missing attributes.
    */
-  private static final class Fixed extends ProtocolConfiguration {
+  private static final class FixedConfiguration extends ProtocolConfiguration {
 
-    Fixed(ProtocolConfiguration written) {
-      super(written.getProtocolName(), written.getProperties(), written.getClassLoader());
+    FixedConfiguration(ProtocolConfiguration configured) {
+      super(configured.getProtocolName(), configured.getProperties(), configured.getClassLoader());
     }
 
     @Override
@@ -82,8 +82,8 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
 
     @Override
     public Class<? extends Protocol> loadProtocolClass(Class<?> loading) throws Exception {
-      Class<? extends Protocol> written = super.loadProtocolClass(loading);
-      return OURS.getOrDefault(written, written);
+      Class<? extends Protocol> configured = super.loadProtocolClass(loading);
+      return REPLACEMENTS.getOrDefault(configured, configured);
     }
   }
 }

@@ -29,8 +29,8 @@ public final class GridDiscovery extends TCPPING {
   @Override
   public void addResponse(Responses answers) {
     super.addResponse(answers);
-    Quiet quiet = new Quiet(answers);
-    answers.callback(answer -> quiet.heard(answer.getAddress()));
+    QuietPeriod quiet = new QuietPeriod(answers);
+    answers.callback(answer -> quiet.onResponse(answer.getAddress()));
   }
 
   /** A member whose port another process has taken is dead, and the join of that process would wait for it. */
@@ -47,17 +47,17 @@ public final class GridDiscovery extends TCPPING {
   }
 
   /** Ends the wait for responses after a quiet period. Its methods run under the lock of the responses. */
-  private final class Quiet {
+  private final class QuietPeriod {
 
     private final Responses answers;
     private final Set<Address> known = new HashSet<>();
     private @Nullable Future<?> end;
 
-    Quiet(Responses answers) {
+    QuietPeriod(Responses answers) {
       this.answers = answers;
     }
 
-    void heard(Address member) {
+    void onResponse(Address member) {
       if (known.add(member)) {
         if (end != null) {
           end.cancel(false);

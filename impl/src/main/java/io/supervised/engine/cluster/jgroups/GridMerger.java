@@ -25,7 +25,7 @@ import org.jgroups.util.MergeId;
 final class GridMerger extends Merger {
 
   /** How long a partition waits for its coordinator, so that it merges as a whole. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long COORDINATOR_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The coordinators that did not respond last time. */
   private final Map<Address, Long> silentSince = new HashMap<>();
@@ -71,7 +71,7 @@ final class GridMerger extends Merger {
       Long since = silentSince.get(view.getCreator());
       if (since == null) {
         ready.put(member, view);
-      } else if (now - since > PATIENCE_NANOS) {
+      } else if (now - since > COORDINATOR_TIMEOUT_NANOS) {
         ready.put(member, new View(member, view.getViewId().getId(), List.of(member)));
       }
     });

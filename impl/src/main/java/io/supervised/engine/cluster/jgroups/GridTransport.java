@@ -40,14 +40,14 @@ public final class GridTransport extends TCP {
   /** The idle time after which a connection counts as broken, since members send at least every two seconds. */
   private static final long BROKEN_MILLIS = 5_000;
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
   private static final short VERIFIER = ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class);
 
   private @Nullable ExecutorService connecting;
-  private @Nullable PendingConnections first;
-  private @Nullable Future<?> looking;
-  private long looked;
+  private @Nullable PendingConnections pendingConnections;
+  private @Nullable Future<?> brokenConnectionCheck;
+  private long lastCheckNanos;
   private final LinkProbe probe = new LinkProbe(this);
   private volatile boolean isolated;
 
@@ -55,20 +55,20 @@ public final class GridTransport extends TCP {
   public void start() throws Exception {
     ExecutorService threads =
         Executors.newCachedThreadPool(task -> getThreadFactory().newThread(task, "connecting"));
-    first = new PendingConnections(
+    pendingConnections = new PendingConnections(
         threads, (to, message) -> super.send(to, message, 0, message.length));
     connecting = threads;
     super.start();
     srv.connExpireTimeout(SILENT_MILLIS); // no reaper: connections only record their last traffic
-    looked = System.nanoTime();
-    looking = getTimer()
-        .scheduleWithFixedDelay(this::closeBroken, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    lastCheckNanos = System.nanoTime();
+    brokenConnectionCheck = getTimer()
+        .scheduleWithFixedDelay(this::closeBroken, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public void stop() {
-    if (looking != null) {
-      looking.cancel(false);
+    if (brokenConnectionCheck != null) {
+      brokenConnectionCheck.cancel(false);
     }
     super.stop();
     if (connecting != null) {
@@ -93,7 +93,7 @@ public final class GridTransport extends TCP {
   }
 
   void transmit(Address to, byte[] data, int offset, int length) throws Exception {
-    PendingConnections messages = first;
+    PendingConnections messages = pendingConnections;
     if (messages == null || to.equals(srv.localAddress()) || srv.connectionEstablishedTo(to)) {
       super.send(to, data, offset, length);
     } else {
@@ -103,9 +103,9 @@ public final class GridTransport extends TCP {
 
   @Override
   public void receive(Address sender, DataInput in, int length) throws Exception {
-    probe.heard(sender);
+    probe.onTraffic(sender);
     if (length == LinkProbe.FRAME_BYTES) {
-      probe.received(sender, in.readShort());
+      probe.onProbe(sender, in.readShort());
     } else if (isolated) {
       in.readFully(new byte[length]);
     } else {
@@ -120,7 +120,7 @@ public final class GridTransport extends TCP {
    * @param responding receives the nodes that respond, whenever they change; must not wait
    */
   public void probe(List<Member> nodes, Duration silence, Consumer<Set<UUID>> responding) {
-    getTimer().execute(() -> probe.round(nodes, silence, responding));
+    getTimer().execute(() -> probe.sendProbes(nodes, silence, responding));
   }
 
   /**
@@ -160,7 +160,7 @@ public final class GridTransport extends TCP {
         && !isBroken(closed)
         && is_member.test((PhysicalAddress) closed.peerAddress())) {
       threads.execute(() -> {
-        if (!answers(closed.peerAddress())) {
+        if (!canReconnect(closed.peerAddress())) {
           super.connectionClosed(closed);
         }
       });
@@ -170,8 +170,8 @@ public final class GridTransport extends TCP {
   /** Closes broken connections. Skips one check after a pause of this process, so that the data received meanwhile is read first. */
   private void closeBroken() {
     long now = System.nanoTime();
-    boolean paused = now - looked > TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS);
-    looked = now;
+    boolean paused = now - lastCheckNanos > TimeUnit.MILLISECONDS.toNanos(2 * CHECK_INTERVAL_MILLIS);
+    lastCheckNanos = now;
     if (!paused) {
       srv.forAllConnections((peer, connection) -> {
         if (isBroken(connection)) {
@@ -191,7 +191,7 @@ public final class GridTransport extends TCP {
     return address != null && srv.connectionEstablishedTo(address);
   }
 
-  private boolean answers(Address peer) {
+  private boolean canReconnect(Address peer) {
     try {
       srv.getConnection(peer);
       return true;
@@ -203,7 +203,7 @@ public final class GridTransport extends TCP {
   }
 
   /**
-   * Closes the connections to former members. JGroups alone drops such a connection without closing it if it learns the node's address at
+   * Closes the connections to previous members. JGroups alone drops such a connection without closing it if it learns the node's address at
    * that moment. The peer, which still has the connection, would then reject any new one.
    */
   @Override

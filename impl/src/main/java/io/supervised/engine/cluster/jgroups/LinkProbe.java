@@ -39,14 +39,14 @@ final class LinkProbe {
   private final Map<UUID, Link> links = new HashMap<>(); // guarded by probing
   private volatile Map<Address, Link> byAddress = Map.of();
   private volatile Consumer<Set<UUID>> listener = nodes -> {};
-  private @Nullable Set<UUID> told;
+  private @Nullable Set<UUID> lastReported;
 
   private static final class Link {
     final UUID node;
-    volatile boolean heard;
+    volatile boolean hasTraffic;
     volatile boolean responds;
     int unanswered;
-    long heardAt;
+    long lastSeenNanos;
 
     Link(UUID node) {
       this.node = node;
@@ -58,7 +58,7 @@ final class LinkProbe {
   }
 
   /** Sends one probe to each node, unless the previous round still waits for the DNS. */
-  void round(List<Member> nodes, Duration silence, Consumer<Set<UUID>> responding) {
+  void sendProbes(List<Member> nodes, Duration silence, Consumer<Set<UUID>> responding) {
     if (!probing.tryLock()) {
       return;
     }
@@ -75,7 +75,7 @@ final class LinkProbe {
         }
       }
       byAddress = probed;
-      tell();
+      notifyListener();
       probed.keySet().forEach(address -> send(address, REQUEST));
     } finally {
       probing.unlock();
@@ -84,11 +84,11 @@ final class LinkProbe {
 
   private static void expire(Link link, Duration silence) {
     long now = System.nanoTime();
-    if (link.heard) {
-      link.heard = false;
+    if (link.hasTraffic) {
+      link.hasTraffic = false;
       link.unanswered = 0;
-      link.heardAt = now;
-    } else if (++link.unanswered >= UNANSWERED_PROBES && now - link.heardAt > silence.toNanos()) {
+      link.lastSeenNanos = now;
+    } else if (++link.unanswered >= UNANSWERED_PROBES && now - link.lastSeenNanos > silence.toNanos()) {
       link.responds = false;
     }
   }
@@ -97,31 +97,31 @@ final class LinkProbe {
   private @Nullable Address addressOf(Member node) {
     Address known = transport.getPhysicalAddressFromCache(new org.jgroups.util.UUID(
         node.data().getMostSignificantBits(), node.data().getLeastSignificantBits()));
-    NodePorts place = NodePorts.of(node.address());
+    NodePorts endpoint = NodePorts.of(node.address());
     try {
       return known != null
           ? known
-          : new IpAddress(InetAddress.getByName(place.host()), place.port());
+          : new IpAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
     } catch (UnknownHostException unreachable) {
-      ClusterLog.LOG.tracef(unreachable, "%s is not probed", place);
+      ClusterLog.LOG.tracef(unreachable, "%s is not probed", endpoint);
       return null;
     }
   }
 
   /** Any frame has arrived. */
-  void heard(Address sender) {
+  void onTraffic(Address sender) {
     Link link = byAddress.get(sender);
-    if (link != null && !(link.heard && link.responds)) {
-      link.heard = true;
+    if (link != null && !(link.hasTraffic && link.responds)) {
+      link.hasTraffic = true;
       if (!link.responds) {
         link.responds = true;
-        tell();
+        notifyListener();
       }
     }
   }
 
   /** A probe or a reply has arrived. */
-  void received(Address sender, short kind) {
+  void onProbe(Address sender, short kind) {
     if (kind == REQUEST) {
       send(sender, transport.isIsolated() ? REPLY_WHILE_ISOLATED : REPLY);
     } else if (kind == REPLY_WHILE_ISOLATED) {
@@ -139,13 +139,13 @@ final class LinkProbe {
     }
   }
 
-  private synchronized void tell() {
+  private synchronized void notifyListener() {
     Set<UUID> responding = new HashSet<>();
     byAddress.values().stream()
         .filter(link -> link.responds)
         .forEach(link -> responding.add(link.node));
-    if (!responding.equals(told)) {
-      told = responding;
+    if (!responding.equals(lastReported)) {
+      lastReported = responding;
       listener.accept(Set.copyOf(responding));
     }
   }

@@ -26,19 +26,19 @@ import org.jgroups.stack.IpAddress;
 public record MergeTrigger(JChannel channel, GridTransport transport) {
 
   /** The time by which peers have responded. Messages are repeated later, because one of two simultaneous connections is closed. */
-  private static final long ANSWERED_MILLIS = 100;
+  private static final long RESPONSE_DELAY_MILLIS = 100;
 
-  private static final long AGAIN_MILLIS = 400;
+  private static final long REPEAT_DELAY_MILLIS = 400;
 
   /** The control network has just connected to a node; returns at once. */
-  public void reached(NodePorts place) {
-    after(0, () -> reunite(place));
+  public void onPeerConnected(NodePorts endpoint) {
+    after(0, () -> triggerMerge(endpoint));
   }
 
   /** Removes an address from the initial hosts, where JGroups would look for a grid to merge with for ever; returns at once. */
-  public void forget(NodePorts place) {
+  public void forget(NodePorts endpoint) {
     after(0, () -> {
-      IpAddress address = address(place);
+      IpAddress address = address(endpoint);
       TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
       synchronized (discovery) {
         discovery.setInitialHosts2(discovery.getInitialHosts().stream()
@@ -48,8 +48,8 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
     });
   }
 
-  private void reunite(NodePorts place) {
-    IpAddress address = address(place);
+  private void triggerMerge(NodePorts endpoint) {
+    IpAddress address = address(endpoint);
     channel
         .getProtocolStack()
         .<TCPPING>findProtocol(TCPPING.class)
@@ -57,11 +57,11 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
     if (transport.closeSilent(address) || !isMember(address)) {
       MERGE3 views = channel.getProtocolStack().findProtocol(MERGE3.class);
       views.sendInfo();
-      after(AGAIN_MILLIS, views::sendInfo);
+      after(REPEAT_DELAY_MILLIS, views::sendInfo);
     }
-    tellLastMessage(); // any closed connection loses its messages in flight
-    after(ANSWERED_MILLIS, this::tellLastMessage);
-    after(AGAIN_MILLIS, this::tellLastMessage);
+    announceHighestSeqno(); // any closed connection loses its messages in flight
+    after(RESPONSE_DELAY_MILLIS, this::announceHighestSeqno);
+    after(REPEAT_DELAY_MILLIS, this::announceHighestSeqno);
   }
 
   /** Schedules a task, which is skipped if the channel is closed by then. */
@@ -74,9 +74,9 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
     Future<?> unused = transport.getTimer().schedule(ifOpen, millis, TimeUnit.MILLISECONDS);
   }
 
-  private static IpAddress address(NodePorts place) {
+  private static IpAddress address(NodePorts endpoint) {
     try {
-      return new IpAddress(InetAddress.getByName(place.host()), place.port());
+      return new IpAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
     } catch (UnknownHostException gone) {
       throw new IllegalStateException(gone);
     }
@@ -89,7 +89,7 @@ public record MergeTrigger(JChannel channel, GridTransport transport) {
   }
 
   /** Announces the sequence number of the last multicast, so that members request any missing messages immediately. */
-  private void tellLastMessage() {
+  private void announceHighestSeqno() {
     NAKACK2 messages = channel.getProtocolStack().findProtocol(NAKACK2.class);
     messages
         .getDownProtocol()

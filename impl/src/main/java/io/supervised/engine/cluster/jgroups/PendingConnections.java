@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingConnections {
 
-  private static final int ROOM = 256;
+  private static final int QUEUE_CAPACITY = 256;
 
   private final Executor connecting;
   private final Sender sender;
@@ -42,7 +42,7 @@ final class PendingConnections {
     synchronized (waiting) {
       Queue<byte[]> messages = waiting.get(to);
       if (messages != null) {
-        if (messages.size() < ROOM) {
+        if (messages.size() < QUEUE_CAPACITY) {
           messages.add(message);
         }
         return;

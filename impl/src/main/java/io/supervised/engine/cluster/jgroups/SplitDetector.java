@@ -37,9 +37,9 @@ public final class SplitDetector extends MERGE3 {
     super.addInfo(sender, reported, name, address);
     View own = view;
     if (own != null && isSplit(own, sender, reported) && !own.equals(comparing.getAndSet(own))) {
-      whileIn(own, ANNOUNCE_MILLIS, this::sendInfo);
-      whileIn(own, COMPARE_MILLIS, this::checkInconsistencies);
-      whileIn(own, REPEAT_MILLIS, () -> {
+      scheduleInView(own, ANNOUNCE_MILLIS, this::sendInfo);
+      scheduleInView(own, COMPARE_MILLIS, this::checkInconsistencies);
+      scheduleInView(own, REPEAT_MILLIS, () -> {
         comparing.set(null);
         sendInfoMessage(new PingData(sender, true, name, address));
       });
@@ -52,7 +52,7 @@ public final class SplitDetector extends MERGE3 {
         && (!own.containsMember(sender) || reported.compareToIDs(own.getViewId()) >= 0);
   }
 
-  private void whileIn(View own, long delayMillis, Runnable step) {
+  private void scheduleInView(View own, long delayMillis, Runnable step) {
     Runnable guarded = () -> {
       if (own.equals(view) && isInfoSenderRunning()) {
         step.run();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns the fields of a stored shape to those of this release. An equal name takes precedence over a former one. Fields that shadow
- * each other are told apart by the classes that declare them.
+ * each other are distinguished by the classes that declare them.
  */
 final class FieldMatch {
 

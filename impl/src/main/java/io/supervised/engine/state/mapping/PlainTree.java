@@ -274,7 +274,7 @@ public final class PlainTree {
   private void putElements(
       TreeNode node, List<@Nullable Object> elements, List<@Nullable Object> old, FieldPath path) {
     int first = node.shape().fields().size();
-    int width = Partners.width(node);
+    int width = ElementMatcher.width(node);
     Map<String, Integer> byText = new HashMap<>();
     for (int at = 0; at < old.size(); at += width) {
       byText.put(JsonWriter.keyText(old.get(at)), at);

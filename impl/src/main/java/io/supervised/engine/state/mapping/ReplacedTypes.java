@@ -85,8 +85,8 @@ final class ReplacedTypes {
 
   /** A new scalar gets the class of the last old one. */
   private void elements(TreeNode node, TreeNode old, int depth) {
-    int[] partners = Partners.of(old, node);
-    int width = Partners.width(node);
+    int[] partners = ElementMatcher.of(old, node);
+    int width = ElementMatcher.width(node);
     int first = old.shape().fields().size();
     List<@Nullable Object> elements = node.elements();
     @Nullable Object[] values = Arrays.copyOf(old.values(), first + elements.size());

@@ -139,8 +139,8 @@ public final class TreeChanges {
   }
 
   private void elements(Pair pair, TreeNode from, TreeNode to) {
-    int[] partners = Partners.of(from, to);
-    int width = Partners.width(from);
+    int[] partners = ElementMatcher.of(from, to);
+    int width = ElementMatcher.width(from);
     boolean[] kept = new boolean[from.elements().size() / width];
     int last = -1;
     boolean moved = false;

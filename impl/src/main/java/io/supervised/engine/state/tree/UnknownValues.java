@@ -56,7 +56,7 @@ public final class UnknownValues {
       return this;
     }
     List<TreeNode> nodes = root.reachable(false);
-    Succession succession = new Succession(previous, nodes);
+    PredecessorMatcher succession = new PredecessorMatcher(previous, nodes);
     Map<TreeNode, TreeNode> copies = new HashMap<>();
     for (TreeNode node : nodes) {
       TreeNode old = succession.predecessor(node);
@@ -80,7 +80,7 @@ public final class UnknownValues {
 
   /** An unknown value may refer to a known object, which has a new node. Copies, so that a failed snapshot leaves the old tree intact. */
   private static void relink(
-      TreeNode start, Succession succession, Map<TreeNode, TreeNode> copies) {
+      TreeNode start, PredecessorMatcher succession, Map<TreeNode, TreeNode> copies) {
     Deque<TreeNode> pending = new ArrayDeque<>(List.of(start));
     for (TreeNode node = pending.poll(); node != null; node = pending.poll()) {
       for (int at = node == start ? start.known() : 0; at < node.values().length; at++) {

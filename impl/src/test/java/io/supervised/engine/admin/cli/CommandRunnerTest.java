@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.cli;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,9 +11,9 @@ import io.supervised.engine.admin.http.AdminServer;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.admin.http.Routes;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.tls.Authority;
+import io.supervised.engine.tls.TestCertificateAuthority;
 import io.supervised.engine.tls.PemFiles;
 import io.supervised.engine.tls.ReloadingContext;
 import io.supervised.engine.tls.ServerCertificate;
@@ -44,7 +44,7 @@ class CommandRunnerTest {
   private final List<Map<String, String>> received = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final PrintStream out = new PrintStream(output, true, UTF_8);
-  private final Routes routes = new Routes();
+  private final AdminRouteTable routes = new AdminRouteTable();
   private AdminServer server;
 
   private void start(Optional<SSLContext> tls) throws IOException {
@@ -192,7 +192,7 @@ class CommandRunnerTest {
     PemFiles files = filesOfNewAuthority(folder);
     start(Optional.of(
         new ReloadingContext(ServerCertificate.pem(files.certificate(), files.key()), "a", "keys")
-            .following()));
+            .delegatingContext()));
     assertThat(run("drain")).isEqualTo(ExitCodes.UNREACHABLE);
     assertThat(received).isEmpty();
     assertThat(run("drain", "--cacert=" + files.trust())).isZero();
@@ -201,8 +201,8 @@ class CommandRunnerTest {
   }
 
   private static PemFiles filesOfNewAuthority(Path folder) throws Exception {
-    Authority authority = new Authority("company");
+    TestCertificateAuthority authority = new TestCertificateAuthority("company");
     return authority.files(
-        folder, authority.issue("localhost", Authority.pair("EC"), Authority.A_DAY));
+        folder, authority.issue("localhost", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
   }
 }

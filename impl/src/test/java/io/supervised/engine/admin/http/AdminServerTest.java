@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.http;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -38,7 +38,7 @@ class AdminServerTest {
 
   @BeforeEach
   void start() throws IOException {
-    Routes routes = new Routes();
+    AdminRouteTable routes = new AdminRouteTable();
     routes.get("/live", Permission.PUBLIC, request -> Response.empty(200));
     routes.get("/echo/{path}", Permission.READ, request -> Response.of(request.parameters()));
     routes.get("/slow", Permission.READ, request -> {
@@ -56,7 +56,7 @@ class AdminServerTest {
 
   @AfterEach
   void stop() throws IOException {
-    slow.release(Dispatcher.MAX_REQUESTS);
+    slow.release(AdminDispatcher.MAX_REQUESTS);
     for (Socket socket : sockets) {
       socket.close();
     }
@@ -83,10 +83,10 @@ class AdminServerTest {
 
   @Test
   void stalled_clients_and_slow_routes_do_not_block_a_probe() throws IOException {
-    for (int i = 0; i < Dispatcher.MAX_REQUESTS; i++) {
+    for (int i = 0; i < AdminDispatcher.MAX_REQUESTS; i++) {
       request("GET /slow", "");
     }
-    await().atMost(SOON).until(() -> slow.getQueueLength() == Dispatcher.MAX_REQUESTS);
+    await().atMost(SOON).until(() -> slow.getQueueLength() == AdminDispatcher.MAX_REQUESTS);
     assertThat(answer(request("GET /slow", ""))).contains("SUPV01103");
     for (int i = 0; i < StallGuard.MAX_WAITING + 10; i++) {
       send("GET /live HTTP/1.1\r\n");
@@ -106,7 +106,7 @@ class AdminServerTest {
         List.of(send("GET /li"), send("POST /drain HTTP/1.1\r\nContent-Length: 9\r\n\r\n"))) {
       stalled.setSoTimeout(50);
       await().atMost(SOON).ignoreException(SocketTimeoutException.class).until(() -> {
-        nanos.addAndGet(Dispatcher.STALL_LIMIT.toNanos());
+        nanos.addAndGet(AdminDispatcher.STALL_LIMIT.toNanos());
         return isClosed(stalled);
       });
     }

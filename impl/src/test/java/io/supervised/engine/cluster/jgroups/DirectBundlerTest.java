@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.GroupChannel;
-import io.supervised.engine.cluster.Stack;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.cluster.JGroupsStack;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,10 +29,10 @@ class DirectBundlerTest {
   private static final int SENDERS = 8;
   private static final int MESSAGES = 2_000;
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
 
   @Test
-  void messages_of_a_thread_arrive_once_and_in_order_whichever_way_they_go() throws Exception {
+  void messages_of_a_thread_arrive_once_and_in_order_whether_batched_or_not() throws Exception {
     List<Integer> arrived = new CopyOnWriteArrayList<>();
     GroupChannel one = channel(0);
     GroupChannel other = channel(1);
@@ -77,8 +77,8 @@ class DirectBundlerTest {
 
   private GroupChannel channel(int index) throws Exception {
     return new GroupChannel(
-        Stack.xml(new HostsDiscovery(places.get(index), places), places.get(index), places),
+        JGroupsStack.xml(new HostsDiscovery(endpoints.get(index), endpoints), endpoints.get(index), endpoints),
         "grid-" + index,
-        Sockets.PLAIN);
+        NodeSocketFactory.PLAIN);
   }
 }

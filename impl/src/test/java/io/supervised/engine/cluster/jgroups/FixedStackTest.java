@@ -3,7 +3,7 @@ package io.supervised.engine.cluster.jgroups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.TestPorts;
-import io.supervised.engine.cluster.Stack;
+import io.supervised.engine.cluster.JGroupsStack;
 import io.supervised.engine.peer.LocalDiscovery;
 import io.supervised.engine.peer.NodePorts;
 import java.lang.reflect.Field;
@@ -47,7 +47,7 @@ class FixedStackTest {
   }
 
   @Test
-  void nor_do_those_that_jgroups_does_not_understand() throws Exception {
+  void malformed_system_properties_of_jgroups_are_ignored() throws Exception {
     for (Field field : settable().keySet()) {
       set.addAll(List.of(field.getAnnotation(Property.class).systemProperty()));
     }
@@ -55,7 +55,7 @@ class FixedStackTest {
     assertThat(hosts(channel())).containsOnly("127.0.0.1:" + PORT, "127.0.0.1:" + (PORT + 1));
   }
 
-  /** The values of what a system property could set. */
+  /** The values of the fields that a system property could set. */
   private static Map<Field, Object> settable() throws Exception {
     Map<Field, Object> values = new HashMap<>();
     for (Protocol protocol : channel().getProtocolStack().getProtocols()) {
@@ -73,15 +73,15 @@ class FixedStackTest {
   }
 
   private static Set<String> hosts(JChannel channel) {
-    TCPPING finding = channel.getProtocolStack().findProtocol(TCPPING.class);
+    TCPPING ping = channel.getProtocolStack().findProtocol(TCPPING.class);
     Set<String> hosts = new TreeSet<>();
-    finding.getInitialHosts().forEach(host -> hosts.add(host.toString()));
+    ping.getInitialHosts().forEach(host -> hosts.add(host.toString()));
     return hosts;
   }
 
   private static JChannel channel() throws Exception {
     LocalDiscovery discovery = new LocalDiscovery(PORT, 2);
     return new JChannel(
-        FixedStack.of(Stack.xml(discovery, new NodePorts("127.0.0.1", PORT), discovery.places())));
+        FixedStack.of(JGroupsStack.xml(discovery, new NodePorts("127.0.0.1", PORT), discovery.endpoints())));
   }
 }

@@ -1,14 +1,14 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.cluster.GroupChannel;
-import io.supervised.engine.cluster.Stack;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.cluster.JGroupsStack;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.util.List;
 import org.jgroups.protocols.PingData;
 import org.jgroups.util.Responses;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 class GridDiscoveryTest {
 
   @Test
-  void the_wait_for_answers_ends_once_nobody_new_answers() throws Exception {
-    NodePorts place = FreePlaces.draw(1).get(0);
-    List<NodePorts> places = List.of(place);
+  void discovery_ends_once_no_new_node_responds() throws Exception {
+    NodePorts endpoint = FreeEndpoints.draw(1).get(0);
+    List<NodePorts> endpoints = List.of(endpoint);
     GroupChannel channel = new GroupChannel(
-        Stack.xml(new HostsDiscovery(place, places), place, places), "asking", Sockets.PLAIN);
+        JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints), "asking", NodeSocketFactory.PLAIN);
     try {
       channel.raw().connect("grid-discovery-test");
       GridDiscovery discovery = channel.raw().getProtocolStack().findProtocol(GridDiscovery.class);

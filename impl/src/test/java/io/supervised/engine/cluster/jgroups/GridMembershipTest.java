@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,11 +18,11 @@ import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.stack.Protocol;
 import org.junit.jupiter.api.Test;
 
-/** Views on their way from the membership to whoever uses the channel. */
+/** The delivery of views from the membership protocol to the channel. */
 class GridMembershipTest {
 
   private final GMS membership = new GridMembership();
-  private final Hesitant above = new Hesitant();
+  private final ViewDelayer above = new ViewDelayer();
 
   @Test
   void a_newer_view_does_not_overtake_an_older_one() throws Exception {
@@ -38,7 +38,7 @@ class GridMembershipTest {
       above.reached.await();
       Thread newer = installing(view(channel, 11));
       await().atMost(SOON).until(() -> newer.getState() != Thread.State.RUNNABLE);
-      above.on.countDown();
+      above.resume.countDown();
       older.join();
       newer.join();
       assertThat(channel.getView().getViewId().getId()).isEqualTo(11);
@@ -56,24 +56,24 @@ class GridMembershipTest {
     return thread;
   }
 
-  /** Passes the tenth view on when it is told to. */
-  private static final class Hesitant extends Protocol {
+  /** Holds back view 10 until the test releases it. */
+  private static final class ViewDelayer extends Protocol {
 
     private final CountDownLatch reached = new CountDownLatch(1);
-    private final CountDownLatch on = new CountDownLatch(1);
+    private final CountDownLatch resume = new CountDownLatch(1);
 
     @Override
     public Object up(Event event) {
       if (event.getType() == Event.VIEW_CHANGE && event.<View>arg().getViewId().getId() == 10) {
         reached.countDown();
-        awaitOn();
+        awaitResume();
       }
       return up_prot.up(event);
     }
 
-    private void awaitOn() {
+    private void awaitResume() {
       try {
-        on.await();
+        resume.await();
       } catch (InterruptedException stop) {
         Thread.currentThread().interrupt();
       }

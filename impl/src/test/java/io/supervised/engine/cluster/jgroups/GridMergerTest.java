@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +20,7 @@ import org.jgroups.util.MergeId;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Parts of a data grid that have met. */
+/** Merges of data grid partitions that have discovered each other. */
 class GridMergerTest {
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
@@ -33,19 +33,19 @@ class GridMergerTest {
   private final GridMerger merger = new GridMerger(new GridMembership());
 
   @Test
-  void are_made_one_at_once_if_their_leaders_answer() {
+  void partitions_merge_immediately_if_their_coordinators_respond() {
     Map<Address, View> views = Map.of(ann, anns, bob, bobs, cleo, bobs);
     assertThat(merger.ready(views, 0)).isEqualTo(views);
   }
 
   @Test
-  void wait_for_a_leader_that_does_not_answer() {
+  void a_partition_waits_for_an_unresponsive_coordinator() {
     assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 0)).containsOnlyKeys(ann);
     assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), SECOND)).containsOnlyKeys(ann);
   }
 
   @Test
-  void come_without_a_leader_that_stays_silent() {
+  void members_merge_without_a_coordinator_that_stays_unresponsive() {
     merger.ready(Map.of(ann, anns, cleo, bobs), 0);
     Map<Address, View> ready = merger.ready(Map.of(ann, anns, cleo, bobs), 4 * SECOND);
     assertThat(ready).containsOnlyKeys(ann, cleo);
@@ -54,14 +54,14 @@ class GridMergerTest {
   }
 
   @Test
-  void wait_anew_for_a_leader_that_has_answered_in_between() {
+  void the_wait_restarts_if_the_coordinator_has_responded_in_between() {
     merger.ready(Map.of(ann, anns, cleo, bobs), 0);
     merger.ready(Map.of(ann, anns, bob, bobs), 2 * SECOND);
     assertThat(merger.ready(Map.of(ann, anns, cleo, bobs), 4 * SECOND)).containsOnlyKeys(ann);
   }
 
   @Test
-  void neither_wait_for_nor_drop_a_node_that_takes_part_in_another_merge() throws Exception {
+  void a_node_in_another_merge_is_neither_awaited_nor_dropped() throws Exception {
     try (JChannel leader = channel(1);
         JChannel busy = channel(2)) {
       leader.connect("merger-test");
@@ -81,7 +81,7 @@ class GridMergerTest {
   }
 
   @Test
-  void ignore_a_request_that_its_cancellation_has_overtaken() {
+  void a_merge_request_that_arrives_after_its_cancellation_is_ignored() {
     MergeId merge = MergeId.create(ann);
 
     merger.handleMergeCancelled(merge);

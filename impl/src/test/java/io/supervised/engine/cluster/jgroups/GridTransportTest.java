@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.GroupChannel;
-import io.supervised.engine.cluster.Stack;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.cluster.JGroupsStack;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.HostsDiscovery;
 import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.Sockets;
+import io.supervised.engine.tls.NodeSocketFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
@@ -17,29 +17,29 @@ import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A grid with a neighbour from which nothing ever comes. */
+/** A grid with a peer that never sends anything. */
 class GridTransportTest {
 
-  private final List<NodePorts> places = FreePlaces.draw(2);
-  private final ServerSocket mute =
-      new ServerSocket(places.get(1).port(), 5, InetAddress.getLoopbackAddress());
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(2);
+  private final ServerSocket unresponsive =
+      new ServerSocket(endpoints.get(1).port(), 5, InetAddress.getLoopbackAddress());
   private final IpAddress neighbour =
-      new IpAddress(InetAddress.getLoopbackAddress(), places.get(1).port());
+      new IpAddress(InetAddress.getLoopbackAddress(), endpoints.get(1).port());
   private final GroupChannel channel = new GroupChannel(
-      Stack.xml(new HostsDiscovery(places.get(0), places), places.get(0), places),
+      JGroupsStack.xml(new HostsDiscovery(endpoints.get(0), endpoints), endpoints.get(0), endpoints),
       "grid",
-      Sockets.PLAIN);
+      NodeSocketFactory.PLAIN);
 
   GridTransportTest() throws Exception {}
 
   @AfterEach
   void close() throws Exception {
     channel.close();
-    mute.close();
+    unresponsive.close();
   }
 
   @Test
-  void a_connection_is_closed_once_it_is_silent_and_the_next_message_makes_another()
+  void a_silent_connection_is_closed_and_the_next_message_reconnects()
       throws Exception {
     GridTransport transport = (GridTransport) channel.raw().getProtocolStack().getTransport();
     channel.raw().connect("grid-transport-test");
@@ -52,7 +52,7 @@ class GridTransportTest {
   }
 
   @Test
-  void a_connection_by_which_nothing_comes_is_given_up() throws Exception {
+  void a_connection_without_incoming_traffic_is_closed() throws Exception {
     GridTransport transport = (GridTransport) channel.raw().getProtocolStack().getTransport();
     channel.raw().connect("grid-transport-test");
     transport.send(neighbour, new byte[1], 0, 1);

@@ -1,18 +1,18 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.Patience.SOON;
+import static io.supervised.engine.TestTimeouts.SOON;
 import static io.supervised.engine.cluster.GridPartitions.heal;
 import static io.supervised.engine.cluster.GridPartitions.isolate;
 import static io.supervised.engine.cluster.GridPartitions.split;
 import static io.supervised.engine.cluster.GridPartitions.stack;
-import static io.supervised.engine.cluster.GridPartitions.together;
+import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.supervised.engine.cluster.Grid;
 import io.supervised.engine.cluster.TestGrid;
-import io.supervised.engine.peer.FreePlaces;
+import io.supervised.engine.peer.FreeEndpoints;
 import io.supervised.engine.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
 import java.net.InetSocketAddress;
@@ -42,13 +42,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two parts of a data grid write for themselves and meet again. */
+/** Two partitions of a data grid write independently and then merge. */
 @Tag("nodes")
 class MergeTriggerTest {
 
   private static final long NEVER = Duration.ofHours(1).toMillis();
 
-  private final List<NodePorts> places = FreePlaces.draw(3);
+  private final List<NodePorts> endpoints = FreeEndpoints.draw(3);
   private final List<TestGrid> grids = new ArrayList<>();
 
   @AfterEach
@@ -60,9 +60,9 @@ class MergeTriggerTest {
   @ValueSource(booleans = {false, true})
   void the_newest_states_survive_on_whichever_side_they_were_written(boolean distributed)
       throws Exception {
-    TestGrid left = start(places.get(0), distributed);
-    TestGrid right = start(places.get(1), distributed);
-    together(grids);
+    TestGrid left = start(endpoints.get(0), distributed);
+    TestGrid right = start(endpoints.get(1), distributed);
+    awaitCommonTopology(grids);
     left.cache().put("both", TestFrames.running(1));
     split(grids);
     left.cache().put("both", TestFrames.running(2));
@@ -71,7 +71,7 @@ class MergeTriggerTest {
     right.cache().put("ended on the left", TestFrames.running(5));
     right.cache().put("only on the right", TestFrames.running(4));
     heal(grids);
-    together(grids);
+    awaitCommonTopology(grids);
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(grids).allSatisfy(grid -> {
@@ -81,16 +81,16 @@ class MergeTriggerTest {
         }));
   }
 
-  /** Where the one with the lowest address leads, that is the newcomer about every other time. */
+  /** If the lowest address selected the coordinator, it would be the new node in about every other run. */
   @RepeatedTest(2)
-  void they_survive_also_when_a_node_without_data_meets_both_parts() throws Exception {
-    TestGrid left = start(places.get(0), false);
-    TestGrid right = start(places.get(1), false);
-    together(grids);
+  void states_survive_a_merge_that_includes_a_node_without_data() throws Exception {
+    TestGrid left = start(endpoints.get(0), false);
+    TestGrid right = start(endpoints.get(1), false);
+    awaitCommonTopology(grids);
     split(grids);
     left.cache().put("on the left", TestFrames.running(2));
     right.cache().put("on the right", TestFrames.running(2));
-    Grid newcomer = TestGrid.alone(places.get(2));
+    Grid newcomer = TestGrid.alone(endpoints.get(2));
     newcomer.connect();
     try {
       heal(grids);
@@ -107,25 +107,25 @@ class MergeTriggerTest {
   }
 
   @Test
-  void they_are_one_again_as_soon_as_one_reaches_the_other() throws Exception {
-    for (NodePorts place : places.subList(0, 2)) {
-      TestGrid grid = start(place, false);
+  void partitions_merge_as_soon_as_one_connects_to_the_other() throws Exception {
+    for (NodePorts endpoint : endpoints.subList(0, 2)) {
+      TestGrid grid = start(endpoint, false);
       MERGE3 views = stack(grid).findProtocol(MERGE3.class);
       views.setMaxInterval(NEVER).setMinInterval(NEVER - 1); // from the next view on
     }
-    together(grids);
+    awaitCommonTopology(grids);
     split(grids);
     heal(grids);
-    grids.get(0).channel().reached(places.get(1));
+    grids.get(0).channel().onPeerConnected(endpoints.get(1));
 
-    together(grids);
+    awaitCommonTopology(grids);
   }
 
   @Test
   void a_write_of_a_node_that_was_excluded_unawares_is_retried_after_the_merge() throws Exception {
-    TestGrid left = start(places.get(0), false);
-    TestGrid right = start(places.get(1), false);
-    together(grids);
+    TestGrid left = start(endpoints.get(0), false);
+    TestGrid right = start(endpoints.get(1), false);
+    awaitCommonTopology(grids);
     stack(right).removeProtocol(FD_ALL3.class);
     stack(right).removeProtocol(FD_SOCK2.class);
     right.cache().getCacheConfiguration().clustering().remoteTimeout(NEVER);
@@ -141,31 +141,31 @@ class MergeTriggerTest {
 
     assertThat(CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)))
         .succeedsWithin(SOON);
-    together(grids);
+    awaitCommonTopology(grids);
   }
 
   @Test
   void a_view_is_installed_while_the_failure_detector_waits_for_a_member() throws Exception {
-    TestGrid grid = start(places.get(0), false);
+    TestGrid grid = start(endpoints.get(0), false);
     stack(grid).<FD_SOCK2>findProtocol(FD_SOCK2.class).setValue("connect_timeout", (int) NEVER);
     JChannel channel = grid.channel().raw();
     Address silent = UUID.randomUUID();
     channel.down(new Event(
         Event.ADD_PHYSICAL_ADDRESS,
-        new Tuple<>(silent, new IpAddress(places.get(1).host(), places.get(1).port()))));
+        new Tuple<>(silent, new IpAddress(endpoints.get(1).host(), endpoints.get(1).port()))));
     Event view = new Event(
         Event.VIEW_CHANGE, View.create(channel.getAddress(), 9, channel.getAddress(), silent));
 
     try (ServerSocket neverAnswers = new ServerSocket()) {
       neverAnswers.bind(new InetSocketAddress(
-          places.get(1).host(), places.get(1).port() + NodePorts.DETECTOR_OFFSET));
+          endpoints.get(1).host(), endpoints.get(1).port() + NodePorts.DETECTOR_OFFSET));
       assertTimeoutPreemptively(
           SOON, () -> stack(grid).<FD_SOCK2>findProtocol(FD_SOCK2.class).down(view));
     }
   }
 
-  private TestGrid start(NodePorts place, boolean distributed) throws Exception {
-    TestGrid grid = new TestGrid(place, places, distributed);
+  private TestGrid start(NodePorts endpoint, boolean distributed) throws Exception {
+    TestGrid grid = new TestGrid(endpoint, endpoints, distributed);
     grids.add(grid);
     return grid;
   }

@@ -1,0 +1,153 @@
+package io.supervised.engine.admin;
+
+import io.supervised.ChildInfo;
+import io.supervised.ChildState;
+import io.supervised.PassivatedPage;
+import io.supervised.Supervisor;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts children by node and by bean. Results are cached so that counting takes at most a tenth of the elapsed
+ * time. Thread-safe.
+ */
+final class ChildCounter {
+
+  private static final int CACHE_FACTOR = 10;
+
+  private static final int SCAN_PAGE = 10_000;
+
+  private final Supervisor supervisor;
+  private final LongSupplier clock;
+  private final Cached<Count> count = new Cached<>(this::count);
+
+  /** Separate, because only this count has to read evicted children. */
+  private final Cached<Map<String, Long>> passivatedByBean = new Cached<>(this::countPassivated);
+
+  /**
+   * Creates a counter for the children of one supervisor.
+   *
+   * @param clock monotonic, in nanoseconds
+   */
+  ChildCounter(Supervisor supervisor, LongSupplier clock) {
+    this.supervisor = supervisor;
+    this.clock = clock;
+  }
+
+  /**
+   * The numbers of children.
+   *
+   * @param nodes by the name of the hosting node
+   * @param beans by the name of the bean
+   */
+  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all, long passivated) {}
+
+  /** The counts for a set of children. */
+  static final class Tally {
+
+    private final Map<ChildState, Long> states = new TreeMap<>();
+    private long restarts;
+
+    private void add(ChildInfo child) {
+      states.merge(child.state(), 1L, Long::sum);
+      restarts += child.restarts();
+    }
+
+    long children() {
+      return states.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns the counts as fields of a response. */
+    Map<String, Object> fields() {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("children", children());
+      fields.put("active", states.getOrDefault(ChildState.ACTIVE, 0L));
+      fields.put("givenUp", states.getOrDefault(ChildState.GIVEN_UP, 0L));
+      fields.put("restarts", restarts);
+      return fields;
+    }
+  }
+
+  private final class Cached<T> {
+
+    private final Supplier<T> source;
+    private @Nullable T last;
+    private long next;
+
+    Cached(Supplier<T> source) {
+      this.source = source;
+    }
+
+    synchronized T get() {
+      long begun = clock.getAsLong();
+      if (last == null || begun - next >= 0) {
+        last = source.get();
+        long ended = clock.getAsLong();
+        next = ended + CACHE_FACTOR * (ended - begun);
+      }
+      return last;
+    }
+  }
+
+  /** The registry lists a child as active until its node records a change, which a node without quorum can neither write nor receive. */
+  ChildInfo current(ChildInfo child) {
+    return child.state() != ChildState.ACTIVE || supervisor.hasQuorum()
+        ? child
+        : child.in(ChildState.MOVING).because("the node that answers has no quorum");
+  }
+
+  Count snapshot() {
+    return count.get();
+  }
+
+  private Count count() {
+    Count result = new Count(
+        new TreeMap<>(), new TreeMap<>(), new Tally(), supervisor.countPassivatedChildren());
+    supervisor.streamChildren().map(this::current).forEach(child -> {
+      for (Tally tally : List.of(
+          result.nodes().computeIfAbsent(child.node().name(), none -> new Tally()),
+          result.beans().computeIfAbsent(child.bean(), none -> new Tally()),
+          result.all())) {
+        tally.add(child);
+      }
+    });
+    return result;
+  }
+
+  private Map<String, Long> countPassivated() {
+    Map<String, Long> beans = new TreeMap<>();
+    String from = null;
+    do {
+      PassivatedPage page = supervisor.passivatedChildren(from, SCAN_PAGE);
+      page.children()
+          .forEach(child -> child.bean().ifPresent(bean -> beans.merge(bean, 1L, Long::sum)));
+      from = page.next().orElse(null);
+    } while (from != null);
+    return beans;
+  }
+
+  /** Returns a row for each bean that has children, passivated ones included, with the fields that {@code calls} gives for its name. */
+  List<Map<String, Object>> beans(Function<String, Map<String, Object>> calls) {
+    Count all = snapshot();
+    Map<String, Long> passivated = all.passivated() == 0 ? Map.of() : passivatedByBean.get();
+    Map<String, Tally> tallies = new TreeMap<>(all.beans());
+    passivated.keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
+    List<Map<String, Object>> beans = new ArrayList<>();
+    tallies.forEach((name, tally) -> {
+      Map<String, Object> bean = new LinkedHashMap<>();
+      bean.put("bean", name);
+      bean.putAll(tally.fields());
+      bean.putAll(calls.apply(name));
+      bean.put("passivated", passivated.getOrDefault(name, 0L));
+      beans.add(bean);
+    });
+    return beans;
+  }
+}

@@ -1,0 +1,30 @@
+package io.supervised.engine.call;
+
+import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.ChildHost;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The children that run on this node. */
+@FunctionalInterface
+public interface LocalChildren {
+
+  /** The running child of that name, or null. */
+  @Nullable
+  Callee find(String name);
+
+  /** The host of these children, which keyed calls and reliable messages need. */
+  default Optional<ChildHost> host() {
+    return Optional.empty();
+  }
+
+  /** Whether a child that this node is responsible for cannot be activated now, because its start cannot be stored. */
+  default boolean awaitsStore(String name) {
+    return false;
+  }
+
+  /** Whether no node has a current replica of the segment of a child or a registrar. */
+  default boolean lacksReplica(String name) {
+    return false;
+  }
+}

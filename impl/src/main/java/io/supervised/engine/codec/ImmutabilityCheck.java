@@ -1,0 +1,100 @@
+package io.supervised.engine.codec;
+
+import java.io.InvalidObjectException;
+import java.io.Serializable;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Clock;
+import java.util.Currency;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which objects a caller and a child may share. Neither can modify them, and they could also be serialized, so
+ * that a call has the same outcome wherever the child runs.
+ */
+final class ImmutabilityCheck {
+
+  /** The maximum nesting depth that is inspected; deeper values count as mutable. */
+  private static final int MAX_DEPTH = 8;
+
+  /** Matched exactly, because some of these classes could have mutable subclasses. */
+  private static final Set<Class<?>> TYPES = Set.of(
+      Boolean.class,
+      Byte.class,
+      Character.class,
+      Short.class,
+      Integer.class,
+      Long.class,
+      Float.class,
+      Double.class,
+      BigDecimal.class,
+      BigInteger.class,
+      UUID.class,
+      URI.class,
+      Locale.class,
+      Currency.class,
+      OptionalInt.class,
+      OptionalLong.class,
+      OptionalDouble.class);
+
+  private final CodecContext context;
+  private final int maxStringLength;
+
+  /**
+   * Creates the rules for the given forms.
+   *
+   * @param maxStringLength a longer string counts as mutable, so that an oversized value is detected wherever the child
+   *     runs
+   */
+  ImmutabilityCheck(CodecContext context, int maxStringLength) {
+    this.context = context;
+    this.maxStringLength = maxStringLength;
+  }
+
+  /** Whether an object is known to be deeply immutable. */
+  boolean isImmutable(@Nullable Object value) {
+    return isImmutable(value, MAX_DEPTH);
+  }
+
+  private boolean isImmutable(@Nullable Object value, int depth) {
+    if (value instanceof String text) {
+      return text.length() <= maxStringLength;
+    } else if (value == null
+        || TYPES.contains(value.getClass())
+        || context.references().of(value) != null) {
+      return true;
+    } else if (value instanceof Enum<?> constant) {
+      return context.allowed().allows(constant.getDeclaringClass());
+    } else if (value instanceof Optional<?> optional) {
+      return depth > 0 && isImmutable(optional.orElse(null), depth - 1);
+    } else if (value instanceof Record) {
+      return depth > 0
+          && context.allowed().allows(value.getClass())
+          && hasImmutableComponents(value, depth - 1);
+    }
+    return value.getClass().getPackageName().startsWith("java.time")
+        && value instanceof Serializable
+        && !(value instanceof Clock); // it may wrap an application clock
+  }
+
+  private boolean hasImmutableComponents(Object instance, int depth) {
+    try {
+      for (Object component : context.records().get(instance.getClass()).values(instance)) {
+        if (!isImmutable(component, depth)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (InvalidObjectException opaque) {
+      return false;
+    }
+  }
+}

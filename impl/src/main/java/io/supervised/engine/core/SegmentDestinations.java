@@ -1,0 +1,50 @@
+package io.supervised.engine.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The node that should hold each segment.
+ *
+ * @param wanted by segment; without the segments that only a draining node may hold
+ * @param lastResort the same, including those segments; used for unheld segments
+ */
+record SegmentDestinations(Map<Integer, NodeId> wanted, Map<Integer, NodeId> lastResort) {
+
+  /**
+   * Computes the destinations among these members. Excludes dead and leaving members, and uses draining ones only as a last
+   * resort.
+   */
+  static SegmentDestinations of(State state, List<Member> members) {
+    List<Member> able = new ArrayList<>();
+    List<Member> drained = new ArrayList<>();
+    for (Member member : members) {
+      if (!state.peers().isDead(member.id()) && !state.isLeaving(member.id())) {
+        able.add(member);
+        if (state.isDraining(member.id())) {
+          drained.add(member);
+        }
+      }
+    }
+    if (drained.isEmpty()) { // against segments for draining nodes
+      Map<Integer, NodeId> owners = state.placement().among(able);
+      return new SegmentDestinations(owners, owners);
+    }
+    List<Member> taking =
+        able.stream().filter(member -> !state.isDraining(member.id())).toList();
+    return new SegmentDestinations(
+        state.placement().among(taking, drained), state.placement().among(able));
+  }
+
+  /** Whether this node holds nothing, or some segments have a destination but none of its own has one on another node. */
+  static boolean areReached(State state) {
+    Set<Integer> held = state.heldSegments().claims().keySet();
+    Map<Integer, NodeId> wanted = of(state, state.members()).wanted();
+    return held.isEmpty()
+        || (!wanted.isEmpty()
+            && held.stream()
+                .allMatch(segment -> wanted.getOrDefault(segment, state.id()).equals(state.id())));
+  }
+}

@@ -1,0 +1,49 @@
+package io.supervised.engine.registry;
+
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Removes the entries that a {@link TombstoneHorizon} hides, many at a time. */
+record EntryPurger(ReplicatedMap map, TombstoneHorizon horizon) {
+
+  private static final int MAX_IN_FLIGHT = 256;
+  private static final long TIMEOUT_MILLIS = 1_000;
+
+  /** Starts removing these names and their states. Skips the rest if the data grid does not respond. */
+  void remove(Collection<String> keys) throws InterruptedException {
+    Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
+    for (String key : keys) {
+      if (!permits.tryAcquire(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+        return;
+      }
+      var unused = remove(key).whenComplete((done, problem) -> {
+        permits.release();
+        if (problem != null) {
+          RegistryLog.LOG.debugf(problem, "entry of '%s' not removed", key);
+        }
+      });
+    }
+  }
+
+  private CompletionStage<Boolean> remove(String key) {
+    try {
+      return removeIf(key, map.get(key))
+          .thenCompose(removed -> removed
+              ? removeIf(RegistryKey.stateOf(key), map.get(RegistryKey.stateOf(key)))
+              : CompletableFuture.completedStage(false));
+    } catch (RuntimeException unreachable) {
+      return CompletableFuture.failedStage(unreachable);
+    }
+  }
+
+  private CompletionStage<Boolean> removeIf(String key, byte @Nullable [] frame) {
+    return frame == null
+            || EntryCodec.read(key, frame).filter(horizon::isAfterWriteOf).isEmpty()
+        ? CompletableFuture.completedStage(false)
+        : map.remove(key, frame);
+  }
+}

@@ -1,8 +1,0 @@
-package io.supervised.engine.stub;
-
-/** Makes the stubs of one type. */
-@FunctionalInterface
-interface StubMaker {
-
-  Object make(StubHandler handler);
-}

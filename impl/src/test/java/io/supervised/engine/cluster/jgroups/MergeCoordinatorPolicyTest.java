@@ -1,0 +1,44 @@
+package io.supervised.engine.cluster.jgroups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jgroups.Address;
+import org.junit.jupiter.api.Test;
+
+class MergeCoordinatorPolicyTest {
+
+  private final Address self = org.jgroups.util.UUID.randomUUID();
+  private final Address second = org.jgroups.util.UUID.randomUUID();
+  private final Address third = org.jgroups.util.UUID.randomUUID();
+  private final Address fourth = org.jgroups.util.UUID.randomUUID();
+
+  private MergeCoordinatorPolicy policyWithHolders(Address... holders) {
+    Set<UUID> ids = Stream.of(holders).map(ForkedFrameChannel::uuid).collect(Collectors.toSet());
+    return new MergeCoordinatorPolicy(() -> ForkedFrameChannel.uuid(self), () -> ids);
+  }
+
+  @Test
+  void a_node_without_data_selects_the_coordinator_from_the_other_partition() {
+    assertThat(policyWithHolders().getNewMembership(List.of(List.of(self, second), List.of(third))))
+        .containsExactly(third, self, second);
+  }
+
+  @Test
+  void nodes_with_data_precede_starting_nodes() {
+    assertThat(policyWithHolders(self, third)
+            .getNewMembership(List.of(List.of(second, fourth), List.of(third, self))))
+        .containsExactly(third, self, second, fourth);
+  }
+
+  @Test
+  void the_coordinator_stays_if_all_partitions_share_it() {
+    assertThat(policyWithHolders()
+            .getNewMembership(List.of(List.of(self, second, third), List.of(self, second))))
+        .containsExactly(self, second, third);
+  }
+}

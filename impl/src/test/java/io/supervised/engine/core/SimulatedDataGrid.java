@@ -1,0 +1,359 @@
+package io.supervised.engine.core;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates the registry in the data grid. Every process has a copy, and writes go to the members of the writer's view. Each
+ * partition continues independently, and in a merge the entry with the higher version wins. Every process installs a view at
+ * its own time.
+ *
+ * <p>Users start and stop names at their holders. Holders also touch entries by themselves, as when they count a restart: they
+ * rewrite the entry with a newer version. A name without an entry counts as declared, and is started.
+ */
+final class SimulatedDataGrid {
+
+  private static final int NAMES = 6;
+
+  private final World world;
+  private final int delay;
+  private final int slowest;
+  private final Map<SimulatedProcess, Replica> replicas = new HashMap<>();
+  private final List<Acknowledged> acknowledged = new ArrayList<>();
+  private final Map<Epoch, Epoch> origins = new HashMap<>();
+  private final Map<Integer, Map<Integer, Entry>> disks = new HashMap<>();
+  private final Map<Integer, Long> rounds = new HashMap<>();
+  private long views;
+  private long operations;
+
+  /**
+   * Creates a grid.
+   *
+   * @param delay the minimum delay of a new view, in milliseconds
+   * @param slowest the maximum additional delay
+   */
+  SimulatedDataGrid(World world, int delay, int slowest) {
+    this.world = world;
+    this.delay = delay;
+    this.slowest = slowest;
+    scheduleNextRound();
+  }
+
+  /** The version of a write: its grant and sequence number. */
+  private record Write(GrantId grant, long sequence) implements Comparable<Write> {
+
+    /** The version of an entry that was never written. */
+    static final Write NONE = new Write(new GrantId(Epoch.NONE, 0), 0);
+
+    @Override
+    public int compareTo(Write other) {
+      int order = grant.compareTo(other.grant);
+      return order == 0 ? Long.compare(sequence, other.sequence) : order;
+    }
+  }
+
+  /**
+   * A name's entry. The newer operation wins, and then the newer write: a cluster that bootstrapped while the only node that
+   * knew of an operation hung has its own entries when that node returns.
+   *
+   * @param operation what the user last did to the name, with {@code done}, when it was done
+   * @param touches how often holders have written it since, as the state of a child that counts its calls
+   */
+  private record Entry(long operation, Write done, Write written, long touches) {
+
+    /** The entry of an unknown name. */
+    static final Entry NONE = new Entry(0, Write.NONE, Write.NONE, 0);
+
+    /** Whether it lacks an update that the other entry has. */
+    boolean isBehind(Entry other) {
+      return operation < other.operation
+          || (operation == other.operation && touches < other.touches);
+    }
+
+    boolean isNewerThan(@Nullable Entry other) {
+      if (other == null) {
+        return true;
+      }
+      int order = done.compareTo(other.done);
+      return order > 0 || (order == 0 && written.compareTo(other.written) > 0);
+    }
+  }
+
+  private static final class Replica {
+    private final Map<Integer, Entry> entries = new TreeMap<>();
+    private long view;
+    private Set<SimulatedProcess> members = Set.of();
+    private long sequence;
+  }
+
+  /**
+   * An entry whose write was acknowledged to the user.
+   *
+   * @param origin of the cluster in which it was written
+   * @param by the processes that had it at that time
+   */
+  private record Acknowledged(int name, Entry entry, Epoch origin, Set<SimulatedProcess> by) {
+
+    boolean isHeldByLiveProcess() {
+      return by.stream().anyMatch(SimulatedProcess::isAlive);
+    }
+  }
+
+  /**
+   * Records the origin of an epoch: that of its predecessor, or itself for a first epoch. The leader installs an epoch before
+   * any joining node does.
+   */
+  void installed(Epoch before, EpochRecord epoch) {
+    Epoch origin = before.equals(Epoch.NONE) ? epoch.epoch() : origins.get(before);
+    origins.putIfAbsent(epoch.epoch(), Objects.requireNonNull(origin));
+  }
+
+  private Epoch originOf(SimulatedProcess member) {
+    return Objects.requireNonNull(origins.get(member.state().base()));
+  }
+
+  /** If hosts have disks, a process starts with the data of the previous one on its host. */
+  void booted(SimulatedProcess process) {
+    if (world.haveDisks()) {
+      of(process).entries.putAll(disks.getOrDefault(process.host(), Map.of()));
+      if (rounds.containsKey(process.host())) {
+        process.setStoredRound(rounds.get(process.host()));
+      }
+    }
+  }
+
+  /** With disks, a node exchanges data with the nodes that it reaches before it looks for a cluster. */
+  void joined(SimulatedProcess process, Runnable then) {
+    Set<SimulatedProcess> group = of(process).members;
+    List<SimulatedProcess> reached = group.stream()
+        .filter(other -> other == process || world.network.areConnected(process, other))
+        .toList();
+    if (reached.contains(process)
+        && reached.stream().allMatch(other -> of(other).members.contains(process))) {
+      reached.forEach(other -> merge(of(other), of(process)));
+      reached.forEach(other -> merge(of(process), of(other)));
+      then.run();
+    } else if (process.isAlive()) {
+      world.after(5, () -> joined(process, then));
+    }
+  }
+
+  /** Holders publish their activations immediately, and with them the round. */
+  void opened(SimulatedProcess holder, long round) {
+    of(holder).members.forEach(member -> rounds.merge(member.host(), round, Math::max));
+  }
+
+  void died(SimulatedProcess process) {
+    disks.put(process.host(), Map.copyOf(of(process).entries));
+  }
+
+  private void scheduleNextRound() {
+    world.after(20 + world.random.nextInt(20), () -> {
+      updateViews();
+      if (world.random.nextInt(2) == 0) {
+        useOnce();
+      }
+      scheduleNextRound();
+    });
+  }
+
+  private Replica of(SimulatedProcess process) {
+    return replicas.computeIfAbsent(process, none -> new Replica());
+  }
+
+  // ---- views
+
+  /** Forms a view of each group of connected processes that does not have one yet. */
+  private void updateViews() {
+    List<SimulatedProcess> left = new ArrayList<>(world.living());
+    while (!left.isEmpty()) {
+      SimulatedProcess first = left.remove(0);
+      Set<SimulatedProcess> group = new LinkedHashSet<>(Set.of(first));
+      left.removeIf(other -> world.network.areConnected(first, other) && group.add(other));
+      boolean changed = group.stream().anyMatch(member -> !of(member).members.equals(group));
+      if (changed) {
+        long number = ++views;
+        group.forEach(member -> world.after(
+            delay + world.random.nextInt(slowest), () -> install(member, number, group)));
+      }
+    }
+  }
+
+  private void install(SimulatedProcess process, long number, Set<SimulatedProcess> group) {
+    Replica replica = of(process);
+    if (!process.isAlive() || replica.view >= number) {
+      return;
+    }
+    if (group.stream()
+        .anyMatch(other ->
+            other != process && other.isAlive() && !world.network.areConnected(process, other))) {
+      world.after(10, () -> install(process, number, group)); // its data cannot be transferred yet
+      return;
+    }
+    world.trace(process + " installs view " + number + " of " + group);
+    replica.view = number;
+    replica.members = group;
+    process.deliver(new Input.GridChanged(world.placement(List.copyOf(group)), seenBy(process)));
+    for (SimulatedProcess other : group) {
+      if (other.isAlive() && world.network.areConnected(process, other)) {
+        merge(of(other), replica);
+        merge(replica, of(other));
+      }
+    }
+  }
+
+  /** The hash has changed, and the members have not. */
+  void rehash() {
+    for (SimulatedProcess process : world.living()) {
+      Set<SimulatedProcess> members = of(process).members;
+      process.deliver(new Input.GridChanged(world.placement(List.copyOf(members)), seenBy(process)));
+    }
+  }
+
+  private static void merge(Replica from, Replica to) {
+    from.entries.forEach((name, entry) -> {
+      if (entry.isNewerThan(to.entries.get(name))) {
+        to.entries.put(name, entry);
+      }
+    });
+  }
+
+  // ---- writes
+
+  /** A user does something to a name, or a holder touches it. */
+  private void useOnce() {
+    int name = world.random.nextInt(NAMES);
+    int segment = name % World.SEGMENTS;
+    List<SimulatedProcess> living = world.living();
+    if (living.isEmpty()) {
+      return;
+    }
+    SimulatedProcess holder = living.get(world.random.nextInt(living.size()));
+    holder.whenRunning(() -> {
+      if (!WriteRule.mayWrite(holder.stateNow(), segment)) {
+        return;
+      }
+      Replica replica = of(holder);
+      Entry present = replica.entries.get(name);
+      boolean touch = world.random.nextInt(3) > 0;
+      if (touch) {
+        checkNotStale(holder, name, present == null ? Entry.NONE : present);
+      }
+      GrantId grant = Objects.requireNonNull(holder.state().heldSegments().claims().get(segment));
+      Write now = new Write(grant, ++replica.sequence);
+      Entry next = touch ? touched(present, now) : new Entry(++operations, now, now, 0);
+      world.trace(holder + (touch ? " touches " : " writes ") + "name " + name + ": " + next
+          + " in view " + replica.view);
+      write(holder, name, segment, next);
+    });
+  }
+
+  private static Entry touched(@Nullable Entry present, Write now) {
+    Entry known = present == null ? Entry.NONE : present;
+    return new Entry(known.operation(), known.done(), now, known.touches() + 1);
+  }
+
+  private void write(SimulatedProcess holder, int name, int segment, Entry entry) {
+    Replica replica = of(holder);
+    long view = replica.view;
+    Set<SimulatedProcess> members = replica.members;
+    GridView before = seenBy(holder);
+    replica.entries.put(name, entry);
+    Set<SimulatedProcess> missing = new HashSet<>(members);
+    for (SimulatedProcess member : members) {
+      world.after(
+          world.random.nextInt(5),
+          () -> member.whenRunning(() -> {
+            if (of(member).view == view
+                && (member == holder || world.network.areConnected(holder, member))) {
+              if (entry.isNewerThan(of(member).entries.get(name))) {
+                of(member).entries.put(name, entry);
+              }
+              missing.remove(member);
+              if (missing.isEmpty()) {
+                conclude(holder, name, segment, entry, before, members);
+              }
+            }
+          }));
+    }
+  }
+
+  private void conclude(
+      SimulatedProcess holder,
+      int name,
+      int segment,
+      Entry entry,
+      GridView before,
+      Set<SimulatedProcess> members) {
+    world.after(
+        1 + world.random.nextInt(5),
+        () -> holder.whenRunning(() -> {
+          if (WriteRule.mayAcknowledge(holder.stateNow(), segment, before, seenBy(holder))) {
+            world.trace(holder + " acknowledges " + entry + " with " + members);
+            acknowledged.add(new Acknowledged(name, entry, originOf(holder), Set.copyOf(members)));
+          }
+        }));
+  }
+
+  private GridView seenBy(SimulatedProcess process) {
+    Set<UUID> members = new HashSet<>();
+    of(process).members.forEach(member -> members.add(member.state().self().data()));
+    return new GridView(of(process).view, members);
+  }
+
+  // ---- S1 and S3
+
+  /** No holder acts on a name without its acknowledged writes, except in a cluster that bootstrapped without waiting. */
+  private void checkNotStale(SimulatedProcess holder, int name, Entry known) {
+    for (Acknowledged done : acknowledged) {
+      if (done.name() == name
+          && known.isBehind(done.entry())
+          && (world.mustKeepAllData() || done.origin().equals(originOf(holder)))
+          && isKnown(done)) {
+        throw new Violation(
+            "S3",
+            holder + " acts on name " + name + " as if " + done.entry()
+                + " had not been acknowledged");
+      }
+    }
+  }
+
+  /** Whether a live process or a disk has the entry. */
+  private boolean isKnown(Acknowledged done) {
+    return world.haveDisks() || done.isHeldByLiveProcess();
+  }
+
+  /** Checks that no acknowledged operation is undone while a copy of it survives. */
+  void check() {
+    for (Acknowledged done : acknowledged) {
+      if (!isKnown(done)) {
+        continue;
+      }
+      for (SimulatedProcess process : world.living()) {
+        Entry entry = of(process).entries.get(done.name());
+        if (entry == null
+            || (world.mustKeepAllData()
+                ? entry.isBehind(done.entry())
+                : entry.operation() < done.entry().operation())) {
+          throw new Violation(
+              entry == null ? "S1" : "S3",
+              done.entry() + " of name " + done.name() + " was acknowledged, and " + process
+                  + " has " + entry);
+        }
+      }
+    }
+  }
+
+  long acknowledgedCount() {
+    return acknowledged.size();
+  }
+}

@@ -1,0 +1,29 @@
+package io.supervised.engine.node;
+
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TombstoneHorizon;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Inspects a node's copy of the registry. */
+public final class RegistryInspector {
+
+  private RegistryInspector() {}
+
+  /** Returns the names for which the node has an entry or a state. */
+  public static Set<String> names(Node node) {
+    Set<String> names = new TreeSet<>();
+    node.parts.registry.forEach((key, entry) -> names.add(RegistryKey.name(key)));
+    node.parts.registry.states().keySet().stream()
+        .filter(key -> !TombstoneHorizon.isKey(key))
+        .forEach(key -> names.add(RegistryKey.name(RegistryKey.childOf(key))));
+    return names;
+  }
+
+  /** Whether exactly these children have left both the data grid's heap and the segments of a node that holds them all. */
+  public static boolean areEvicted(Node node, List<String> children) {
+    return node.parts.registry.forEachResident((key, entry) -> {}) == children.size()
+        && children.stream().allMatch(node.parts.segments.passivated()::isUnresolved);
+  }
+}
