@@ -274,11 +274,11 @@
               <!-- empty with -Dmaven.test.skip, or other modules would miss it -->
               <skip>false</skip>
               <includes>
-                <include>io/supervised/engine/TestPorts.class</include>
-                <include>io/supervised/engine/WithoutLibrary.class</include>
-                <include>io/supervised/engine/TestTimeouts.class</include>
-                <include>io/supervised/engine/tiebreak/DatabaseServer*.class</include>
-                <include>io/supervised/engine/tiebreak/TestDatabase*.class</include>
+                <include>io/supervised/engine/testing/TestPorts.class</include>
+                <include>io/supervised/engine/testing/WithoutLibrary.class</include>
+                <include>io/supervised/engine/testing/TestTimeouts.class</include>
+                <include>io/supervised/engine/cluster/arbiter/DatabaseServer*.class</include>
+                <include>io/supervised/engine/cluster/arbiter/TestDatabase*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -2,7 +2,7 @@ package io.supervised.benchmarks;
 
 import io.supervised.Child;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package io.supervised.benchmarks;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.event.SupervisorListener;
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.peer.LocalDiscovery;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.time.Duration;

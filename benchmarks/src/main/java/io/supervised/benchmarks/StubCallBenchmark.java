@@ -1,7 +1,7 @@
 package io.supervised.benchmarks;
 
-import io.supervised.engine.stub.StubClass;
-import io.supervised.engine.stub.StubHandler;
+import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.base.stub.StubHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.supervised.cdi;
 
 import io.supervised.Run;
 import io.supervised.engine.call.CallRules;
-import io.supervised.engine.stub.StubRules;
+import io.supervised.engine.base.stub.StubRules;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;

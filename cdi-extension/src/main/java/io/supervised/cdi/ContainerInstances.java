@@ -6,7 +6,7 @@ import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
-import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.child.bean.InstanceFactory;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;

@@ -11,7 +11,7 @@ import io.supervised.cdi.inject.SupervisorPoints;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.telemetry.HealthProbes;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.SupervisedBean;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AnnotatedType;

@@ -13,7 +13,7 @@ import io.supervised.Every;
 import io.supervised.NotExecutedException;
 import io.supervised.Supervised;
 import io.supervised.SupervisedException;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.IdentitySource;
 import jakarta.annotation.security.DenyAll;

@@ -21,7 +21,7 @@ import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.Token;
 import io.supervised.TransactionalState;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.ObjectOutputStream;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildSpec;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.ChildStarted;
 import io.supervised.event.ChildStopped;

@@ -14,7 +14,7 @@ import io.supervised.Restart;
 import io.supervised.Strategy;
 import io.supervised.Supervised;
 import io.supervised.Token;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildGivenUp;
 import io.supervised.event.ChildMoved;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.spi.DataGrid;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;

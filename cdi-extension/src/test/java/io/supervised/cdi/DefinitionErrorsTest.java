@@ -16,7 +16,7 @@ import io.supervised.Run;
 import io.supervised.Stateful;
 import io.supervised.Strategy;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.NodeUp;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;

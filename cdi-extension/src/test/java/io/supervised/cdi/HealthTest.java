@@ -3,7 +3,7 @@ package io.supervised.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.lang.annotation.Annotation;
 import java.util.HashMap;
 import java.util.Map;

@@ -14,7 +14,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.SupervisorName;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.supervised.ChildName;
 import io.supervised.NotExecutedException;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -10,7 +10,7 @@ import io.supervised.NotExecutedException;
 import io.supervised.Run;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.ChildStarted;
 import io.supervised.event.ChildStopped;

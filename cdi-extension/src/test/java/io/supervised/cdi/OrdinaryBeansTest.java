@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.Child;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.SessionScoped;

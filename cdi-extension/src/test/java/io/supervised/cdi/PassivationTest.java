@@ -15,7 +15,7 @@ import io.supervised.PassivatedPage;
 import io.supervised.Restart;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.supervised.FormerNames;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

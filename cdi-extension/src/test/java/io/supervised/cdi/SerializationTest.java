@@ -7,7 +7,7 @@ import io.supervised.Child;
 import io.supervised.ChildName;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.SessionScoped;
 import jakarta.inject.Inject;

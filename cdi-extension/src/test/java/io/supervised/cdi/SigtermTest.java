@@ -9,7 +9,7 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.IOException;

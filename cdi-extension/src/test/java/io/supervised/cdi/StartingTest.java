@@ -12,7 +12,7 @@ import io.supervised.ChildSpec;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.SupervisorName;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.NotExecutedException;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;

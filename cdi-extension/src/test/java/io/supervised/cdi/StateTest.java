@@ -9,7 +9,7 @@ import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
 import jakarta.interceptor.AroundInvoke;

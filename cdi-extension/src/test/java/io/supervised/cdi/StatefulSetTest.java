@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.NodeDown;
 import io.supervised.event.NodeUp;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -8,7 +8,7 @@ import io.supervised.Keep;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildContext;
 import io.supervised.Every;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

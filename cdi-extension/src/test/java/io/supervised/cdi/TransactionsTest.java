@@ -12,7 +12,7 @@ import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;

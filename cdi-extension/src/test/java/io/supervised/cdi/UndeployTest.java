@@ -4,7 +4,7 @@ import static io.supervised.cdi.Patience.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ref.WeakReference;

@@ -10,13 +10,13 @@ import io.supervised.PlannedMove;
 import io.supervised.Responsibility;
 import io.supervised.Supervisor;
 import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.directory.Directory;
-import io.supervised.engine.directory.RebalancePlanner;
-import io.supervised.engine.directory.SupervisorScope;
-import io.supervised.engine.log.EngineLog;
+import io.supervised.engine.segment.directory.Directory;
+import io.supervised.engine.segment.directory.RebalancePlanner;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.stub.StubClass;
-import io.supervised.engine.stub.StubHandler;
+import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.base.stub.StubHandler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of a supervisor, answered from its node's memory with the names of its {@link SupervisorScope}. Thread-safe. */
-abstract class ScopedQueries implements Supervisor {
+public abstract class ScopedQueries implements Supervisor {
 
   private final SupervisorScope scope;
   private final NodeSlot slot;

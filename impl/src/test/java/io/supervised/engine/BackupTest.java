@@ -1,23 +1,24 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.BackupCluster.account;
-import static io.supervised.engine.BackupCluster.add;
-import static io.supervised.engine.BackupCluster.command;
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.BackupCluster.account;
+import static io.supervised.engine.testing.BackupCluster.add;
+import static io.supervised.engine.testing.BackupCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.BackupCluster;
 import io.supervised.ChildState;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.QuorumLostException;
 import io.supervised.Supervisor;
 import io.supervised.Token;
-import io.supervised.engine.backup.BackupContext;
-import io.supervised.engine.backup.ClusterRestore;
+import io.supervised.engine.admin.backup.BackupContext;
+import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.MaintenanceWiring;
-import io.supervised.engine.operation.RegistrarClient;
+import io.supervised.engine.segment.command.RegistrarClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

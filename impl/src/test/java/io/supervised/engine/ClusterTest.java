@@ -1,17 +1,18 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildInfo;
 import io.supervised.ClusterNode;
 import io.supervised.Run;
-import io.supervised.engine.TestNodes.RecordingListener;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes.RecordingListener;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.node.event.SupervisorListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

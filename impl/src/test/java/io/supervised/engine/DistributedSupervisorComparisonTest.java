@@ -1,10 +1,13 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildInfo;
 import io.supervised.ChildSpec;
@@ -14,9 +17,9 @@ import io.supervised.Restart;
 import io.supervised.Run;
 import io.supervised.StartResult.Started;
 import io.supervised.Supervisor;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import java.util.ArrayList;
 import java.util.List;

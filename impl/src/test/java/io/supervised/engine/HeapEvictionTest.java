@@ -1,24 +1,26 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.NoSuchChildException;
 import io.supervised.PassivatedChild;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.node.RegistryInspector;
-import io.supervised.engine.options.SupervisionOptions;
-import io.supervised.engine.store.Intercepted;
-import io.supervised.engine.store.Store;
-import io.supervised.engine.tiebreak.TestDatabase;
+import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.registry.store.Intercepted;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;

@@ -1,11 +1,13 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildInfo;
 import io.supervised.ChildPage;

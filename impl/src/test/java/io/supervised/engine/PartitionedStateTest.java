@@ -1,21 +1,23 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.Durability;
 import io.supervised.StateUnavailableException;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,8 +1,11 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.BackupCluster.TOKEN;
+import static io.supervised.engine.testing.BackupCluster.TOKEN;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.ByReference;
 import io.supervised.Child;
 import io.supervised.ChildContext;
@@ -13,15 +16,15 @@ import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Reminder;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.OnDemand;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.event.SupervisorListener;
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.state.StateRules;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.registry.store.Store;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.ReleasedBank.ACCOUNTS;
 import static io.supervised.engine.ReleasedBank.KEYS;
 import static io.supervised.engine.ReleasedBank.WRITTEN;
@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.BackupCluster;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.Reminder;
 import io.supervised.engine.ReleasedBank.Account;

@@ -1,19 +1,20 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.Keep;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.RegistryInspector;
-import io.supervised.engine.options.SupervisionOptions;
-import io.supervised.engine.state.StateRules;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.registry.store.Store;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

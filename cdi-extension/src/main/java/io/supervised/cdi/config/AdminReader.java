@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.node.options.AdminOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.text.DurationText;
+import io.supervised.engine.base.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;

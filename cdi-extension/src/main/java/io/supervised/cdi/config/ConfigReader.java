@@ -1,11 +1,11 @@
 package io.supervised.cdi.config;
 
 import io.supervised.Durability;
-import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.peer.Discovery;
-import io.supervised.engine.placement.PlacementOptions;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.segment.placement.PlacementOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

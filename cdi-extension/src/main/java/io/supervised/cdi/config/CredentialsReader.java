@@ -1,13 +1,13 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.peer.Discovery;
-import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.CertificateFiles;
-import io.supervised.engine.tls.Credentials;
-import io.supervised.engine.tls.KeyStoreFiles;
-import io.supervised.engine.tls.PemFiles;
-import io.supervised.engine.tls.ServerCertificate;
-import io.supervised.engine.tls.SharedSecret;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.CertificateFiles;
+import io.supervised.engine.cluster.tls.Credentials;
+import io.supervised.engine.cluster.tls.KeyStoreFiles;
+import io.supervised.engine.cluster.tls.PemFiles;
+import io.supervised.engine.cluster.tls.ServerCertificate;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.executor.ServerExecutor;
+import io.supervised.engine.child.executor.ServerExecutor;
 
 /** Looks up an executor of the server. */
 @FunctionalInterface

@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

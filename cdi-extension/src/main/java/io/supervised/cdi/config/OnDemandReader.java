@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.child.bean.OnDemand;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.peer.Dns;
+import io.supervised.engine.cluster.peer.Dns;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.options.RebalanceOptions;
+import io.supervised.engine.node.options.RebalanceOptions;
 import java.time.Duration;
 
 /** Reads {@code supervised.rebalance.*} and {@code supervised.shutdown.drain-timeout}. */

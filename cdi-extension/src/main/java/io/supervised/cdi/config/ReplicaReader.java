@@ -2,8 +2,8 @@ package io.supervised.cdi.config;
 
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
-import io.supervised.engine.peer.DatabaseDiscovery;
-import io.supervised.engine.peer.Discovery;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.Discovery;
 import java.util.Optional;
 
 /** Reads the placement of copies in a partitioned registry. */

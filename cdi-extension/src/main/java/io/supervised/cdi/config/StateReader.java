@@ -1,7 +1,7 @@
 package io.supervised.cdi.config;
 
 import io.supervised.Durability;
-import io.supervised.engine.options.SupervisionOptions;
+import io.supervised.engine.node.options.SupervisionOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.peer.DatabaseDiscovery;
-import io.supervised.engine.peer.Discovery;
-import io.supervised.engine.peer.DnsDiscovery;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.LocalDiscovery;
-import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.peer.NodeTable;
-import io.supervised.engine.tiebreak.JdbcNodeTable;
-import io.supervised.engine.tls.SharedSecret;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.DnsDiscovery;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.peer.NodeTable;
+import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

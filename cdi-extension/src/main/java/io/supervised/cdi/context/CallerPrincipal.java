@@ -1,7 +1,7 @@
 package io.supervised.cdi.context;
 
 import io.supervised.CallerIdentity;
-import io.supervised.engine.stub.Declarations;
+import io.supervised.engine.base.stub.Declarations;
 import jakarta.enterprise.inject.Default;
 import jakarta.inject.Inject;
 import jakarta.inject.Qualifier;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.context;
 
-import io.supervised.engine.stub.Declarations;
+import io.supervised.engine.base.stub.Declarations;
 import jakarta.annotation.security.DeclareRoles;
 import jakarta.annotation.security.DenyAll;
 import jakarta.annotation.security.PermitAll;

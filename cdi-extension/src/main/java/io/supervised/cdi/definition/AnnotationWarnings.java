@@ -1,6 +1,6 @@
 package io.supervised.cdi.definition;
 
-import io.supervised.engine.stub.Declarations;
+import io.supervised.engine.base.stub.Declarations;
 import java.util.List;
 import java.util.Set;
 

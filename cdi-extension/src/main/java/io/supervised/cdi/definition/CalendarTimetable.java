@@ -1,7 +1,7 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.cdi.definition.CalendarField.Values;
-import io.supervised.engine.bean.TickSchedule;
+import io.supervised.engine.child.bean.TickSchedule;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

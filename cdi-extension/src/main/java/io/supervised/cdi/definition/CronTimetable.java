@@ -7,7 +7,7 @@ import com.cronutils.model.field.CronFieldName;
 import com.cronutils.model.field.expression.Always;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
-import io.supervised.engine.bean.TickSchedule;
+import io.supervised.engine.child.bean.TickSchedule;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

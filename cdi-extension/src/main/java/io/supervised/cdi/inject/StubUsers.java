@@ -1,7 +1,7 @@
 package io.supervised.cdi.inject;
 
 import io.supervised.cdi.log.ExtensionLog;
-import io.supervised.engine.stub.StubBypass;
+import io.supervised.engine.base.stub.StubBypass;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.inject;
 
-import io.supervised.engine.stub.StubClass;
+import io.supervised.engine.base.stub.StubClass;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.InjectionTarget;

@@ -1,7 +1,7 @@
 package io.supervised.cdi.server;
 
 import io.supervised.cdi.config.ExecutorLookup;
-import io.supervised.engine.executor.ServerExecutor;
+import io.supervised.engine.child.executor.ServerExecutor;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import javax.naming.InitialContext;

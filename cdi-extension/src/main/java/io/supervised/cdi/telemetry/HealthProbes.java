@@ -1,7 +1,7 @@
 package io.supervised.cdi.telemetry;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.problem.ProblemList;
+import io.supervised.engine.base.problem.ProblemList;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.Any;

@@ -2,9 +2,9 @@ package io.supervised.cdi.telemetry;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Tracer;
-import io.supervised.engine.event.ChildArrival;
-import io.supervised.engine.event.ForwardingListener;
-import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.node.event.ChildArrival;
+import io.supervised.engine.node.event.ForwardingListener;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

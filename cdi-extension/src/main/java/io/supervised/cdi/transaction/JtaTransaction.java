@@ -1,6 +1,6 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.commit.Transaction;
+import io.supervised.engine.child.commit.Transaction;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.commit.CallTransactions;
+import io.supervised.engine.child.commit.CallTransactions;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;

@@ -1,6 +1,6 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.commit.CallTransactions;
+import io.supervised.engine.child.commit.CallTransactions;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;

@@ -1,7 +1,7 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.commit.CallTransactions;
-import io.supervised.engine.commit.Transaction;
+import io.supervised.engine.child.commit.CallTransactions;
+import io.supervised.engine.child.commit.Transaction;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.transaction.RollbackException;

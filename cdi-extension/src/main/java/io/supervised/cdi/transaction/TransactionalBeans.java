@@ -1,9 +1,9 @@
 package io.supervised.cdi.transaction;
 
-import io.supervised.engine.bean.ForwardingInstance;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.state.StateRules;
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.state.StateRules;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;

@@ -2,9 +2,9 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.options.Setting;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.tls.CertificateFiles;
-import io.supervised.engine.tls.Credentials;
-import io.supervised.engine.tls.KeyStoreFiles;
-import io.supervised.engine.tls.PemFiles;
-import io.supervised.engine.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.CertificateFiles;
+import io.supervised.engine.cluster.tls.Credentials;
+import io.supervised.engine.cluster.tls.KeyStoreFiles;
+import io.supervised.engine.cluster.tls.PemFiles;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

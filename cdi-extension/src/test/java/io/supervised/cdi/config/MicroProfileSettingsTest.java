@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import io.supervised.engine.options.Configuration;
+import io.supervised.engine.node.options.Configuration;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;

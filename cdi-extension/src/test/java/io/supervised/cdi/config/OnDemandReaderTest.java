@@ -2,7 +2,7 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.child.bean.OnDemand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.store.Store;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.supervised.cdi.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Durability;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.peer.LocalDiscovery;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.supervised.cdi.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.WithoutLibrary;
+import io.supervised.engine.testing.WithoutLibrary;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;

@@ -2,8 +2,8 @@ package io.supervised.cdi.exception;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.WithoutLibrary;
-import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.testing.WithoutLibrary;
+import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.ExceptionAdapter;

@@ -14,7 +14,7 @@ import io.supervised.cdi.Application;
 import io.supervised.cdi.LogBook;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.ledger.PendingDelivery;

@@ -17,7 +17,7 @@ import io.supervised.Reminder;
 import io.supervised.cdi.Application;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;

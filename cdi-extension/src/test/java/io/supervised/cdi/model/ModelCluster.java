@@ -8,7 +8,7 @@ import io.supervised.Supervisor;
 import io.supervised.cdi.Application;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

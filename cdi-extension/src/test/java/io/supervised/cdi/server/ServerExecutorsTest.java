@@ -9,7 +9,7 @@ import io.supervised.Run;
 import io.supervised.Supervised;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.TestNaming;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.concurrent.ManagedTask;
 import jakarta.enterprise.inject.spi.DefinitionException;

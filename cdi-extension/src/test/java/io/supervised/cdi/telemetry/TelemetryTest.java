@@ -27,7 +27,7 @@ import io.supervised.Supervised;
 import io.supervised.cdi.Application;
 import io.supervised.cdi.HealthTest;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;

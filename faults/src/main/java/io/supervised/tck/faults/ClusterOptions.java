@@ -1,7 +1,7 @@
 package io.supervised.tck.faults;
 
 import io.supervised.Durability;
-import io.supervised.engine.options.OwnershipOptions;
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.tck.faults.check.SilenceLimit;
 import io.supervised.tck.faults.node.Children;
 import io.supervised.tck.faults.node.Counters;

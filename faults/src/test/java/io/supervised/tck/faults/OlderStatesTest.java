@@ -3,7 +3,7 @@ package io.supervised.tck.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.History;

@@ -2,7 +2,7 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.tck.faults.network.Abilities;
 import io.supervised.tck.faults.schedule.Schedule;
 import java.io.ByteArrayOutputStream;

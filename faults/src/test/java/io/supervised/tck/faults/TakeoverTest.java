@@ -2,7 +2,7 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

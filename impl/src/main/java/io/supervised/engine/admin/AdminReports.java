@@ -8,7 +8,7 @@ import io.supervised.Explanation;
 import io.supervised.PlannedMove;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
-import io.supervised.engine.options.Setting;
+import io.supervised.engine.node.options.Setting;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import io.supervised.Supervisor;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.text.Durations;
+import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;

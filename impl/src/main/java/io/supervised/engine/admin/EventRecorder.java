@@ -1,10 +1,10 @@
 package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.DepartureKind;
-import io.supervised.engine.event.EventHistory;
-import io.supervised.engine.event.ForwardingListener;
-import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.node.event.DepartureKind;
+import io.supervised.engine.node.event.EventHistory;
+import io.supervised.engine.node.event.ForwardingListener;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;

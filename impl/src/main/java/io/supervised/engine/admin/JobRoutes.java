@@ -6,7 +6,7 @@ import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
-import io.supervised.engine.operator.ClusterOperator;
+import io.supervised.engine.admin.operator.ClusterOperator;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

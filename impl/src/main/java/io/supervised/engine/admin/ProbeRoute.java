@@ -3,7 +3,7 @@ package io.supervised.engine.admin;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.event.NodeHealth;
+import io.supervised.engine.node.event.NodeHealth;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.EventHistory;
+import io.supervised.engine.node.event.EventHistory;
 import io.supervised.event.ChildEvent;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Abandoned;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Deadlocked;

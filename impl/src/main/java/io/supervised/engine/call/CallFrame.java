@@ -9,8 +9,8 @@ sealed interface CallFrame {
   /**
    * Requests a call.
    *
-   * @param type the type through which the child is called, as a {@link io.supervised.engine.stub.MethodTable#key}
-   * @param method by {@link io.supervised.engine.stub.MethodTable#key}
+   * @param type the type through which the child is called, as a {@link io.supervised.engine.base.stub.MethodTable#key}
+   * @param method by {@link io.supervised.engine.base.stub.MethodTable#key}
    * @param deadline by the monotonic clock of the host, in nanoseconds; never later than the caller's
    * @param chain the children that wait for this call, outermost first
    * @param context as in {@link ContextPropagation}

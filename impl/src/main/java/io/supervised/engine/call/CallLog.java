@@ -11,7 +11,7 @@ import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.WrongTypeException;
-import io.supervised.engine.text.DurationText;
+import io.supervised.engine.base.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import org.jboss.logging.BasicLogger;

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Delivery;

@@ -1,7 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.IdempotencyKey;
-import io.supervised.engine.stub.Declarations;
+import io.supervised.engine.base.stub.Declarations;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.UUID;

@@ -2,11 +2,11 @@ package io.supervised.engine.call;
 
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.NodeDeliveries;
-import io.supervised.engine.ledger.CallIdentity;
-import io.supervised.engine.ledger.DeliveryLog;
-import io.supervised.engine.ledger.DeliveryRules;
-import io.supervised.engine.ledger.PendingMessage;
-import io.supervised.engine.ledger.Route;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.DeliveryLog;
+import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

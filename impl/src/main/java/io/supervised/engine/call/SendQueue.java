@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.wire.FrameChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;

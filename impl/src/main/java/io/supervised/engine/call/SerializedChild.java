@@ -1,7 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.Child;
-import io.supervised.engine.stub.StubHandler;
+import io.supervised.engine.base.stub.StubHandler;
 import java.io.InvalidObjectException;
 import java.io.ObjectStreamException;
 import java.io.Serializable;

@@ -1,12 +1,11 @@
 package io.supervised.engine.child;
 
 import io.supervised.StateUnavailableException;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.commit.StateKeeper;
-import io.supervised.engine.executor.InterruptibleTask;
-import io.supervised.engine.log.ChildLog;
-import io.supervised.engine.state.PendingWork;
-import io.supervised.engine.state.UnreadableStateException;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.UnreadableStateException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

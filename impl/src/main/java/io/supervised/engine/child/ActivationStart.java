@@ -1,14 +1,13 @@
 package io.supervised.engine.child;
 
 import io.supervised.Durability;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.commit.StateKeeper;
-import io.supervised.engine.executor.InterruptibleTask;
-import io.supervised.engine.log.ChildLog;
-import io.supervised.engine.state.LedgerSection;
-import io.supervised.engine.state.PendingWork;
-import io.supervised.engine.state.UnreadableStateException;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.executor.InterruptibleTask;
+import io.supervised.engine.codec.LedgerSection;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.UnreadableStateException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;

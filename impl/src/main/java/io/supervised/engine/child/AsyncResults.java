@@ -1,8 +1,8 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.ForwardingInstance;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.commit.HeldReply;
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.HeldReply;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 
 /** Mailbox task that commits a call whose stage has completed. A mailbox accepts it even when it is full or closed. */
 record CallCompletion(Runnable commit, Runnable retry) implements Delivery {

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.SupervisedBean;
 
 /** A running child as its callers see it. */
 public interface Callee {

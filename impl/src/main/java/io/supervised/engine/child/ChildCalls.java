@@ -1,13 +1,12 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.ObservedInstance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.ObservedInstance;
 import io.supervised.engine.child.RunningCalls.Running;
-import io.supervised.engine.ledger.CallIdentity;
-import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.metrics.LatencyHistogram;
-import io.supervised.engine.metrics.RecentCalls;
-import io.supervised.engine.state.StateRules;
+import io.supervised.engine.child.metrics.RecentCalls;
+import io.supervised.engine.child.state.StateRules;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -171,7 +170,7 @@ final class ChildCalls {
     }
   }
 
-  /** As {@link io.supervised.engine.commit.CommitContext#extendTurn}. */
+  /** As {@link io.supervised.engine.child.commit.CommitContext#extendTurn}. */
   Executor extendTurn() {
     mailbox.extendTurn();
     Running waiting = running.begin(true, false); // so that a stage that never completes is found
@@ -185,7 +184,7 @@ final class ChildCalls {
     });
   }
 
-  /** As {@link io.supervised.engine.commit.CommitContext#complete}. */
+  /** As {@link io.supervised.engine.child.commit.CommitContext#complete}. */
   void complete(Runnable completion, boolean concurrent) {
     Runnable commit = () -> child.lifecycle().run(completion);
     if (concurrent) {
@@ -199,7 +198,7 @@ final class ChildCalls {
     return mayHoldReply;
   }
 
-  /** As {@link io.supervised.engine.commit.CommitContext#replyExecutor}. */
+  /** As {@link io.supervised.engine.child.commit.CommitContext#replyExecutor}. */
   Executor replyExecutor(boolean keepTurn) {
     Executor replies = host.threads().callbacks();
     if (!keepTurn) {

@@ -1,8 +1,8 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.CronMethod;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.state.StateWriter;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

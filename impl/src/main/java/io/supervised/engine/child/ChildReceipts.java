@@ -1,16 +1,16 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.commit.CallReceipt;
-import io.supervised.engine.commit.StateKeeper;
-import io.supervised.engine.ledger.CallIdentity;
-import io.supervised.engine.ledger.LedgerLog;
-import io.supervised.engine.ledger.MessageId;
-import io.supervised.engine.ledger.Receipt;
-import io.supervised.engine.ledger.ReceiptArchive;
-import io.supervised.engine.ledger.ReceiptKind;
-import io.supervised.engine.ledger.ReceiptLog;
-import io.supervised.engine.ledger.StoredOutcomes;
-import io.supervised.engine.state.WriteOutcome;
+import io.supervised.engine.child.commit.CallReceipt;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.ledger.MessageId;
+import io.supervised.engine.child.ledger.Receipt;
+import io.supervised.engine.child.ledger.ReceiptArchive;
+import io.supervised.engine.child.ledger.ReceiptKind;
+import io.supervised.engine.child.ledger.ReceiptLog;
+import io.supervised.engine.child.ledger.StoredOutcomes;
+import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;

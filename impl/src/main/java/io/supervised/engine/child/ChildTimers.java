@@ -1,13 +1,12 @@
 package io.supervised.engine.child;
 
 import io.supervised.Scheduled;
-import io.supervised.engine.bean.CronMethod;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.TimedMethod;
-import io.supervised.engine.bean.TimerRules;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.TimedMethod;
+import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.ScheduledWorkRunner.Work;
-import io.supervised.engine.commit.StateKeeper;
-import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.child.commit.StateKeeper;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;

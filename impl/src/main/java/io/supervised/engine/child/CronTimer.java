@@ -1,10 +1,9 @@
 package io.supervised.engine.child;
 
 import io.supervised.Cron.Missed;
-import io.supervised.engine.bean.CronMethod;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.executor.ChildThreads;
-import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.executor.ChildThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

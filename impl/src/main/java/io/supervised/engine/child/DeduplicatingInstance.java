@@ -1,10 +1,10 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.ForwardingInstance;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.commit.HeldReply;
-import io.supervised.engine.ledger.CallIdentity;
-import io.supervised.engine.ledger.DeliveryLog;
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.commit.HeldReply;
+import io.supervised.engine.child.ledger.CallIdentity;
+import io.supervised.engine.child.ledger.DeliveryLog;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;

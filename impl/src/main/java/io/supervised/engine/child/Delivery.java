@@ -1,7 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.ledger.CallIdentity;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.ledger.CallIdentity;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

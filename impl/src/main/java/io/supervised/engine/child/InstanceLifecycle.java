@@ -1,8 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.commit.StateKeeper;
-import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.StateKeeper;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

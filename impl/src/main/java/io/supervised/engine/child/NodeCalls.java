@@ -1,7 +1,7 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.metrics.LatencyHistogram;
-import io.supervised.engine.metrics.NodeMetrics;
+import io.supervised.engine.child.metrics.NodeMetrics;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

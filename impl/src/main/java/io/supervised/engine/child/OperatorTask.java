@@ -2,7 +2,7 @@ package io.supervised.engine.child;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

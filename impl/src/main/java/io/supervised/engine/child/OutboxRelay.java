@@ -1,8 +1,8 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.ledger.Attempts;
-import io.supervised.engine.ledger.Backlog;
-import io.supervised.engine.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Attempts;
+import io.supervised.engine.child.ledger.Backlog;
+import io.supervised.engine.child.ledger.PendingMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,14 +1,14 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.ForwardingInstance;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.commit.HeldReply;
-import io.supervised.engine.commit.StateKeeper;
-import io.supervised.engine.ledger.Attempts;
-import io.supervised.engine.ledger.DeliveryLog;
-import io.supervised.engine.ledger.PendingMessage;
-import io.supervised.engine.ledger.Receivers;
-import io.supervised.engine.ledger.StoredValues;
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.commit.HeldReply;
+import io.supervised.engine.child.commit.StateKeeper;
+import io.supervised.engine.child.ledger.Attempts;
+import io.supervised.engine.child.ledger.DeliveryLog;
+import io.supervised.engine.child.ledger.PendingMessage;
+import io.supervised.engine.child.ledger.Receivers;
+import io.supervised.engine.child.ledger.StoredValues;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.log.ChildLog;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

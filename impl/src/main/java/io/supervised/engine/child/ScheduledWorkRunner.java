@@ -1,7 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.log.ChildLog;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;

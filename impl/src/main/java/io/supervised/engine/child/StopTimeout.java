@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.child.executor.ChildThreads;
 import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;

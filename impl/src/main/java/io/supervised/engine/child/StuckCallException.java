@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.text.Durations;
+import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 
 /** Reports that a child was replaced because of a stuck call; its cause shows the stack trace of the call. */

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.OnDemand;
+import io.supervised.engine.child.bean.OnDemand;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;

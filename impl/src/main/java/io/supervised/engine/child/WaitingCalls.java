@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.SupervisedBean;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
 import io.supervised.engine.registry.EntryCodec;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.store.Store;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;

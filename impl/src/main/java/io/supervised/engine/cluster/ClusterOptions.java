@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.peer.Discovery;
-import io.supervised.engine.store.Store;
-import io.supervised.engine.tls.Credentials;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.cluster.tls.Credentials;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.jgroups.GridMembership;
-import io.supervised.engine.log.ClusterLog;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.supervised.engine.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.replica.PartitionedCache;
+import io.supervised.engine.registry.replica.PartitionedCache;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

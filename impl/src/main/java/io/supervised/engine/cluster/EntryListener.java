@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import java.io.Serializable;

@@ -2,8 +2,8 @@ package io.supervised.engine.cluster;
 
 import static io.supervised.engine.cluster.Reflection.field;
 
-import io.supervised.engine.spill.HeapEvictor;
-import io.supervised.engine.spill.SpillMap;
+import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.spill.SpillMap;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.Optional;

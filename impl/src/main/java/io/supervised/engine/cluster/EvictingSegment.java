@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.spill.HeapEvictor;
-import io.supervised.engine.spill.SpillMap;
+import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.spill.SpillMap;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.thread.DaemonThreads;
+import io.supervised.engine.base.thread.DaemonThreads;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.util.logging.events.EventLogCategory;
 import org.infinispan.util.logging.events.EventLogLevel;

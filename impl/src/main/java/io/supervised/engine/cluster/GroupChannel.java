@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.call.FrameChannel;
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.cluster.jgroups.ConnectionThreadFactory;
 import io.supervised.engine.cluster.jgroups.FixedStack;
 import io.supervised.engine.cluster.jgroups.ForkedFrameChannel;
@@ -8,8 +8,8 @@ import io.supervised.engine.cluster.jgroups.GridMembership;
 import io.supervised.engine.cluster.jgroups.GridSocketFactory;
 import io.supervised.engine.cluster.jgroups.GridTransport;
 import io.supervised.engine.cluster.jgroups.MergeTrigger;
-import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

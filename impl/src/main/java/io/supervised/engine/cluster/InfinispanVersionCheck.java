@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.store.Store;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.infinispan.Cache;

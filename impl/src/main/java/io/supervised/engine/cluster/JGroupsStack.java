@@ -2,9 +2,9 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.peer.Discovery;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;

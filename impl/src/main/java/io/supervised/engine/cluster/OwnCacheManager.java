@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.store.Store;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;

@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.jgroups.GridMembership;
 import io.supervised.engine.cluster.jgroups.MergeCoordinatorPolicy;
-import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,6 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.log.ClusterLog;
 import org.infinispan.Cache;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.lifecycle.ComponentStatus;

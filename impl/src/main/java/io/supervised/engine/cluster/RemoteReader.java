@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.log.ClusterLog;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.spill.HeapEvictor;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.store.Store;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

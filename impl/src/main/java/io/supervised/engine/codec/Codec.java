@@ -1,7 +1,7 @@
 package io.supervised.engine.codec;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.base.format.FormatGate;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;

@@ -8,7 +8,7 @@ package io.supervised.engine.metrics;
  */
 public record CallSample(long from, long nanos, LatencyHistogram calls, long unanswered) {
 
-  CallSample shiftedBy(long offset) {
+  public CallSample shiftedBy(long offset) {
     return new CallSample(from + offset, nanos, calls, unanswered);
   }
 }

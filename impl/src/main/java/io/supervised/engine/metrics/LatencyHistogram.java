@@ -12,9 +12,9 @@ import java.util.stream.LongStream;
 @SuppressWarnings("ArrayRecordComponent") // never changed or compared
 public record LatencyHistogram(double[] counts) {
 
-  static final long MINUTE = Duration.ofMinutes(1).toNanos();
-  static final int FAILED = 0;
-  static final int NANOS = 1;
+  public static final long MINUTE = Duration.ofMinutes(1).toNanos();
+  public static final int FAILED = 0;
+  public static final int NANOS = 1;
   private static final int FIRST_BUCKET = 2;
   private static final double MILLISECOND = 1e6;
 
@@ -24,11 +24,11 @@ public record LatencyHistogram(double[] counts) {
       .flatMap(ten -> LongStream.of(ten, 2 * ten, 5 * ten))
       .toArray();
 
-  static final int SIZE = FIRST_BUCKET + LIMITS.length;
+  public static final int SIZE = FIRST_BUCKET + LIMITS.length;
 
   public static final LatencyHistogram EMPTY = new LatencyHistogram(new double[SIZE]);
 
-  static int bucket(long nanos) {
+  public static int bucket(long nanos) {
     int found = Arrays.binarySearch(LIMITS, nanos);
     return FIRST_BUCKET + Math.min(found < 0 ? -found - 1 : found, LIMITS.length - 1);
   }
@@ -37,7 +37,7 @@ public record LatencyHistogram(double[] counts) {
     return plus(other, 1);
   }
 
-  LatencyHistogram plus(LatencyHistogram other, double weight) {
+  public LatencyHistogram plus(LatencyHistogram other, double weight) {
     double[] sum = counts.clone();
     for (int i = 0; i < Math.min(sum.length, other.counts.length); i++) {
       sum[i] += weight * other.counts[i];

@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.bean.ForwardingInstance;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.ForwardingInstance;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.LiveChild;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -4,7 +4,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
-import io.supervised.engine.event.DepartureKind;
+import io.supervised.engine.node.event.DepartureKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.log.OperationLog;
+import io.supervised.engine.segment.OperationLog;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;

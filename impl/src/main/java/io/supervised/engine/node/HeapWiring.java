@@ -1,9 +1,9 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.hosting.PassivatedSegments;
-import io.supervised.engine.memory.MemoryGuard;
-import io.supervised.engine.options.SupervisionOptions;
-import io.supervised.engine.passivation.DueWakeup;
+import io.supervised.engine.segment.hosting.PassivatedSegments;
+import io.supervised.engine.segment.hosting.MemoryGuard;
+import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.registry.SharedSignal;
 import java.time.Duration;
 import java.util.Set;

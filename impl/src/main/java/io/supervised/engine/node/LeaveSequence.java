@@ -6,11 +6,10 @@ import io.supervised.engine.core.Input.End;
 import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
-import io.supervised.engine.hosting.SegmentPlan;
-import io.supervised.engine.log.EngineLog;
-import io.supervised.engine.log.OperationLog;
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.segment.hosting.SegmentPlan;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

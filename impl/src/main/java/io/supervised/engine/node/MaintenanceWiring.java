@@ -1,12 +1,12 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.backup.BackupContext;
+import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.lock.LockTable;
-import io.supervised.engine.operator.ClusterOperator;
-import io.supervised.engine.operator.LocalOperator;
+import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.admin.operator.ClusterOperator;
+import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.replica.ReplicaManager;
+import io.supervised.engine.registry.replica.ReplicaManager;
 import java.util.Set;
 
 /** Connects backups, the view of locks and operators' requests to a running node. */

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.operation.RegistrarClient;
+import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.RegistrarNames;
 import java.time.Duration;

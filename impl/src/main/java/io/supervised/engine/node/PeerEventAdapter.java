@@ -10,7 +10,7 @@ import io.supervised.engine.core.Input.Refused;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.peer.PeerEvents;
+import io.supervised.engine.cluster.peer.PeerEvents;
 import java.util.List;
 
 /** Converts network events into inputs of the core, and notifies the data grid of reachable nodes. */

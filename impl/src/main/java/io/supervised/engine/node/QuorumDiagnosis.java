@@ -1,7 +1,6 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.log.ProblemLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

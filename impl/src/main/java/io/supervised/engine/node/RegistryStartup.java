@@ -4,15 +4,13 @@ import io.supervised.StartupException;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterEvents;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.log.EngineLog;
-import io.supervised.engine.log.JoinLog;
-import io.supervised.engine.recovery.StoreRecovery;
-import io.supervised.engine.recovery.StoreRecovery.Restored;
+import io.supervised.engine.node.recovery.StoreRecovery;
+import io.supervised.engine.node.recovery.StoreRecovery.Restored;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
-import io.supervised.engine.replica.ReplicaContext;
-import io.supervised.engine.replica.ReplicaManager;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.replica.ReplicaContext;
+import io.supervised.engine.registry.replica.ReplicaManager;
+import io.supervised.engine.registry.store.Store;
 import java.util.Optional;
 
 /**

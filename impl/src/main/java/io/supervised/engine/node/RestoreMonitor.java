@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.backup.ClusterRestore;
+import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;

@@ -1,9 +1,9 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.core.Member;
-import io.supervised.engine.jdbc.DatabaseLog;
+import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.registry.store.Store;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

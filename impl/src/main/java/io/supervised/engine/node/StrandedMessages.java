@@ -1,12 +1,11 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.log.EngineLog;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.state.PendingWork;
+import io.supervised.engine.codec.PendingWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

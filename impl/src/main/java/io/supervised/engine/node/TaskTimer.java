@@ -1,7 +1,6 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.log.EngineLog;
-import io.supervised.engine.thread.DaemonThreads;
+import io.supervised.engine.base.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;

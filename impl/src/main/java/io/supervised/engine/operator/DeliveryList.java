@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record DeliveryList(int total, int parked, List<PendingDelivery> first) {
 
-  static DeliveryList of(List<PendingDelivery> all, int limit) {
+  public static DeliveryList of(List<PendingDelivery> all, int limit) {
     return new DeliveryList(
         all.size(),
         (int) all.stream().filter(PendingDelivery::parked).count(),

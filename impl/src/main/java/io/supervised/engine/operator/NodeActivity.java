@@ -1,6 +1,6 @@
 package io.supervised.engine.operator;
 
-import io.supervised.engine.store.StoreMetrics;
+import io.supervised.engine.registry.store.StoreMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**

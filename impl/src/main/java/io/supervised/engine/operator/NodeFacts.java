@@ -18,7 +18,7 @@ public record NodeFacts(
     long heapMaxBytes,
     int processors) {
 
-  static NodeFacts of(ChildHost host) {
+  public static NodeFacts of(ChildHost host) {
     Runtime jvm = Runtime.getRuntime();
     return new NodeFacts(
         Objects.toString(NodeFacts.class.getPackage().getImplementationVersion(), ""),

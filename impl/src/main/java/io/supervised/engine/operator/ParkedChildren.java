@@ -1,8 +1,9 @@
 package io.supervised.engine.operator;
 
-import io.supervised.engine.bean.BeanNames;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.hosting.HeldChild;
+import io.supervised.engine.admin.operator.LocalOperator;
+import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.segment.hosting.HeldChild;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,10 +18,10 @@ import java.util.stream.IntStream;
  */
 public record ParkedChildren(List<String> names, List<Integer> searched, boolean knowsBean) {
 
-  static final int PAGE = 2_000;
+  public static final int PAGE = 2_000;
 
   /** Includes the children that should run but do not, because only their stored state shows their deliveries. Blocks. */
-  static ParkedChildren of(LocalOperator node, String bean, String after, int segments) {
+  public static ParkedChildren of(LocalOperator node, String bean, String after, int segments) {
     List<SupervisedBean> beans = node.beans().stream()
         .filter(
             each -> bean.isEmpty() || BeanNames.all(each).stream().anyMatch(bean::equalsIgnoreCase))

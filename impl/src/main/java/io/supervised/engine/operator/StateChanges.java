@@ -9,7 +9,7 @@ import java.util.List;
  */
 public record StateChanges(int total, List<Change> first) {
 
-  static final int MAX_LISTED = 100;
+  public static final int MAX_LISTED = 100;
 
   /** One changed value. A text is empty if the value was added or removed. */
   public record Change(String field, String from, String to) {}

@@ -3,7 +3,7 @@ package io.supervised.engine.registry;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.state.NewerStateException;
+import io.supervised.engine.codec.NewerStateException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

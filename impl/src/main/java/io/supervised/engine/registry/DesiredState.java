@@ -2,8 +2,8 @@ package io.supervised.engine.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.state.PendingWork;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.Snapshot;
 import java.util.List;
 import java.util.UUID;
 

@@ -3,7 +3,7 @@ package io.supervised.engine.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.ToIntFunction;

@@ -1,7 +1,7 @@
 package io.supervised.engine.registry;
 
 import io.supervised.Token;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.state.PendingWork;
+import io.supervised.engine.codec.PendingWork;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 

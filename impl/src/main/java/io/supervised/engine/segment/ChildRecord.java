@@ -3,7 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
-import io.supervised.engine.bean.CronMethod;
+import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.Thrown;
 import io.supervised.engine.child.TickTime;
 import io.supervised.engine.registry.ChildEntry;

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.group.GroupDependencies;
+import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.registry.GroupStatus;
 import java.time.Instant;
 import java.util.List;

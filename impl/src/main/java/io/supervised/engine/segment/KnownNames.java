@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.ChildInfo;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
-import io.supervised.engine.bean.BeanPolicy;
+import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;

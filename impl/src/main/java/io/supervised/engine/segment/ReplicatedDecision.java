@@ -8,7 +8,7 @@ import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.state.PendingWork;
+import io.supervised.engine.codec.PendingWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -12,7 +12,7 @@ import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.TestNodes;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.admin.cli.ExitCodes;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.node.options.AdminOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -2,11 +2,11 @@ package io.supervised.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.TestPorts;
-import io.supervised.engine.WithoutLibrary;
-import io.supervised.engine.event.NodeHealth;
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.problem.ProblemList;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.WithoutLibrary;
+import io.supervised.engine.node.event.NodeHealth;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.base.problem.ProblemList;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

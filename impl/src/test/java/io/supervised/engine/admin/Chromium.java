@@ -1,12 +1,12 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import io.supervised.engine.TestTimeouts;
+import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.engine.admin.http.Json;
 import java.io.File;
 import java.io.IOException;

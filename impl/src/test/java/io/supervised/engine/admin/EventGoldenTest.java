@@ -3,7 +3,7 @@ package io.supervised.engine.admin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.Token;
-import io.supervised.engine.format.GoldenFile;
+import io.supervised.engine.base.format.GoldenFile;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

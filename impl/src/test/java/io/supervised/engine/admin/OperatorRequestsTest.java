@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +12,7 @@ import io.supervised.ChildState;
 import io.supervised.Keep;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.TestNodes;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.admin.ShopCluster.Parcel;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
-import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.MoveEvent;
 import java.time.Clock;

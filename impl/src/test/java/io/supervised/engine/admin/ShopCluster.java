@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -16,19 +16,19 @@ import io.supervised.Keep;
 import io.supervised.Receive;
 import io.supervised.Secret;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.TestNodes;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.admin.cli.CommandRunner;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.CronMethod;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.OnDemand;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.bean.TickSchedule;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.state.StateRules;
-import io.supervised.engine.store.Store;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.registry.store.Store;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,19 +8,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.TestTimeouts;
-import io.supervised.engine.TestNodes;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.admin.ShopCluster.Order;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.options.OwnershipOptions;
-import io.supervised.engine.peer.DatabaseDiscovery;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.tiebreak.JdbcNodeTable;
-import io.supervised.engine.tiebreak.TestDatabase;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

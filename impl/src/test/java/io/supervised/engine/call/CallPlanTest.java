@@ -7,7 +7,7 @@ import io.supervised.ByReference;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
-import io.supervised.engine.stub.StubClass;
+import io.supervised.engine.base.stub.StubClass;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.SimulationSize;
+import io.supervised.engine.testing.SimulationSize;
 import io.supervised.engine.call.CallSimulation.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -1,13 +1,14 @@
 package io.supervised.engine.call;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.Concurrent;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Caller;
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.CallChains;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

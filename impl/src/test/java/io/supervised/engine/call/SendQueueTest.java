@@ -3,6 +3,7 @@ package io.supervised.engine.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.base.wire.FrameChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

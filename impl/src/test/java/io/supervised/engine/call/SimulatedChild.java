@@ -1,8 +1,8 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.Refusal;

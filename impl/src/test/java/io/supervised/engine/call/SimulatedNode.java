@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.codec.AllowList;

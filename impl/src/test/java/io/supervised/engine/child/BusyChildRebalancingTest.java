@@ -1,12 +1,12 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Run;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.RebalanceRule;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.RebalanceRule;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

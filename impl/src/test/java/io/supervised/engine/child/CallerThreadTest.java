@@ -3,7 +3,7 @@ package io.supervised.engine.child;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,19 +8,19 @@ import io.supervised.ClusterNode;
 import io.supervised.Concurrent;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Token;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
-import io.supervised.engine.executor.ChildThreads;
-import io.supervised.engine.executor.ServerExecutor;
-import io.supervised.engine.format.FormatGate;
-import io.supervised.engine.state.Snapshot;
-import io.supervised.engine.state.StateWriter;
-import io.supervised.engine.state.WriteOutcome;
+import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.executor.ServerExecutor;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Clock;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.executor.ChildThreads;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.executor.ChildThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

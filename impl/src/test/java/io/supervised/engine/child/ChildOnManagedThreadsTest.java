@@ -1,15 +1,15 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Concurrent;
 import io.supervised.Run;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.executor.ChildThreads;
-import io.supervised.engine.executor.FakeServer;
-import io.supervised.engine.executor.ThreadKind;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.executor.FakeServer;
+import io.supervised.engine.child.executor.ThreadKind;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;

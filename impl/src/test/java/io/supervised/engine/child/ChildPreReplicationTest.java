@@ -1,13 +1,13 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.Stateful;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.state.StateRules;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;

@@ -1,15 +1,15 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Stateful;
-import io.supervised.engine.state.NewerStateException;
-import io.supervised.engine.state.Snapshot;
-import io.supervised.engine.state.StateRules;
+import io.supervised.engine.codec.NewerStateException;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateRules;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildContext;
 import io.supervised.Every;
 import io.supervised.Scheduled;
-import io.supervised.engine.LogCapture;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.bean.TimerRules;
-import io.supervised.engine.stub.AnnotatedMethods;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TimerRules;
+import io.supervised.engine.base.stub.AnnotatedMethods;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

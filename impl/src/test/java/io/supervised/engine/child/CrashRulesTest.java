@@ -1,6 +1,6 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,8 +8,8 @@ import io.supervised.Concurrent;
 import io.supervised.NotExecutedException;
 import io.supervised.Restart;
 import io.supervised.Run;
-import io.supervised.engine.bean.BeanPolicy;
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import jakarta.validation.ConstraintViolationException;
 import java.io.IOException;
 import java.util.List;

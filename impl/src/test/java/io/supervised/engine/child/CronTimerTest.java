@@ -1,14 +1,14 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.Cron.Missed;
-import io.supervised.engine.bean.CronMethod;
-import io.supervised.engine.bean.InstanceFactory;
-import io.supervised.engine.bean.SupervisedBean;
-import io.supervised.engine.bean.TickSchedule;
+import io.supervised.engine.child.bean.CronMethod;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TickSchedule;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.LogCapture;
+import io.supervised.engine.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

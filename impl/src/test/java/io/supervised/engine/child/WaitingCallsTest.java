@@ -1,10 +1,10 @@
 package io.supervised.engine.child;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

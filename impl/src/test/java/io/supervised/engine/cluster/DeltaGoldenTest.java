@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.format.GoldenFile;
+import io.supervised.engine.base.format.GoldenFile;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;

@@ -1,16 +1,16 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.jgroups.GridTransport;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.SharedSecret;
-import io.supervised.engine.tls.NodeSocketFactory;
-import io.supervised.engine.tls.TlsSocketFactory;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,14 +1,14 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

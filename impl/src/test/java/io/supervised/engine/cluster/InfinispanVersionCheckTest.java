@@ -2,7 +2,7 @@ package io.supervised.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.LogCapture;
+import io.supervised.engine.testing.LogCapture;
 import java.util.List;
 import org.infinispan.commons.util.Version;
 import org.junit.jupiter.api.AfterEach;

@@ -1,14 +1,14 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.cluster.GridPartitions.heal;
 import static io.supervised.engine.cluster.GridPartitions.split;
 import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.format.FormatGate;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.RegistryKey;
 import java.util.ArrayList;
 import java.util.List;

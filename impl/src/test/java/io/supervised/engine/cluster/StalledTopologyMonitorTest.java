@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.lang.reflect.Field;
 import java.util.List;
 import org.infinispan.factories.GlobalComponentRegistry;

@@ -2,7 +2,7 @@ package io.supervised.engine.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.ForkLock;
+import io.supervised.engine.testing.ForkLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.supervised.engine.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.format.GoldenFile;
+import io.supervised.engine.base.format.GoldenFile;
 import java.io.IOException;
 import java.io.Serializable;
 import java.math.BigDecimal;

@@ -2,7 +2,7 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.SimulationSize;
+import io.supervised.engine.testing.SimulationSize;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Queue;

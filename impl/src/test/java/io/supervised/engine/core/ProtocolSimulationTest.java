@@ -2,7 +2,7 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.SimulationSize;
+import io.supervised.engine.testing.SimulationSize;
 import io.supervised.engine.core.Campaign.Result;
 import io.supervised.engine.core.Plan.Family;
 import java.util.List;

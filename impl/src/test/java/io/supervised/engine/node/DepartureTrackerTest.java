@@ -6,7 +6,7 @@ import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.event.DepartureKind;
+import io.supervised.engine.node.event.DepartureKind;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.supervised.engine.node;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.core.Address;

@@ -2,7 +2,7 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.LogCapture;
+import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.core.HeldSegments;
 import java.util.ArrayDeque;
 import java.util.Queue;

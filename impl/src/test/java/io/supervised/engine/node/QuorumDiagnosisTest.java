@@ -2,7 +2,6 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.log.ProblemLog;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.registry.TestEntries.active;
 import static io.supervised.engine.registry.TestEntries.afterMoves;
 import static io.supervised.engine.registry.TestEntries.rewritten;
@@ -16,7 +16,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
-import io.supervised.engine.state.NewerStateException;
+import io.supervised.engine.codec.NewerStateException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
-import io.supervised.engine.format.GoldenFile;
-import io.supervised.engine.state.PendingWork;
+import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.codec.PendingWork;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

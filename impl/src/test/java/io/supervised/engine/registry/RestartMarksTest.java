@@ -3,7 +3,7 @@ package io.supervised.engine.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Token;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

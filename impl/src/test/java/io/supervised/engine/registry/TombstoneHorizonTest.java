@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.registry.TestEntries.active;
 import static io.supervised.engine.registry.TestEntries.savedState;
 import static io.supervised.engine.registry.TestEntries.started;

@@ -6,7 +6,7 @@ import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.supervised.engine.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.SimulationSize;
+import io.supervised.engine.testing.SimulationSize;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.state.Snapshot;
+import io.supervised.engine.codec.Snapshot;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

@@ -20,55 +20,55 @@ import java.util.stream.Stream;
 
 /** A state with many values that plain JSON cannot represent. Release 95a146de exported it as {@code released/95a146de/state.json}. */
 @SuppressWarnings("JdkObsolete")
-class Exchange {
+public class Exchange {
   enum Phase {
     OPEN,
     CLOSED
   }
 
-  record Book(String id, Map<Integer, Integer> levels, List<String> notes) {}
+  public record Book(String id, Map<Integer, Integer> levels, List<String> notes) {}
 
-  record Trade(String id, Trader trader, Map<String, Object> data) {}
+  public record Trade(String id, Trader trader, Map<String, Object> data) {}
 
-  static class Trader {
+  public static class Trader {
     String name = "Ada";
 
     @Secret
-    Object pin = 1234L;
+    public Object pin = 1234L;
   }
 
   @Keep
-  long sequence = 9007199254740993L;
+  public long sequence = 9007199254740993L;
 
   @Keep
-  BigDecimal fee = new BigDecimal("12.50");
+  public BigDecimal fee = new BigDecimal("12.50");
 
   @Keep
   Instant opened = Instant.EPOCH;
 
   @Keep
-  List<Book> books = new ArrayList<>(List.of(
+  public List<Book> books = new ArrayList<>(List.of(
       new Book("asks", levels(null), List.of("closed")),
       new Book("bids", levels(Comparator.reverseOrder()), new LinkedList<>())));
 
   @Keep
-  List<Trade> trades = new ArrayList<>();
+  public List<Trade> trades = new ArrayList<>();
 
   @Keep
-  Map<String, Map<Integer, Integer>> depth =
+  public Map<String, Map<Integer, Integer>> depth =
       new HashMap<>(Map.of("asks", levels(null), "bids", levels(Comparator.reverseOrder())));
 
   @Keep
-  Map<String, Long> queue = new LinkedHashMap<>();
+  public Map<String, Long> queue = new LinkedHashMap<>();
 
   @Keep
-  List<Object> values = new ArrayList<>(
+  public List<Object> values = new ArrayList<>(
       List.of(1, 2L, 1.0E10, Optional.of(3L), Phase.OPEN, "OPEN", new BitSet(), LocalDate.EPOCH));
 
   @Keep
   List<String> rules = Collections.unmodifiableList(new ArrayList<>(List.of("limit")));
 
-  Exchange() {
+  public Exchange() {
     Trader trader = new Trader();
     trades.add(new Trade("first", trader, new HashMap<>(Map.of("at", "unknown", "n", 1))));
     trades.add(new Trade("second", trader, new HashMap<>(Map.of("at", LocalDate.EPOCH, "n", 5L))));

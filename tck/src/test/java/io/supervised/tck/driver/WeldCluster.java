@@ -5,7 +5,7 @@ import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.cdi.Application;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.tck.TckCluster;
 import io.supervised.tck.TckNode;
 import io.supervised.tck.application.Diary;

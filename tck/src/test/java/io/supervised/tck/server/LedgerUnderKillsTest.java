@@ -2,7 +2,7 @@ package io.supervised.tck.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.tiebreak.DatabaseServer;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.ledger.Ledger;
 import io.supervised.tck.server.kind.Servers;

@@ -1,6 +1,6 @@
 package io.supervised.tck.upgrade;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.format.FormatGate;
+import io.supervised.engine.base.format.FormatGate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

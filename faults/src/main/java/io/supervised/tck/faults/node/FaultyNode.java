@@ -2,13 +2,13 @@ package io.supervised.tck.faults.node;
 
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.options.Configuration;
-import io.supervised.engine.state.StateRules;
-import io.supervised.engine.tls.SharedSecret;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import io.supervised.tck.faults.check.Checker;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;

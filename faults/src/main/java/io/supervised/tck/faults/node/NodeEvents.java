@@ -1,7 +1,7 @@
 package io.supervised.tck.faults.node;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.event.SupervisorListener;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.QuorumEvent;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;

@@ -1,7 +1,7 @@
 package io.supervised.tck.faults.node;
 
 import io.supervised.ChildContext;
-import io.supervised.engine.bean.InstanceFactory;
+import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.tck.faults.history.EventLog;
 import io.supervised.tck.faults.witness.Witness;
 import java.lang.reflect.InvocationTargetException;

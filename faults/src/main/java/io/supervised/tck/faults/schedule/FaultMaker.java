@@ -1,6 +1,6 @@
 package io.supervised.tck.faults.schedule;
 
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.tck.faults.network.Link;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.supervised.tck.faults.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Durability;
-import io.supervised.engine.options.OwnershipOptions;
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.tck.faults.history.Life;
 import java.nio.file.Path;
 import java.util.List;

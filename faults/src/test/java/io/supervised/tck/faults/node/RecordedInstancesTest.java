@@ -3,8 +3,8 @@ package io.supervised.tck.faults.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
-import io.supervised.engine.bean.InstanceFactory.Instance;
-import io.supervised.engine.bean.SupervisedBean;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.tck.faults.history.Event;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;

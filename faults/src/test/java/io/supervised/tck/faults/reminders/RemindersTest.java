@@ -2,7 +2,7 @@ package io.supervised.tck.faults.reminders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,7 @@ package io.supervised.engine.admin.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.tls.ServerCertificate;
+import io.supervised.engine.cluster.tls.ServerCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

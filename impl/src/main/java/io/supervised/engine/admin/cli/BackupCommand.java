@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.backup.BackupSummary;
+import io.supervised.engine.admin.backup.BackupSummary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.text.Durations;
+import io.supervised.engine.base.text.Durations;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;

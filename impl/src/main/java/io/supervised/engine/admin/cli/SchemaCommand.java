@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.jdbc.DatabaseRole;
-import io.supervised.engine.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.Dialect;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

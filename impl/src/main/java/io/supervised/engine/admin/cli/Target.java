@@ -2,7 +2,7 @@ package io.supervised.engine.admin.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.text.Escapes;
+import io.supervised.engine.base.text.Escapes;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.stream.Collectors;

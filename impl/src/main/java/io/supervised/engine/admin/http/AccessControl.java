@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.http;
 
 import com.sun.net.httpserver.Headers;
-import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.node.options.AdminOptions;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.http;
 
-import io.supervised.engine.text.Durations;
-import io.supervised.engine.text.Escapes;
+import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.text.Escapes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.core.Member;
-import io.supervised.engine.log.ClusterLog;
+import io.supervised.engine.cluster.ClusterLog;
 import java.io.DataInput;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster.jgroups;
 
 import io.supervised.engine.core.Member;
-import io.supervised.engine.log.ClusterLog;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

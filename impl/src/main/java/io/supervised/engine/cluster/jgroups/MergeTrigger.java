@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import io.supervised.engine.log.ClusterLog;
+import io.supervised.engine.cluster.ClusterLog;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

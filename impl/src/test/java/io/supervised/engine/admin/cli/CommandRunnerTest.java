@@ -1,22 +1,22 @@
 package io.supervised.engine.admin.cli;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.admin.http.AdminServer;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.options.AdminOptions;
-import io.supervised.engine.tls.TestCertificateAuthority;
-import io.supervised.engine.tls.PemFiles;
-import io.supervised.engine.tls.ReloadingContext;
-import io.supervised.engine.tls.ServerCertificate;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.cluster.tls.TestCertificateAuthority;
+import io.supervised.engine.cluster.tls.PemFiles;
+import io.supervised.engine.cluster.tls.ReloadingContext;
+import io.supervised.engine.cluster.tls.ServerCertificate;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

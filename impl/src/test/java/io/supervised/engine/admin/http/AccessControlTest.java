@@ -3,7 +3,7 @@ package io.supervised.engine.admin.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
-import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.node.options.AdminOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

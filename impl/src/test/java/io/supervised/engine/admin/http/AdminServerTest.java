@@ -1,12 +1,12 @@
 package io.supervised.engine.admin.http;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.TestPorts;
-import io.supervised.engine.options.AdminOptions;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.node.options.AdminOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.cluster.GroupChannel;
 import io.supervised.engine.cluster.JGroupsStack;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.HostsDiscovery;
-import io.supervised.engine.peer.NodePorts;
-import io.supervised.engine.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

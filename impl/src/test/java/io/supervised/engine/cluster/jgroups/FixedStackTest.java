@@ -2,10 +2,10 @@ package io.supervised.engine.cluster.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.TestPorts;
+import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.cluster.JGroupsStack;
-import io.supervised.engine.peer.LocalDiscovery;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;

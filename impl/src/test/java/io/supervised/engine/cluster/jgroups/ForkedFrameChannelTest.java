@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.call.FrameChannel;
+import io.supervised.engine.base.wire.FrameChannel;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.UUID;

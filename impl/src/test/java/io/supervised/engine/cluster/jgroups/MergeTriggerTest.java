@@ -1,6 +1,6 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.TestTimeouts.SOON;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.cluster.GridPartitions.heal;
 import static io.supervised.engine.cluster.GridPartitions.isolate;
 import static io.supervised.engine.cluster.GridPartitions.split;
@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.supervised.engine.cluster.Grid;
 import io.supervised.engine.cluster.TestGrid;
-import io.supervised.engine.peer.FreeEndpoints;
-import io.supervised.engine.peer.NodePorts;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,0 +1,114 @@
+package io.supervised.engine.admin.backup;
+
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.State;
+import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.RegistrarNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The parts of a node that backup and restore use.
+ *
+ * @param segments the value of {@code supervised.segments}
+ * @param maxCallBytes the value of {@code supervised.call.max-bytes}
+ */
+public record BackupContext(
+    String cluster,
+    int segments,
+    int maxCallBytes,
+    Supplier<State> state,
+    ChildRegistry registry,
+    ChildNames names,
+    RegistrarClient registrars) {
+
+  /** Outlasts a failover, and the shutdown of a child that is replaced. */
+  private static final Duration DEADLINE = Duration.ofMinutes(5);
+
+  RegistryLookup lookup() {
+    return new RegistryLookup(registry, names::homeOf);
+  }
+
+  /** Returns the protocol state if this node's replica has every acknowledged write. */
+  State requireQuorum() {
+    State now = state.get();
+    if (!now.hasQuorum() || !now.isInSync()) {
+      throw BackupLog.LOG.noQuorum();
+    }
+    return now;
+  }
+
+  /** The names that hash to a segment of the data grid, wherever their children were placed. */
+  List<String> namesIn(int segment) {
+    return registry.currentIn(segment).keySet().stream()
+        .filter(key -> RegistryKey.segment(key).isEmpty() && !key.equals(RegistryKey.GROUPS))
+        .toList();
+  }
+
+  /** Sends a command, and repeats it while its outcome is unknown or its reply is undecided. */
+  <R> CompletableFuture<R> submit(
+      String registrar, Function<Registrar, CompletionStage<R>> command, Predicate<R> isUndecided) {
+    return registrars
+        .within(DEADLINE)
+        .send(new RegistrarCommand<>("A step of a backup or restore", registrar, command, isUndecided));
+  }
+
+  /** Asks all members at once and waits. The reply of a member that fails or leaves is empty. */
+  <R> Map<String, Optional<R>> askMembers(Function<Registrar, CompletionStage<R>> question) {
+    Map<String, CompletableFuture<Optional<R>>> pending = new TreeMap<>();
+    for (Member member : state.get().members()) {
+      pending.put(
+          member.name(),
+          submit(RegistrarNames.at(member.name()), question, reply -> false)
+              .thenApply(Optional::of)
+              .exceptionally(failed -> Optional.empty()));
+    }
+    Map<String, Optional<R>> replies = new TreeMap<>();
+    pending.forEach((node, reply) -> replies.put(node, await(reply, () -> {
+      if (state.get().memberNamed(node).isEmpty()) {
+        reply.complete(Optional.empty());
+      }
+    })));
+    return replies;
+  }
+
+  /** Waits for a reply, unless this node stops or loses its quorum first. */
+  <R> R await(CompletableFuture<R> reply) {
+    return await(reply, () -> {});
+  }
+
+  private <R> R await(CompletableFuture<R> reply, Runnable everySecond) {
+    while (true) {
+      try {
+        return reply.get(1, TimeUnit.SECONDS);
+      } catch (TimeoutException pending) {
+        requireQuorum();
+        everySecond.run();
+      } catch (ExecutionException failed) {
+        throw failed.getCause() instanceof RuntimeException cause
+            ? cause
+            : new IllegalStateException(failed.getCause());
+      } catch (InterruptedException stopping) {
+        Thread.currentThread().interrupt();
+        throw BackupLog.LOG.noQuorum();
+      }
+    }
+  }
+}

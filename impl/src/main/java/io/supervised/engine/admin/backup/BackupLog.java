@@ -1,0 +1,151 @@
+package io.supervised.engine.admin.backup;
+
+import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
+import java.lang.invoke.MethodHandles;
+import java.time.Instant;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Ids 1450 to 1499. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+interface BackupLog extends BasicLogger {
+
+  BackupLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), BackupLog.class, "io.supervised.backup");
+
+  @Message(
+      id = 1450,
+      value = "The file is not a backup. Specify a file that the command 'backup' wrote")
+  IllegalArgumentException notABackup();
+
+  @Message(
+      id = 1451,
+      value =
+          "The backup is damaged or comes from a newer version: %s is unknown. Use the version that wrote it")
+  IllegalArgumentException newerFormat(String what);
+
+  @Message(id = 1452, value = "The backup is damaged in the record at byte %d. Use another copy")
+  IllegalArgumentException damaged(long offset);
+
+  @Message(
+      id = 1453,
+      value =
+          "The backup is incomplete: it ends in the record at byte %d. Use another copy, or take a new backup")
+  IllegalArgumentException truncated(long offset);
+
+  @Message(
+      id = 1454,
+      value =
+          "This node has no quorum or has just rejoined, so its data may be outdated. Try again, or ask another node")
+  NotExecutedException noQuorum();
+
+  @Message(
+      id = 1455,
+      value =
+          "A newer version wrote the entry of child '%s'. Take the backup on a node of that version")
+  IllegalStateException unreadableEntry(String child);
+
+  @Message(
+      id = 1456,
+      value = "The entry of child '%s' did not settle after a move. Take the backup again")
+  IllegalStateException unsettled(String child);
+
+  @Message(
+      id = 1457,
+      value =
+          "Child '%s' is busy or cannot save its state, so the backup has its last replicated state. See 'explain'")
+  String childNotSaved(String child);
+
+  @Message(
+      id = 1458,
+      value =
+          "Node '%s' did not answer or runs the previous version, so the backup has the last replicated states of its HANDOFF and EVERY children")
+  String nodeNotSaved(String node);
+
+  @Message(id = 1459, value = "Child '%s' was being terminated, so the backup has it without state")
+  String stateDeleted(String child);
+
+  @Message(
+      id = 1460,
+      value =
+          "A restore is running or was interrupted, so children may be missing. If it was interrupted, run 'restore' again with the same file")
+  String incompleteRestore();
+
+  @Message(
+      id = 1461,
+      value =
+          "The backup needs supervised.segments=%d, but this cluster has %d. Start the cluster with the backup's value")
+  NotExecutedException otherSegments(int backup, int cluster);
+
+  @Message(
+      id = 1462,
+      value =
+          "The cluster is not empty: it has child '%s'. Restore into an empty cluster, or use --replace to overwrite the children that the backup contains")
+  NotExecutedException notEmpty(String child);
+
+  @Message(
+      id = 1463,
+      value =
+          "A backup was already restored into this cluster at %s. Use --replace to overwrite its children and lose their changes since then")
+  NotExecutedException alreadyRestored(Instant time);
+
+  @Message(
+      id = 1464,
+      value =
+          "Child '%s' needs %d bytes, but supervised.call.max-bytes is %d. Raise it on all nodes")
+  NotExecutedException tooLarge(String child, long bytes, int limit);
+
+  @Message(id = 1465, value = "This node is already restoring a backup. Wait until it has finished")
+  NotExecutedException busy();
+
+  @Message(
+      id = 1466,
+      value = "The restore was interrupted: %s. Run the same command again to complete it")
+  OutcomeUnknownException interrupted(String reason);
+
+  @Message(
+      id = 1467,
+      value =
+          "Child '%s' was not restored, because the application created or moved it during the restore. Use --replace to overwrite it")
+  String conflict(String child);
+
+  @Message(
+      id = 1468,
+      value =
+          "Child '%s' was not restored, because this cluster has no node of that name with its bean")
+  String noSuchNode(String child);
+
+  @Message(
+      id = 1469,
+      value =
+          "The cluster has no room for the placement constraint '%s'. Restore into an empty cluster")
+  NotExecutedException tooManyGroups(String constraint);
+
+  @Message(
+      id = 1470,
+      value =
+          "The node could not buffer the backup in %s: %s. Check the connection, and that java.io.tmpdir is writable and has room for the file")
+  NotExecutedException notSpooled(String directory, String reason);
+
+  @Message(
+      id = 1471,
+      value =
+          "Node '%s' did not answer or runs the previous version. Upgrade or stop it before the restore")
+  NotExecutedException nodeCannotRestore(String node);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 1472,
+      value = "Restored %d children from the backup of cluster '%s' taken at %s; %d were skipped")
+  void restored(long children, String cluster, Instant taken, long skipped);
+
+  @Message(
+      id = 1473,
+      value =
+          "The record at byte %d of the backup has %d bytes, but supervised.call.max-bytes is %d. Raise it on all nodes")
+  NotExecutedException recordTooLarge(long offset, int bytes, int limit);
+}

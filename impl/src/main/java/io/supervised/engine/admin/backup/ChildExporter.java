@@ -1,0 +1,128 @@
+package io.supervised.engine.admin.backup;
+
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.child.ledger.DeliveryLog;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.ReceiptPage;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.codec.Snapshot;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Reads a child's entry and the state that belongs to it, while the cluster keeps writing both. Not thread-safe. */
+final class ChildExporter {
+
+  private static final int ATTEMPTS = 500;
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final RegistryLookup lookup;
+  private final Consumer<String> warnings;
+  private final Map<Integer, TombstoneHorizon> horizons = new HashMap<>();
+
+  ChildExporter(RegistryLookup lookup, Consumer<String> warnings) {
+    this.lookup = lookup;
+    this.warnings = warnings;
+  }
+
+  /** Returns empty if a backup needs nothing of that name. */
+  Optional<SavedChild> export(String name) {
+    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+      int segment = lookup.segmentOf(name);
+      String key = lookup.key(segment, name);
+      // read before the entry: live entries are rewritten before a horizon passes them
+      TombstoneHorizon horizon = horizons.computeIfAbsent(segment, lookup::horizon);
+      ChildEntry entry = read(key, name).orElse(null);
+      if (entry == null
+          || horizon.hides(entry)
+          || (entry.isTemporary() && !RestoreOrder.isOccupied(entry))) {
+        return Optional.empty();
+      }
+      if (!(entry.desired() instanceof DesiredState.Placed)) {
+        Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name);
+        if (state.isEmpty() || !isAhead(state.get(), entry)) {
+          Optional<ChildEntry> whole = state
+              .filter(kept -> belongsTo(kept, entry))
+              .map(kept -> withReceipts(name, segment, kept));
+          if (whole.filter(ChildExporter::lacksPage).isEmpty()) {
+            return saved(name, segment, entry, whole);
+          } else if (attempt == ATTEMPTS) {
+            warnings.accept(DeliveryLog.LOG.pageNotSaved(name));
+            return saved(name, segment, entry, whole);
+          }
+        } else if (attempt == ATTEMPTS) {
+          warnings.accept(BackupLog.LOG.stateDeleted(name));
+          return saved(name, segment, entry, Optional.empty());
+        }
+      }
+      LockSupport.parkNanos(RETRY_NANOS);
+    }
+    throw BackupLog.LOG.unsettled(name);
+  }
+
+  private ChildEntry withReceipts(String name, int segment, ChildEntry state) {
+    UUID startId = state.desired().startId();
+    Snapshot whole =
+        ReceiptPage.inline(state.stateOf(startId), page -> lookup.page(segment, name, page));
+    return new ChildEntry(
+        new DesiredState.SavedState(startId, whole), state.decided(), state.written(), null);
+  }
+
+  /** A busy child can replace the page of its reminders and messages after its record was read. */
+  private static boolean lacksPage(ChildEntry state) {
+    return Ledger.refersToPage(state.stateOf(state.desired().startId()));
+  }
+
+  private Optional<ChildEntry> read(String key, String name) {
+    Optional<ChildEntry> entry = lookup.registry().entryOrUnreadable(key);
+    if (entry.filter(ChildEntry::isUnreadable).isPresent()) {
+      throw BackupLog.LOG.unreadableEntry(name);
+    }
+    return entry;
+  }
+
+  /** A termination or a move deletes the state with a write of its own, which can arrive before the new entry. */
+  private static boolean isAhead(ChildEntry state, ChildEntry entry) {
+    boolean terminated = entry.desired() instanceof DesiredState.Ended && !entry.isPassivated();
+    return !terminated
+        && !belongsTo(state, entry)
+        && state.decided().compareTo(entry.written()) > 0;
+  }
+
+  private static boolean belongsTo(ChildEntry state, ChildEntry entry) {
+    if (!(state.desired() instanceof DesiredState.SavedState kept) || isDeletion(kept)) {
+      return false;
+    }
+    return entry.desired() instanceof DesiredState.Ended ended
+        ? ended.operation().equals(DesiredState.Passivated.marker(kept.startId()))
+        : entry.desired().startId().equals(kept.startId());
+  }
+
+  private static boolean isDeletion(DesiredState.SavedState kept) {
+    return kept.startId().equals(DesiredState.NO_OPERATION)
+        && kept.state().isNone()
+        && kept.state().lineageRound() == Snapshot.DROPPED.lineageRound();
+  }
+
+  private static Optional<SavedChild> saved(
+      String name, int segment, ChildEntry entry, Optional<ChildEntry> state) {
+    if (segment == HeldSegments.LOCAL && state.isEmpty()) {
+      return Optional.empty(); // every node starts its own
+    }
+    int destination =
+        entry.desired() instanceof DesiredState.Moved moved ? moved.segment() : segment;
+    return Optional.of(new SavedChild(
+        name, destination, EntryCodec.of(entry), state.map(EntryCodec::of).orElse(new byte[0])));
+  }
+}

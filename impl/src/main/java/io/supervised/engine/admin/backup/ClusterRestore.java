@@ -1,0 +1,113 @@
+package io.supervised.engine.admin.backup;
+
+import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.RestoreMarker;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.segment.RestoreOrder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Restores backups through this node, one at a time. It changes nothing before the file and the cluster have been checked. Thread-safe. */
+public final class ClusterRestore {
+
+  private final BackupContext node;
+  private final Semaphore idle = new Semaphore(1);
+  private volatile @Nullable RestoreRun running;
+
+  public ClusterRestore(BackupContext node) {
+    this.node = node;
+  }
+
+  /** Reports a restore that is running or was interrupted, through whichever node. */
+  public static List<Problem> problems(ChildRegistry registry) {
+    return RestoreMarker.in(registry)
+        .filter(marker -> !marker.complete())
+        .map(marker ->
+            new Problem("restore-incomplete", BackupLog.LOG.incompleteRestore(), 1, marker.time()))
+        .stream()
+        .toList();
+  }
+
+  /** The progress of the restore through this node, in percent; empty if none is writing. */
+  public OptionalInt progress() {
+    RestoreRun run = running;
+    return run == null ? OptionalInt.empty() : OptionalInt.of(run.percent());
+  }
+
+  /**
+   * Restores a backup, or resumes its interrupted restore. Returns when all members have the children.
+   *
+   * @param replace whether the cluster may have children; those that the backup contains are overwritten
+   * @throws IllegalArgumentException if the upload is no intact backup
+   * @throws io.supervised.NotExecutedException if the restore was refused
+   * @throws io.supervised.OutcomeUnknownException if it was interrupted
+   */
+  public RestoreResult restore(InputStream upload, boolean replace) {
+    if (!idle.tryAcquire()) {
+      throw BackupLog.LOG.busy();
+    }
+    try (SpooledBackup backup = new SpooledBackup()) {
+      RestoreRun run = plan(backup.fill(upload, node.maxCallBytes(), this::checkSize), replace);
+      running = run;
+      return run.apply(backup);
+    } catch (IOException failed) {
+      throw BackupLog.LOG.notSpooled(System.getProperty("java.io.tmpdir"), failed.toString());
+    } finally {
+      running = null;
+      idle.release();
+    }
+  }
+
+  private void checkSize(SavedChild child) {
+    long bytes = RestoreBatches.size(child);
+    if (bytes > node.maxCallBytes()) {
+      throw BackupLog.LOG.tooLarge(child.name(), bytes, node.maxCallBytes());
+    }
+  }
+
+  private RestoreRun plan(BackupSummary backup, boolean replace) {
+    node.requireQuorum();
+    BackupHeader header = backup.header();
+    if (header.segments() != node.segments()) {
+      throw BackupLog.LOG.otherSegments(header.segments(), node.segments());
+    }
+    node.askMembers(registrar -> registrar.loadRestored(List.of())).forEach((member, reply) -> {
+      if (reply.isEmpty()) {
+        throw BackupLog.LOG.nodeCannotRestore(member);
+      }
+    });
+    if (replace) {
+      return new RestoreRun(node, backup, RestoreRun.Mode.REPLACE);
+    }
+    RestoreMarker last = RestoreMarker.in(node.registry()).orElse(null);
+    if (last == null) {
+      requireEmpty();
+      return new RestoreRun(node, backup, RestoreRun.Mode.FRESH);
+    } else if (last.complete() || !last.id().equals(header.id())) {
+      throw BackupLog.LOG.alreadyRestored(last.time());
+    }
+    return new RestoreRun(node, backup, RestoreRun.Mode.RESUME);
+  }
+
+  private void requireEmpty() {
+    ChildExporter children = new ChildExporter(node.lookup(), warning -> {});
+    for (int segment = 0; segment < node.segments(); segment++) {
+      for (String name : node.namesIn(segment)) {
+        if (!name.startsWith(LockTable.PREFIX)
+            && children
+                .export(name)
+                .map(SavedChild::readEntry)
+                .filter(RestoreOrder::isOccupied)
+                .isPresent()) {
+          throw BackupLog.LOG.notEmpty(name);
+        }
+      }
+    }
+  }
+}

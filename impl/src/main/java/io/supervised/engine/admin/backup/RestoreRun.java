@@ -1,0 +1,211 @@
+package io.supervised.engine.admin.backup;
+
+import io.supervised.SupervisedException;
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.placement.PlacementGroups;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RestoreMarker;
+import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.RestoreOrder;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Writes a verified backup into the cluster in three passes. The first stops and loads the declared children, so that they create no
+ * others. The second loads the rest. The third starts those that were active. Every step is idempotent. Not thread-safe, except for
+ * {@link #percent}.
+ */
+final class RestoreRun {
+
+  private static final int MAX_WARNINGS = 100;
+
+  enum Mode {
+    FRESH,
+    RESUME,
+    REPLACE
+  }
+
+  private final BackupContext node;
+  private final BackupSummary summary;
+  private final Mode mode;
+  private final UUID id;
+  private final RestoreBatches loads;
+  private final RestoreBatches activations;
+  private final Map<Integer, Integer> groups = new HashMap<>();
+  private final List<String> warnings = new ArrayList<>();
+  private final AtomicLong steps = new AtomicLong();
+  private long skipped;
+
+  RestoreRun(BackupContext node, BackupSummary summary, Mode mode) {
+    this.node = node;
+    this.summary = summary;
+    this.mode = mode;
+    this.id = mode == Mode.REPLACE ? UUID.randomUUID() : summary.header().id();
+    this.loads = new RestoreBatches(node, Registrar::loadRestored);
+    this.activations = new RestoreBatches(node, Registrar::activateRestored);
+  }
+
+  int percent() {
+    return (int) (100 * steps.get() / Math.max(1, 2 * summary.children()));
+  }
+
+  RestoreResult apply(SpooledBackup backup) {
+    BackupHeader header = summary.header();
+    Instant time = Collections.max(List.of(Instant.now(), header.taken()));
+    try {
+      mark(new RestoreMarker(id, time, false));
+      loadAll(backup, entry -> !RestoreOrder.isOccupied(entry));
+      loadAll(backup, RestoreOrder::isOccupied);
+      backup.read(this::activate);
+      activations.flush();
+      mark(new RestoreMarker(id, time, true));
+    } catch (IOException | SupervisedException failed) {
+      throw BackupLog.LOG.interrupted(String.valueOf(failed.getMessage()));
+    }
+    long restored = summary.children() - skipped;
+    BackupLog.LOG.restored(restored, header.cluster(), header.taken(), skipped);
+    return new RestoreResult(restored, skipped, warnings);
+  }
+
+  private void mark(RestoreMarker marker) {
+    ask(node.names().homeRegistrarOf(RestoreMarker.NAME), holder -> holder.markRestore(marker));
+  }
+
+  private void loadAll(SpooledBackup backup, Predicate<ChildEntry> which) throws IOException {
+    backup.read(child -> {
+      if (which.test(child.readEntry())) {
+        steps.incrementAndGet();
+        if (lacksNode(child)) {
+          skip(BackupLog.LOG.noSuchNode(child.name()));
+        } else {
+          load(child);
+        }
+      }
+    });
+    loads.flush();
+  }
+
+  private void load(SavedChild child) {
+    String name = child.name();
+    int from = node.lookup().segmentOf(name);
+    int to = destination(child);
+    Optional<ChildEntry> known = node.registry().of(name);
+    if (known.filter(entry -> mustStay(name, entry)).isPresent()) {
+      conflict(name);
+      return;
+    }
+    if (from != to && known.isPresent()) {
+      ask(RegistrarNames.of(from), holder -> holder.terminate(name, id, true));
+    }
+    long moves = known.map(ChildEntry::moves).orElse(0L) + (from == to ? 0 : 1);
+    loads.add(registrar(child), command(child, moves), outcome -> {
+      if (outcome != Kind.DONE) {
+        conflict(name);
+      } else if (from != to) {
+        IntStream.of(from, node.names().homeOf(name))
+            .distinct()
+            .filter(segment -> segment != to)
+            .forEach(segment ->
+                ask(RegistrarNames.of(segment), holder -> holder.refer(name, to, moves)));
+      }
+    });
+  }
+
+  /** A move erases the mark of a restore, so a resumed one cannot determine whether a moved child has newer writes. */
+  private boolean mustStay(String name, ChildEntry entry) {
+    return !replaces(name)
+        && !RestoreOrder.isRestored(entry, id)
+        && (RestoreOrder.isOccupied(entry)
+            || (mode == Mode.RESUME && entry.shouldRun() && entry.moves() > 0));
+  }
+
+  /** An existing lock may be held, and needs nothing from the backup: the restore marker raises its fence. */
+  private boolean replaces(String name) {
+    return mode == Mode.REPLACE && !name.startsWith(LockTable.PREFIX);
+  }
+
+  private void conflict(String name) {
+    if (!name.startsWith(LockTable.PREFIX)) {
+      skip(BackupLog.LOG.conflict(name));
+    }
+  }
+
+  private void skip(String warning) {
+    if (++skipped <= MAX_WARNINGS) {
+      warnings.add(warning);
+    }
+  }
+
+  private void activate(SavedChild child) {
+    steps.incrementAndGet();
+    if ((child.wasActive() || !child.work().isNone())
+        && !lacksNode(child)
+        && node.lookup().segmentOf(child.name()) == destination(child)) {
+      activations.add(registrar(child), command(child.withoutState(), 0), outcome -> {});
+    }
+  }
+
+  private RestoreOrder command(SavedChild child, long moves) {
+    return new RestoreOrder(
+        child, id, replaces(child.name()), moves, summary.trailer().round());
+  }
+
+  private boolean lacksNode(SavedChild child) {
+    String owner = node.names().nodeIn(child.name());
+    return child.segment() == HeldSegments.LOCAL
+        && (owner == null || node.state().get().memberNamed(owner).isEmpty());
+  }
+
+  private String registrar(SavedChild child) {
+    return child.segment() == HeldSegments.LOCAL
+        ? node.names().homeRegistrarOf(child.name())
+        : RegistrarNames.of(destination(child));
+  }
+
+  /** Each cluster numbers its placement groups itself. The position within the group stays, which keeps neighbours together. */
+  private int destination(SavedChild child) {
+    int hashed = node.segments();
+    if (child.segment() < hashed) {
+      return child.segment();
+    }
+    int saved = PlacementGroups.group(hashed, child.segment());
+    int current = groups.computeIfAbsent(saved, this::createGroup);
+    return child.segment()
+        + PlacementGroups.segment(hashed, current, child.name())
+        - PlacementGroups.segment(hashed, saved, child.name());
+  }
+
+  private int createGroup(int saved) {
+    String constraint = summary.trailer().constraints().get(saved);
+    Reply reply = ask(
+        node.names().homeRegistrarOf(RegistryKey.GROUPS),
+        holder -> holder.group(constraint, PlacementGroups.MAX_GROUPS));
+    if (reply.kind() != Kind.DONE) {
+      throw BackupLog.LOG.tooManyGroups(constraint);
+    }
+    return reply.asNumber();
+  }
+
+  private Reply ask(String registrar, Function<Registrar, CompletionStage<Reply>> command) {
+    return node.await(node.submit(registrar, command, ChildOperations::isUnsettled));
+  }
+}

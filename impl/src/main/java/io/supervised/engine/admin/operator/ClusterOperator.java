@@ -1,0 +1,181 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.engine.operator.DeliveryList;
+import io.supervised.engine.operator.JsonState;
+import io.supervised.engine.operator.NodeActivity;
+import io.supervised.engine.operator.NodeOperator;
+import io.supervised.engine.operator.StateChanges;
+import io.supervised.Child;
+import io.supervised.QuorumLostException;
+import io.supervised.WrongTypeException;
+import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.core.State;
+import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.operator.NodeOperator.JobProgress;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.base.stub.StubClass;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Sends operators' requests to the nodes that can answer them. Methods block; thread-safe. */
+public final class ClusterOperator {
+
+  /** A node that hangs must not hold up a report. */
+  private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final StubClass<NodeOperator> stub = StubClass.of(NodeOperator.class);
+  private final LocalOperator local;
+  private final Supplier<State> state;
+  private final ChildNames names;
+  private final RegistryLookup registry;
+  private final CallRouter router;
+
+  public ClusterOperator(
+      LocalOperator local,
+      Supplier<State> state,
+      ChildNames names,
+      RegistryLookup registry,
+      CallRouter router) {
+    this.local = local;
+    this.state = state;
+    this.names = names;
+    this.registry = registry;
+    this.router = router;
+  }
+
+  /** The address of each member, by name. */
+  public Map<String, String> addresses() {
+    Map<String, String> addresses = new TreeMap<>();
+    state
+        .get()
+        .members()
+        .forEach(member ->
+            addresses.put(member.name(), NodePorts.of(member.address()).toString()));
+    return addresses;
+  }
+
+  /** Returns the answers by node name. Nodes that are silent for a second, or too old to know the question, are missing. */
+  public <R> Map<String, R> survey(Function<NodeOperator, R> question) {
+    String self = state.get().self().name();
+    Map<String, R> answers = new ConcurrentHashMap<>();
+    CompletableFuture<?>[] pending = addresses().keySet().stream()
+        .filter(node -> !node.equals(self))
+        .map(node -> CompletableFuture.completedFuture(at(RegistrarNames.at(node), SURVEY_TIMEOUT))
+            .thenCompose(operator -> operator.callAsync(question::apply)) // throws without a quorum
+            .thenAccept(answer -> answers.put(node, answer)))
+        .toArray(CompletableFuture<?>[]::new);
+    answers.put(self, question.apply(local));
+    return CompletableFuture.allOf(pending)
+        .orTimeout(SURVEY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .handle((all, someSilent) -> new TreeMap<>(answers))
+        .join();
+  }
+
+  /** As {@link #survey}. Only this node answers while a member may not know the question. */
+  public Map<String, NodeActivity> activity() {
+    return local.formats().allows(3)
+        ? survey(NodeOperator::activity)
+        : Map.of(state.get().self().name(), local.activity());
+  }
+
+  public JobProgress runJob(String child, String method) {
+    return askHolder(child, (operator, segment) -> operator.runJob(segment, child, method));
+  }
+
+  public JsonState readState(String child) {
+    return askHolder(child, (operator, segment) -> operator.readState(segment, child));
+  }
+
+  /** Returns empty if a node of release 95a146de has replaced the state, which does not list the changes and refuses a dry run. */
+  public Optional<StateChanges> replaceState(String child, JsonState document, boolean dryRun) {
+    try {
+      return Optional.of(
+          send(child, (operator, segment) -> operator.editState(segment, child, document, dryRun)));
+    } catch (WrongTypeException olderRelease) {
+      if (dryRun) {
+        throw OperatorLog.LOG.olderNode(child);
+      }
+      var unused =
+          askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
+      return Optional.empty();
+    }
+  }
+
+  public DeliveryList deliveries(String child, int limit) {
+    return askHolder(child, (operator, segment) -> operator.deliveries(segment, child, limit));
+  }
+
+  public void retryDelivery(String child, String id) {
+    var unused =
+        askHolder(child, (operator, segment) -> operator.retryDelivery(segment, child, id));
+  }
+
+  public void discardDelivery(String child, String id) {
+    var unused =
+        askHolder(child, (operator, segment) -> operator.discardDelivery(segment, child, id));
+  }
+
+  int resolveParked(String child, boolean discard) {
+    return askHolder(child, (operator, segment) -> operator.resolveParked(segment, child, discard));
+  }
+
+  /** Asks one member a question that may take longer than a survey. */
+  <R> R ask(String node, Function<NodeOperator, R> question) {
+    return at(RegistrarNames.at(node), REQUEST_TIMEOUT).call(question::apply);
+  }
+
+  private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
+    try {
+      return send(child, request);
+    } catch (WrongTypeException olderRelease) {
+      throw OperatorLog.LOG.olderNode(child);
+    }
+  }
+
+  /** Never repeats a request whose outcome is unknown. Throws {@link WrongTypeException} if the holder does not know the request. */
+  private <R> R send(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
+    String node = names.nodeIn(child);
+    if (child.chars().anyMatch(Character::isISOControl)
+        || (node != null && !addresses().containsKey(node))) {
+      throw OperatorLog.LOG.noChild(child);
+    }
+    long end = System.nanoTime() + TargetChild.WAIT.toNanos();
+    long backoff = RETRY_NANOS / 16; // most activations take only milliseconds
+    do {
+      int segment = registry.segmentOf(child);
+      try {
+        Optional<R> answer = at(
+                node == null ? RegistrarNames.of(segment) : RegistrarNames.at(node),
+                REQUEST_TIMEOUT)
+            .call(operator -> request.apply(operator, segment));
+        if (answer.isPresent()) {
+          return answer.get();
+        }
+      } catch (QuorumLostException lost) {
+        throw OperatorLog.LOG.noQuorum(child);
+      }
+      LockSupport.parkNanos(backoff);
+      backoff = Math.min(2 * backoff, RETRY_NANOS);
+    } while (System.nanoTime() - end < 0);
+    throw OperatorLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
+  }
+
+  private Child<NodeOperator> at(String registrar, Duration timeout) {
+    return new ChildReference<>(stub, registrar, name -> router).within(timeout);
+  }
+}

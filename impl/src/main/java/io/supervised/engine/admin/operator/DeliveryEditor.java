@@ -1,0 +1,87 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.engine.child.DeliveryOperations;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Lists, retries and discards the deliveries of one child on the node that holds it. Only a change activates the child. Methods
+ * block, and return empty if the request should be repeated.
+ */
+record DeliveryEditor(TargetChild child, LocalOperator node) {
+
+  List<PendingDelivery> list() {
+    return node.host()
+        .find(child.name())
+        .map(live -> new DeliveryOperations(live).list())
+        .orElseGet(
+            () -> Ledger.of(child.storedState(), child.held()::readPage, null).pending());
+  }
+
+  Optional<Boolean> retry(String id) {
+    return change(id, deliveries -> deliveries.retry(id));
+  }
+
+  Optional<Boolean> discard(String id) {
+    return change(id, deliveries -> deliveries.discard(id));
+  }
+
+  /** Returns the number of deliveries. */
+  Optional<Integer> resolveParked(boolean discard) {
+    if (node.host().find(child.name()).isEmpty()
+        && PendingWork.of(child.storedState()).parked() == 0) {
+      return Optional.of(0);
+    }
+    WriteConfirmation confirmation = new WriteConfirmation(
+        node.store(), reason -> OperatorLog.LOG.parkedUnconfirmed(child.name(), reason));
+    return inTurn(
+            confirmation,
+            deliveries -> discard ? deliveries.discardParked() : deliveries.retryParked())
+        .map(change -> {
+          if (change.count() > 0) {
+            confirmation.await(change.write());
+          }
+          return change.count();
+        });
+  }
+
+  private Optional<Boolean> change(
+      String id, Function<DeliveryOperations, Optional<CompletableFuture<WriteOutcome>>> change) {
+    if (node.host().find(child.name()).isEmpty()
+        && list().stream().noneMatch(delivery -> delivery.id().equals(id))) {
+      throw OperatorLog.LOG.noDelivery(child.name(), id);
+    }
+    WriteConfirmation confirmation = new WriteConfirmation(
+        node.store(), reason -> OperatorLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
+    return inTurn(confirmation, change).map(write -> {
+      confirmation.await(write.orElseThrow(() -> OperatorLog.LOG.noDelivery(child.name(), id)));
+      return true;
+    });
+  }
+
+  /** Only starts the activation of a child that is not active. */
+  private <T> Optional<T> inTurn(
+      WriteConfirmation confirmation, Function<DeliveryOperations, T> change) {
+    confirmation.requireStore(child.name());
+    Optional<LiveChild> live = node.host().find(child.name());
+    if (live.isEmpty()) {
+      var unused = child.held().ask(StateReplacement::wake);
+      return Optional.empty();
+    }
+    var task =
+        OperatorTask.submit(live.get(), () -> change.apply(new DeliveryOperations(live.get())));
+    if (!child.awaitEnd(task)) {
+      throw confirmation.unconfirmed().apply("its snapshot is still running");
+    }
+    return task.result().join();
+  }
+}

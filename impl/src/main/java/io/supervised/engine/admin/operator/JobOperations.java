@@ -1,0 +1,95 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.JobRun;
+import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.segment.hosting.HeldChild;
+import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.operator.NodeOperator.JobProgress;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.StateReplacement;
+import java.lang.reflect.Method;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Lists and runs the scheduled jobs of the children in this node's segments. Methods block. */
+record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost segments) {
+
+  private record Owner(String name, ChildEntry entry, SupervisedBean bean, boolean failed) {}
+
+  List<JobStatus> list(String namePart, int limit) {
+    List<SupervisedBean> scheduled =
+        beans.stream().filter(bean -> !host.jobs().methods(bean).isEmpty()).toList();
+    if (scheduled.isEmpty()) {
+      return List.of();
+    }
+    String part = namePart.toLowerCase(Locale.ROOT);
+    TreeSet<Owner> first = new TreeSet<>(
+        Comparator.comparing((Owner owner) -> !owner.failed()).thenComparing(Owner::name));
+    HeldChild.forEachOf(segments, scheduled, (child, entry) -> {
+      if (child.toLowerCase(Locale.ROOT).contains(part)) {
+        owner(child, entry).ifPresent(first::add);
+      }
+      if (first.size() > limit) {
+        first.pollLast();
+      }
+    });
+    return first.stream().flatMap(owner -> jobs(owner).stream()).toList();
+  }
+
+  List<JobStatus> of(String child) {
+    return segments
+        .passivated()
+        .load(child)
+        .join()
+        .filter(entry -> entry.shouldRun() || entry.isPassivated())
+        .flatMap(entry -> owner(child, entry))
+        .map(this::jobs)
+        .orElse(List.of());
+  }
+
+  private Optional<Owner> owner(String child, ChildEntry entry) {
+    return HeldChild.recordedBean(segments, child, entry)
+        .map(bean -> new Owner(
+            child,
+            entry,
+            bean,
+            host.jobs().hasFailure(child, bean, entry.history().ticks())));
+  }
+
+  private List<JobStatus> jobs(Owner owner) {
+    return host.jobs()
+        .of(
+            owner.name(),
+            owner.bean(),
+            owner.entry().history().ticks(),
+            owner.entry().isPassivated());
+  }
+
+  Optional<JobProgress> run(TargetChild child, String name) {
+    List<Method> methods = host.jobs().methods(child.bean());
+    Method method = methods.stream()
+        .filter(each -> each.getName().equals(name))
+        .findFirst()
+        .orElseThrow(() -> OperatorLog.LOG.noJob(
+            child.name(), name, methods.stream().map(Method::getName).toList()));
+    if (host.isStoreRefusing()) {
+      throw OperatorLog.LOG.storeFailing(child.name());
+    }
+    Optional<LiveChild> live = host.find(child.name());
+    if (live.isEmpty()) {
+      var unused = child.held().ask(StateReplacement::wake);
+      return Optional.empty();
+    }
+    OperatorTask<JobRun> task = host.jobs().runNow(live.get(), method);
+    return child.awaitEnd(task)
+        ? task.result().join().map(JobProgress::new)
+        : Optional.of(new JobProgress(null));
+  }
+}

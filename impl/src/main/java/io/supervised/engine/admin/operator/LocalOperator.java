@@ -1,0 +1,143 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.engine.operator.DeliveryList;
+import io.supervised.engine.operator.JsonState;
+import io.supervised.engine.operator.NodeActivity;
+import io.supervised.engine.operator.NodeFacts;
+import io.supervised.engine.operator.NodeOperator;
+import io.supervised.engine.operator.ParkedChildren;
+import io.supervised.engine.operator.StateChanges;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.call.CallerCounts;
+import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.segment.hosting.HeldChild;
+import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.metrics.CallSample;
+import io.supervised.engine.metrics.MethodCalls;
+import io.supervised.engine.child.metrics.NodeMetrics;
+import io.supervised.engine.registry.store.Store;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Executes operators' requests on this node. Thread-safe.
+ *
+ * @param codec reads and writes states
+ * @param executor runs requests, which block and may load the application's classes
+ */
+public record LocalOperator(
+    List<SupervisedBean> beans,
+    ChildHost host,
+    SegmentHost segments,
+    Codec codec,
+    FormatGate formats,
+    Optional<Store> store,
+    Supplier<CallerCounts> callers,
+    Executor executor)
+    implements NodeOperator {
+
+  @Override
+  public NodeFacts facts() {
+    return NodeFacts.of(host);
+  }
+
+  @Override
+  public NodeActivity activity() {
+    CallerCounts.Totals calls = callers.get().lastMinute();
+    return new NodeActivity(
+        calls.calls(), calls.failed(), store.flatMap(Store::metrics).orElse(null));
+  }
+
+  @Override
+  public Optional<List<MethodCalls>> methods() {
+    return metrics().map(calls -> calls.methods(System.nanoTime()));
+  }
+
+  @Override
+  public Optional<List<CallSample>> history() {
+    return metrics().map(calls -> calls.history(System.nanoTime()));
+  }
+
+  private Optional<NodeMetrics> metrics() {
+    return host.countsCalls() ? Optional.of(host.metrics()) : Optional.empty();
+  }
+
+  @Override
+  public List<JobStatus> jobs(String namePart, int limit) {
+    return new JobOperations(beans, host, segments).list(namePart, limit);
+  }
+
+  @Override
+  public List<JobStatus> jobsOf(String child) {
+    return new JobOperations(beans, host, segments).of(child);
+  }
+
+  @Override
+  public Optional<JobProgress> runJob(int segment, String child, String method) {
+    return find(segment, child)
+        .flatMap(target -> new JobOperations(beans, host, segments).run(target, method));
+  }
+
+  @Override
+  public Optional<JsonState> readState(int segment, String child) {
+    return find(segment, child).flatMap(target -> new StateEditor(target, this).read());
+  }
+
+  @Override
+  public Optional<Boolean> replaceState(int segment, String child, JsonState document) {
+    return editState(segment, child, document, false).map(changes -> true);
+  }
+
+  @Override
+  public Optional<StateChanges> editState(
+      int segment, String child, JsonState document, boolean dryRun) {
+    return find(segment, child)
+        .map(target -> new StateEditor(target, this))
+        .flatMap(editor -> dryRun ? editor.preview(document) : editor.replace(document));
+  }
+
+  @Override
+  public Map<String, Integer> parked(int limit) {
+    return host.deliveries().parkedByChild().entrySet().stream()
+        .limit(limit)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public Optional<DeliveryList> deliveries(int segment, String child, int limit) {
+    return find(segment, child)
+        .map(target -> DeliveryList.of(new DeliveryEditor(target, this).list(), limit));
+  }
+
+  @Override
+  public Optional<Boolean> retryDelivery(int segment, String child, String id) {
+    return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).retry(id));
+  }
+
+  @Override
+  public Optional<Boolean> discardDelivery(int segment, String child, String id) {
+    return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).discard(id));
+  }
+
+  @Override
+  public ParkedChildren parkedChildren(String bean, String after, int hashedSegments) {
+    return ParkedChildren.of(this, bean, after, hashedSegments);
+  }
+
+  @Override
+  public Optional<Integer> resolveParked(int segment, String child, boolean discard) {
+    return find(segment, child)
+        .flatMap(target -> new DeliveryEditor(target, this).resolveParked(discard));
+  }
+
+  private Optional<TargetChild> find(int segment, String child) {
+    return HeldChild.find(segments, segment, child).map(TargetChild::of);
+  }
+}

@@ -1,0 +1,129 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.ClusterNode;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateRules;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Shows and releases the locks of {@code supervised-lock} for operators.
+ *
+ * <p>It reads the replicated state of the lock children, so it neither creates nor wakes a lock. The names of their kept fields and of
+ * their method {@code release} are wire format, which makes this work for locks on nodes of the previous version too. Thread-safe.
+ *
+ * @param bean empty if this node has no {@code supervised-lock}
+ */
+public record LockTable(
+    Optional<SupervisedBean> bean,
+    RegistryLookup lookup,
+    Codec codec,
+    CallRouter router,
+    Supplier<List<ClusterNode>> members) {
+
+  /** The name of the lock bean. */
+  public static final String BEAN = "fencedLock";
+
+  /** Precedes the name of a lock in the name of its child. */
+  public static final String PREFIX = BEAN + "-";
+
+  /**
+   * A lock that is held.
+   *
+   * @param owner the child or thread that took it; empty, like {@code since}, if the previous version was involved
+   */
+  public record HeldLock(
+      String name,
+      long fence,
+      UUID hold,
+      ClusterNode node,
+      Optional<String> owner,
+      Optional<Instant> since) {}
+
+  /** Returns the held locks, sorted by name. Scans the registry. */
+  public List<HeldLock> held() {
+    Set<String> names = new TreeSet<>();
+    lookup.registry().forEach((key, entry) -> {
+      if (key.startsWith(PREFIX)) {
+        names.add(key.substring(PREFIX.length()));
+      }
+    });
+    return names.stream().flatMap(name -> find(name).stream()).toList();
+  }
+
+  /** Returns the lock if a member of the cluster holds it. */
+  public Optional<HeldLock> find(String name) {
+    Map<?, ?> fields = lookup
+        .state(PREFIX + name)
+        .map(DesiredState.SavedState::state)
+        .filter(state -> !state.isNone())
+        .<Map<?, ?>>map(state -> fields(name, state))
+        .orElse(Map.of());
+    if (fields.get("holder") instanceof UUID hold
+        && fields.get("fence") instanceof Long fence
+        && fields.get("node") instanceof ClusterNode node
+        && members.get().contains(node)) {
+      return Optional.of(new HeldLock(
+          name,
+          fence,
+          hold,
+          node,
+          Optional.ofNullable((String) fields.get("owner")),
+          Optional.ofNullable((Long) fields.get("sinceMillis")).map(Instant::ofEpochMilli)));
+    }
+    return Optional.empty();
+  }
+
+  private Map<?, ?> fields(String name, Snapshot state) {
+    StateRules rules = bean.flatMap(SupervisedBean::state).orElseThrow(LockLog.LOG::noLockBean);
+    try {
+      return (Map<?, ?>) rules.value(state, codec);
+    } catch (Exception unreadable) {
+      throw LockLog.LOG.unusable(name, unreadable);
+    }
+  }
+
+  /**
+   * Ends the current hold of a lock without notifying its holder.
+   *
+   * @param fence if present, only the hold with this fence is ended
+   * @return the hold that was ended
+   * @throws io.supervised.NotExecutedException if the lock is free or has another fence
+   */
+  public HeldLock release(String name, OptionalLong fence) {
+    HeldLock lock = find(name).orElseThrow(() -> LockLog.LOG.notHeld(name));
+    long expected = fence.orElse(lock.fence());
+    if (expected != lock.fence() || !callRelease(lock)) {
+      throw LockLog.LOG.otherFence(name, expected);
+    }
+    LockLog.LOG.forced(name, lock.fence(), lock.node().name());
+    return lock;
+  }
+
+  private boolean callRelease(HeldLock lock) {
+    Class<?> type = bean.orElseThrow().type();
+    try {
+      Method release = type.getDeclaredMethod("release", UUID.class);
+      return router.call(PREFIX + lock.name(), type, release, new Object[] {lock.hold()}, null)
+              instanceof Boolean released
+          && released;
+    } catch (RuntimeException | Error failed) {
+      throw failed;
+    } catch (Throwable otherBean) {
+      throw LockLog.LOG.unusable(lock.name(), otherBean);
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package io.supervised.engine.admin.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.supervised.engine.operator.JsonState;
+import io.supervised.engine.operator.StateChanges;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.segment.hosting.HeldChild;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateJson;
+import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Reads or replaces the state of one child on the node that holds it: in the child's turn if it is active, and otherwise in the registry,
+ * without creating an instance. Methods block, and return empty if the request should be repeated.
+ */
+final class StateEditor {
+
+  private static final int REVISION_BYTES = 12;
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private record Edit(Snapshot next, StateChanges changes) {}
+
+  private record Write(CompletionStage<WriteOutcome> outcome, StateChanges changes) {}
+
+  private final TargetChild child;
+  private final HeldChild held;
+  private final LocalOperator node;
+
+  StateEditor(TargetChild child, LocalOperator node) {
+    this.child = child;
+    this.held = child.held();
+    this.node = node;
+  }
+
+  private StateRules rules() {
+    return child
+        .bean()
+        .state()
+        .orElseThrow(() -> OperatorLog.LOG.stateless(child.name(), child.bean().name()));
+  }
+
+  Optional<JsonState> read() {
+    return latest().map(state -> JsonState.of(revision(state), json(state)));
+  }
+
+  private Optional<Snapshot> latest() {
+    return active()
+        .map(state -> inTurn(state, () -> current(state)))
+        .orElseGet(() -> mayHaveNewerState() ? Optional.empty() : Optional.of(child.storedState()));
+  }
+
+  Optional<StateChanges> preview(JsonState document) {
+    var unused = rules(); // refuses a child without state before anything waits
+    return latest().map(current -> validated(document, current).changes());
+  }
+
+  /** A state that no deployed bean claims can be shown, but not replaced. */
+  private String json(Snapshot state) {
+    return isClaimed() || state.isNone()
+        ? StateJson.show(state, rules(), node.codec())
+        : StateJson.show(state);
+  }
+
+  Optional<StateChanges> replace(JsonState document) {
+    var unused = rules(); // refuses a child without state before anything waits
+    WriteConfirmation confirmation = new WriteConfirmation(
+        node.store(), reason -> OperatorLog.LOG.unconfirmed(child.name(), reason));
+    confirmation.requireStore(child.name());
+    return active()
+        .map(state -> replaceActive(state, document))
+        .orElseGet(() -> replaceInactive(document))
+        .map(write -> {
+          OperatorLog.LOG.replacing(child.name(), document.revision());
+          confirmation.await(write.outcome());
+          return write.changes();
+        });
+  }
+
+  private boolean mayHaveNewerState() {
+    return isClaimed() && held.ask(StateReplacement::hasInstance).orElse(true);
+  }
+
+  private boolean isClaimed() {
+    return child.deployedBean().flatMap(SupervisedBean::state).isPresent();
+  }
+
+  private Optional<StateOperations> active() {
+    return node.host().find(child.name()).flatMap(LiveChild::state);
+  }
+
+  private <T> Optional<T> inTurn(StateOperations state, Supplier<T> work) {
+    OperatorTask<T> task = OperatorTask.submit(state.child(), work);
+    if (!child.awaitEnd(task)) {
+      throw OperatorLog.LOG.unconfirmed(child.name(), "its snapshot is still running");
+    }
+    return task.result().join();
+  }
+
+  private Snapshot current(StateOperations state) {
+    return state
+        .current()
+        .orElseThrow(() -> OperatorLog.LOG.noSnapshot(
+            child.name(),
+            state.snapshotFailure().orElse("the child is stopping or changing it concurrently")));
+  }
+
+  private Optional<Write> replaceActive(StateOperations state, JsonState document) {
+    return inTurn(state, () -> {
+          Snapshot current = current(state);
+          Edit edit = validated(document, current);
+          held.resetBackoff(); // or each replacement would double the delay of the restart
+          return state.replace(current, edit.next()).map(write -> new Write(write, edit.changes()));
+        })
+        .flatMap(write -> write);
+  }
+
+  /** The suspension keeps an activation from reading the old state between the comparison and the write. */
+  private Optional<Write> replaceInactive(JsonState document) {
+    if (!held.suspend()) {
+      return Optional.empty();
+    }
+    try {
+      if (!awaitNoActivation()) {
+        return Optional.empty();
+      }
+      held.fence(child.entry());
+      Snapshot current = child.storedState();
+      Edit edit = validated(document, current);
+      Snapshot next = edit.next().withLineage(current.lineageRound());
+      Optional<CompletionStage<WriteOutcome>> write = held.ask(
+              segment -> segment.write(child.entry(), child.startId(), next))
+          .flatMap(begun -> begun);
+      if (write.isPresent() && node.host().problems().startFailure(child.name()).isPresent()) {
+        var unused =
+            held.ask(StateReplacement::wake); // the problem is listed until a start succeeds
+      }
+      return write.map(outcome -> new Write(outcome, edit.changes()));
+    } finally {
+      held.resume();
+    }
+  }
+
+  /** A child that fails to start is often in the middle of another attempt. */
+  private boolean awaitNoActivation() {
+    long end = System.nanoTime() + TargetChild.WAIT.toNanos();
+    while (held.ask(StateReplacement::isStarting).orElse(false) && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return held.ask(segment -> !segment.isStarting() && !segment.hasInstance()).orElse(false);
+  }
+
+  private Edit validated(JsonState document, Snapshot current) {
+    if (!revision(current).equals(document.revision())) {
+      throw OperatorLog.LOG.changed(child.name(), document.revision());
+    }
+    Snapshot next =
+        StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());
+    List<StateChanges.Change> first = new ArrayList<>();
+    AtomicInteger total = new AtomicInteger();
+    StateJson.compare(current, next, rules(), node.codec(), (field, from, to) -> {
+      if (total.incrementAndGet() <= StateChanges.MAX_LISTED) {
+        first.add(new StateChanges.Change(field, from, to));
+      }
+    });
+    return new Edit(next, new StateChanges(total.get(), first));
+  }
+
+  /** Depends on the content, so it outlasts passivation and moves, and on the name, so a file cannot be applied to the wrong child. */
+  private String revision(Snapshot state) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update((child.name() + "\n" + state.version() + "\n").getBytes(UTF_8));
+      return HexFormat.of()
+          .formatHex(digest.digest(Ledger.strip(state).bytes()), 0, REVISION_BYTES);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

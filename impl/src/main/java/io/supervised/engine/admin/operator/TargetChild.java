@@ -1,0 +1,75 @@
+package io.supervised.engine.admin.operator;
+
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.segment.hosting.HeldChild;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.codec.Snapshot;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The existing child that a request refers to, as the request found it.
+ *
+ * @param startId the operation that started the child, to which its state belongs
+ */
+record TargetChild(
+    HeldChild held, ChildEntry entry, UUID startId, Optional<SupervisedBean> deployedBean) {
+
+  /** How long a request waits for the child's turn, and again for its result. */
+  static final Duration WAIT = Duration.ofSeconds(10);
+
+  static TargetChild of(HeldChild held) {
+    ChildEntry entry = held.entry().orElseThrow(() -> OperatorLog.LOG.noChild(held.name()));
+    UUID startId = held.startId(entry).orElseThrow(() -> OperatorLog.LOG.noBean(held.name()));
+    return new TargetChild(held, entry, startId, held.bean(entry));
+  }
+
+  SupervisedBean bean() {
+    return deployedBean.orElseThrow(() -> OperatorLog.LOG.noBean(name()));
+  }
+
+  String name() {
+    return held.name();
+  }
+
+  /** The state that the next activation would start with. */
+  Snapshot storedState() {
+    return held.readState(entry).map(stored -> stored.stateOf(startId)).orElse(Snapshot.NONE);
+  }
+
+  /**
+   * Waits for a task, and withdraws it if its turn does not come, so that it cannot run after the operator has received a refusal.
+   *
+   * @return false if the task is still running
+   */
+  boolean awaitEnd(OperatorTask<?> task) {
+    boolean ended = await(task.result()).isPresent();
+    if (!ended && task.withdraw()) {
+      throw OperatorLog.LOG.busy(name(), WAIT.toSeconds());
+    }
+    return ended;
+  }
+
+  /** Empty after {@link #WAIT}. */
+  static <T> Optional<T> await(CompletionStage<T> result) {
+    try {
+      return Optional.of(result.toCompletableFuture().get(WAIT.toNanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException late) {
+      return Optional.empty();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause
+          ? cause
+          : new CompletionException(failed);
+    }
+  }
+}

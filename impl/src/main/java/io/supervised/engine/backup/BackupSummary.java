@@ -1,5 +1,0 @@
-package io.supervised.engine.backup;
-
-/** Describes a backup that was read to its end and found intact. */
-public record BackupSummary(
-    BackupHeader header, BackupTrailer trailer, long children, long bytes) {}

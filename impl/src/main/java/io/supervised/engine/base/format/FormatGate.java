@@ -1,0 +1,23 @@
+package io.supervised.engine.base.format;
+
+/**
+ * Reports the highest format level that all members support. Writers ask the gate before they use a new format;
+ * readers accept every level at all times.
+ *
+ * <p>A running cluster refuses nodes below its level, so the level only rises. It can be lower after a new bootstrap.
+ * Implementations are thread-safe and cheap enough to ask on every call.
+ */
+@FunctionalInterface
+public interface FormatGate {
+  /** The level of release d8b219a, which announces none. */
+  int BASELINE = 1;
+
+  /** The level of this release. Release 95a146de has level 2. A format names its own level, never this constant. */
+  int CURRENT = 3;
+
+  int level();
+
+  default boolean allows(int required) {
+    return level() >= required;
+  }
+}

@@ -1,0 +1,87 @@
+package io.supervised.engine.base.jdbc;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Gives the transactions on a borrowed connection the isolation level READ COMMITTED, and has the server end one that stays idle, so that a frozen
+ * node does not keep its locks. Closing restores the session. Not thread-safe.
+ */
+final class BoundedTransactions implements AutoCloseable {
+
+  private final Connection connection;
+  private int previousIsolation = Connection.TRANSACTION_READ_COMMITTED;
+  private long previousTimeout = -1;
+
+  BoundedTransactions(Connection connection) {
+    this.connection = connection;
+  }
+
+  /** Returns the connection to work with. No transaction may be open. */
+  Connection begin(Duration maxIdle) throws SQLException {
+    Dialect product = Dialect.of(connection);
+    if (product == Dialect.POSTGRESQL) {
+      // behind PgBouncer, a setting of the session would reach other clients
+      return beginningEachWith("SET TRANSACTION ISOLATION LEVEL READ COMMITTED;"
+          + " SET LOCAL idle_in_transaction_session_timeout = "
+          + Math.min(Integer.MAX_VALUE, maxIdle.toMillis()));
+    }
+    previousIsolation = connection.getTransactionIsolation();
+    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    if (product == Dialect.MARIADB) {
+      try (Statement query = connection.createStatement();
+          ResultSet row = query.executeQuery("SELECT @@idle_transaction_timeout")) {
+        previousTimeout = row.next() ? row.getLong(1) : 0;
+      }
+      execute("SET idle_transaction_timeout = " + Math.max(1, maxIdle.toSeconds()));
+    }
+    return connection;
+  }
+
+  private Connection beginningEachWith(String settings) {
+    AtomicBoolean begun = new AtomicBoolean();
+    InvocationHandler handler = (self, method, arguments) -> {
+      if (method.getName().equals("commit") || method.getName().equals("rollback")) {
+        begun.set(false);
+      } else if (Statement.class.isAssignableFrom(method.getReturnType())
+          && !begun.getAndSet(true)) {
+        execute(settings);
+      }
+      try {
+        return method.invoke(connection, arguments);
+      } catch (InvocationTargetException thrown) {
+        throw thrown.getTargetException();
+      }
+    };
+    return (Connection) Proxy.newProxyInstance(
+        BoundedTransactions.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      connection.rollback();
+      if (previousTimeout >= 0) {
+        execute("SET idle_transaction_timeout = " + previousTimeout);
+      }
+      if (previousIsolation != Connection.TRANSACTION_READ_COMMITTED) {
+        connection.setTransactionIsolation(previousIsolation);
+      }
+    } catch (SQLException broken) {
+      // the pool discards a broken connection
+    }
+  }
+}

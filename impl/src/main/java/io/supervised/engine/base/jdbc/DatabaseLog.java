@@ -1,0 +1,76 @@
+package io.supervised.engine.base.jdbc;
+
+import io.supervised.StartupException;
+import java.lang.invoke.MethodHandles;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Ids 4500 to 4549. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+public interface DatabaseLog extends BasicLogger {
+
+  DatabaseLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), DatabaseLog.class, "io.supervised.store");
+
+  @Message(
+      id = 4500,
+      value = "This node can neither read nor create these tables: %s. Run the script that"
+          + " 'supervised schema %s' prints, and grant the database user SELECT, INSERT, UPDATE"
+          + " and DELETE on the tables.%s")
+  StartupException unusableTables(String tables, Dialect dialect, String reasons);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4501,
+      value = "The data source of %s is an in-process %s database, which nodes in other"
+          + " processes cannot share. Each process may form a cluster of its own and run the same"
+          + " children. Use a database server, except in tests")
+  void inProcess(String key, String product);
+
+  @Message(
+      id = 4502,
+      value = "This node is refused, because it does not share a database with the cluster: %s."
+          + " Correct the data source on the node that uses a copy or an outdated URL. To run a"
+          + " copy as another environment, follow 'Clone an environment' in production.md")
+  StartupException refused(String differences);
+
+  @Message(
+      id = Message.NONE,
+      value = "a row that this node has just written through %s is not found by %s")
+  String markMissing(String key, String nodes);
+
+  @Message(
+      id = 4503,
+      value = "This node cannot prove that it shares a database with the cluster: %s. Check the"
+          + " database, the connection pool and the user's grants, and start the node again")
+  StartupException unproven(String reasons);
+
+  @Message(id = Message.NONE, value = "this node cannot write through %s: %s")
+  String markNotWritten(String key, String reason);
+
+  @Message(id = Message.NONE, value = "node %s cannot read through %s: %s")
+  String markNotRead(String node, String key, String reason);
+
+  @Message(
+      id = 4504,
+      value = "Members use different databases: %s. Acknowledged calls can be lost, and a network"
+          + " partition can run children twice. Stop the node that uses the wrong database, and"
+          + " correct its data source")
+  String notShared(String differences);
+
+  @Message(
+      id = 4505,
+      value = "Members have different kinds of store: %s. Changes that the other members do not"
+          + " store are lost if all nodes stop. Give all nodes the same supervised.store settings,"
+          + " or complete the rolling restart that changes them")
+  String mixedStores(String membersByKind);
+
+  @Message(
+      id = Message.NONE,
+      value = ". The connection probably passes through PgBouncer in transaction mode: add"
+          + " prepareThreshold=0 to the JDBC URL")
+  String pgBouncerAdvice();
+}

@@ -1,0 +1,56 @@
+package io.supervised.engine.base.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The differences between databases that affect the definition of a table. */
+public enum Dialect {
+  POSTGRESQL("PostgreSQL", "BYTEA", ""),
+  MARIADB("MariaDB", "LONGBLOB", " CHARACTER SET ascii COLLATE ascii_bin"),
+  MYSQL("MySQL", "LONGBLOB", " CHARACTER SET ascii COLLATE ascii_bin"),
+  SQLSERVER("Microsoft SQL Server", "VARBINARY(MAX)", " COLLATE Latin1_General_100_BIN2"),
+  ORACLE("Oracle", "BLOB", ""),
+  H2("H2", "BLOB", ""),
+  /** Used for every other database. */
+  STANDARD("", "BLOB", "");
+
+  private final String product;
+  private final String bytesType;
+  private final String exactCollation;
+
+  Dialect(String product, String bytesType, String exactCollation) {
+    this.product = product;
+    this.bytesType = bytesType;
+    this.exactCollation = exactCollation;
+  }
+
+  /** The dialect of the server, as its driver names it. Needs no round trip. */
+  public static Dialect of(Connection connection) throws SQLException {
+    String name = connection.getMetaData().getDatabaseProductName();
+    if (name.equals(MYSQL.product)
+        && connection.getMetaData().getDatabaseProductVersion().contains(MARIADB.product)) {
+      return MARIADB; // through the MySQL driver
+    }
+    return Stream.of(values())
+        .filter(dialect -> dialect.product.equals(name))
+        .findFirst()
+        .orElse(STANDARD);
+  }
+
+  String bytesType() {
+    return bytesType;
+  }
+
+  /** The clause that makes a column distinguish {@code Prod} from {@code prod}, where that is not the default. */
+  String exactCollation() {
+    return exactCollation;
+  }
+
+  /** The name on the command line. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,58 @@
+package io.supervised.engine.base.jdbc;
+
+import io.supervised.engine.base.thread.DaemonThreads;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Prepares all tables of a starting node at once, so that a single error names every table that it cannot use. */
+public final class SchemaCheck {
+
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private SchemaCheck() {}
+
+  /**
+   * Creates the missing tables. Waits for the tie-breaker's database only if the start fails anyway.
+   *
+   * @throws io.supervised.StartupException if a required table can neither be read nor created
+   */
+  public static void run(List<SharedDatabase> databases, String threadName) {
+    Map<DatabaseRole, CompletableFuture<List<UnusableTableException>>> results =
+        new LinkedHashMap<>();
+    for (SharedDatabase database : databases) {
+      results.put(
+          database.role(),
+          CompletableFuture.supplyAsync(
+              () -> prepare(database),
+              task -> DaemonThreads.create(task, threadName).start()));
+    }
+    if (results.entrySet().stream()
+        .allMatch(
+            result -> !result.getKey().isRequired() || result.getValue().join().isEmpty())) {
+      return;
+    }
+    List<UnusableTableException> unusable =
+        results.values().stream().flatMap(result -> result.join().stream()).toList();
+    throw DatabaseLog.LOG.unusableTables(
+        unusable.stream().map(each -> each.table).collect(Collectors.joining(", ")),
+        unusable.get(0).dialect,
+        unusable.stream()
+            .map(each -> "\n  " + each.table + ": " + each.getMessage())
+            .collect(Collectors.joining()));
+  }
+
+  private static List<UnusableTableException> prepare(SharedDatabase database) {
+    try {
+      return database.prepare(LIMIT);
+    } catch (Exception unreachable) {
+      // the store, discovery and the tie-breaker each report an outage when they start
+      DatabaseLog.LOG.debugf(
+          unreachable, "tables of %s not checked", database.role().key());
+      return List.of();
+    }
+  }
+}

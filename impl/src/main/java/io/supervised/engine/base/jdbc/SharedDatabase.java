@@ -1,0 +1,91 @@
+package io.supervised.engine.base.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+
+/** The database that this node uses in one role: its tables, and the marks that identify it. Thread-safe. */
+public final class SharedDatabase {
+
+  private static final Pattern IN_PROCESS = Pattern.compile(
+      "jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:|duckdb:)");
+
+  private final DatabaseRole role;
+  private final TransactionRunner transactions;
+
+  /** The supplier is asked for each connection. */
+  public SharedDatabase(DatabaseRole role, Supplier<DataSource> dataSource) {
+    this.role = role;
+    this.transactions = new TransactionRunner(dataSource, role.markTable());
+  }
+
+  public DatabaseRole role() {
+    return role;
+  }
+
+  /** Creates the missing tables, and returns those that remain unusable. Warns if the database is in this process. */
+  List<UnusableTableException> prepare(Duration limit) throws Exception {
+    return transactions.withoutSetup(limit, connection -> {
+      if (isInProcess(String.valueOf(connection.getMetaData().getURL()))) {
+        DatabaseLog.LOG.inProcess(role.key(), connection.getMetaData().getDatabaseProductName());
+      }
+      List<UnusableTableException> unusable = new ArrayList<>();
+      for (TableDefinition table : role.tables()) {
+        try {
+          table.createIfMissing(connection);
+        } catch (UnusableTableException failed) {
+          unusable.add(failed);
+        }
+      }
+      return unusable;
+    });
+  }
+
+  static boolean isInProcess(String url) {
+    return IN_PROCESS.matcher(url).lookingAt();
+  }
+
+  /** Commits a new mark and returns it. No copy of the database that was made before contains it. */
+  public String writeMark(Duration limit) throws Exception {
+    String mark = "#proof-" + UUID.randomUUID();
+    return transactions.within(limit, connection -> {
+      try (PreparedStatement insert = connection.prepareStatement(role.insertMark())) {
+        insert.setString(1, mark);
+        if (role == DatabaseRole.STORE) {
+          insert.setBytes(2, new byte[1]); // SQL has no portable binary literal
+        }
+        insert.executeUpdate();
+      }
+      connection.commit();
+      return mark;
+    });
+  }
+
+  public boolean hasMark(String mark, Duration limit) throws Exception {
+    return transactions.within(limit, connection -> {
+      try (PreparedStatement query = connection.prepareStatement("SELECT 1" + role.fromMark())) {
+        query.setString(1, mark);
+        try (ResultSet row = query.executeQuery()) {
+          return row.next();
+        }
+      }
+    });
+  }
+
+  public void removeMark(String mark, Duration limit) throws Exception {
+    transactions.withoutSetup(limit, connection -> {
+      try (PreparedStatement delete = connection.prepareStatement("DELETE" + role.fromMark())) {
+        delete.setString(1, mark);
+        delete.executeUpdate();
+      }
+      connection.commit();
+      return true;
+    });
+  }
+}

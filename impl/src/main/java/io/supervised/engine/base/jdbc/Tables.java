@@ -1,0 +1,57 @@
+package io.supervised.engine.base.jdbc;
+
+import java.util.List;
+
+/** The definitions of all tables, from which nodes create them and the command line prints them. */
+public final class Tables {
+
+  public static final TableDefinition ENTRY = new TableDefinition(
+      "supervised_entry",
+      "SELECT id, cluster_name, newness, content FROM supervised_entry WHERE id = ''",
+      dialect -> List.of(
+          // SQL Server scans the table if a Unicode parameter meets its default collation
+          "id VARCHAR(64)" + (dialect == Dialect.SQLSERVER ? dialect.exactCollation() : "")
+              + " NOT NULL PRIMARY KEY",
+          clusterName(dialect),
+          "newness VARCHAR(200) NOT NULL",
+          "content " + dialect.bytesType() + " NOT NULL"));
+
+  public static final TableDefinition NODES = new TableDefinition(
+      "supervised_nodes",
+      "SELECT node_id, host, port, beat, claims, ttl_millis FROM supervised_nodes"
+          + " WHERE cluster_name IS NULL",
+      dialect -> List.of(
+          clusterName(dialect),
+          "node_id VARCHAR(36) NOT NULL",
+          "host VARCHAR(255) NOT NULL",
+          "port INTEGER NOT NULL",
+          "beat NUMERIC(19) NOT NULL",
+          "claims INTEGER NOT NULL",
+          "ttl_millis NUMERIC(19) NOT NULL",
+          "PRIMARY KEY (cluster_name, node_id)"));
+
+  public static final TableDefinition GENERATION = new TableDefinition(
+      "supervised_generation",
+      "SELECT generation, founder FROM supervised_generation WHERE cluster_name IS NULL",
+      dialect -> List.of(
+          clusterName(dialect),
+          "generation NUMERIC(19) NOT NULL",
+          "founder VARCHAR(36) NOT NULL",
+          "PRIMARY KEY (cluster_name)"));
+
+  public static final TableDefinition TIE_BREAKER = new TableDefinition(
+      "supervised_tie_breaker",
+      "SELECT cluster_name, part, version, content FROM supervised_tie_breaker WHERE part < 0",
+      dialect -> List.of(
+          clusterName(dialect),
+          "part INTEGER NOT NULL",
+          "version NUMERIC(19) NOT NULL",
+          "content VARCHAR(2000) NOT NULL",
+          "PRIMARY KEY (cluster_name, part)"));
+
+  private Tables() {}
+
+  private static String clusterName(Dialect dialect) {
+    return "cluster_name VARCHAR(200)" + dialect.exactCollation() + " NOT NULL";
+  }
+}

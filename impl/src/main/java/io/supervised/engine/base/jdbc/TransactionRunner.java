@@ -1,0 +1,111 @@
+package io.supervised.engine.base.jdbc;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+
+/** Runs the node's own transactions on one table, which is created if it is missing and the database allows it. Thread-safe. */
+public final class TransactionRunner {
+
+  private static final String NO_CONNECTION =
+      "the data source provides no connection: the database is stopped or unreachable, or the pool is exhausted";
+
+  private final Set<Cancellation> connecting = ConcurrentHashMap.newKeySet();
+  private final Supplier<DataSource> dataSource;
+  private final TableDefinition table;
+  private final TimeLimit time = new TimeLimit();
+
+  /**
+   * Creates an instance without connecting.
+   *
+   * @param dataSource called for each connection
+   */
+  public TransactionRunner(Supplier<DataSource> dataSource, TableDefinition table) {
+    this.dataSource = dataSource;
+    this.table = table;
+  }
+
+  /** Work on a connection. Changes that it does not commit are rolled back. */
+  @FunctionalInterface
+  public interface Work<V> {
+    V on(Connection connection) throws SQLException, IOException;
+  }
+
+  /**
+   * Runs the work within a time limit. Late work may still commit, as if its reply were lost. On PostgreSQL and MariaDB, the server
+   * releases the locks of a frozen node after the same time.
+   *
+   * @param timeout the time limit, which includes obtaining the connection
+   * @throws java.sql.SQLTimeoutException if the work exceeds the limit
+   * @throws Exception if the work or the database fails
+   */
+  public <V> V within(Duration timeout, Work<V> work) throws Exception {
+    return withoutSetup(timeout, connection -> {
+      connection.rollback(); // the pool's validation query may have begun a transaction
+      try (BoundedTransactions bounded = new BoundedTransactions(connection)) {
+        Connection same = bounded.begin(timeout);
+        table.createIfMissing(same);
+        return work.on(same);
+      }
+    });
+  }
+
+  /** As {@link #within}, without the round trips that set the isolation level and the idle limit, and look for the table. */
+  public <V> V withoutSetup(Duration timeout, Work<V> work) throws Exception {
+    return inAnyMode(timeout, connection -> {
+      connection.setAutoCommit(false);
+      return work.on(connection);
+    });
+  }
+
+  /** As {@link #withoutSetup}, for work that chooses the auto-commit mode. Leaves no transaction open, since some pools commit on close. */
+  public <V> V inAnyMode(Duration timeout, Work<V> work) throws Exception {
+    Cancellation cancellation = new Cancellation();
+    Callable<V> task = () -> {
+      try (Connection connection = dataSource.get().getConnection()) {
+        connecting.remove(cancellation);
+        boolean autoCommit = connection.getAutoCommit();
+        try {
+          return work.on(cancellation.track(connection));
+        } finally {
+          resetConnection(connection, autoCommit);
+          cancellation.release();
+        }
+      }
+    };
+    connecting.add(cancellation);
+    try {
+      return time.within(timeout, task, cancellation::cancel);
+    } catch (SQLTimeoutException late) {
+      throw connecting.contains(cancellation) && late.getCause() == null
+          ? new SQLTimeoutException(late.getMessage() + "; " + NO_CONNECTION)
+          : late;
+    } finally {
+      connecting.remove(cancellation);
+    }
+  }
+
+  /** Explains a delay if work is waiting for a connection. A pool reports the reason only after its own, much longer timeout. */
+  public Optional<String> delay() {
+    return connecting.isEmpty() ? Optional.empty() : Optional.of(NO_CONNECTION);
+  }
+
+  private static void resetConnection(Connection connection, boolean autoCommit) {
+    try {
+      if (!connection.getAutoCommit()) {
+        connection.rollback();
+      }
+      connection.setAutoCommit(autoCommit);
+    } catch (SQLException broken) {
+      // commits are durable, and uncommitted changes end with the connection
+    }
+  }
+}

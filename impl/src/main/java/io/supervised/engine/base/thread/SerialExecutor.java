@@ -1,0 +1,56 @@
+package io.supervised.engine.base.thread;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Runs tasks one at a time, in the order of their submission; each sees the effects of the earlier ones. Thread-safe. */
+public final class SerialExecutor {
+
+  private final ExecutorService thread;
+  private final Lock running = new ReentrantLock();
+  private final AtomicInteger unfinished = new AtomicInteger();
+
+  /** {@code thread} must have a single thread and an unbounded queue, and no other user. */
+  public SerialExecutor(ExecutorService thread) {
+    this.thread = thread;
+  }
+
+  /**
+   * Queues a task for the thread.
+   *
+   * @throws java.util.concurrent.RejectedExecutionException after the thread's shutdown
+   */
+  public void execute(Runnable task) {
+    unfinished.incrementAndGet();
+    thread.execute(() -> {
+      running.lock();
+      runAndUnlock(task);
+    });
+  }
+
+  /**
+   * As {@link #execute}, but runs the task on the calling thread if no other is queued or running, which saves waking the thread. It
+   * never waits for another task. The task must not block, or need a lock that is held while one of the caller's is acquired.
+   */
+  public void dispatch(Runnable task) {
+    if (!thread.isShutdown() && unfinished.get() == 0 && running.tryLock()) {
+      if (unfinished.compareAndSet(0, 1)) {
+        runAndUnlock(task);
+        return;
+      }
+      running.unlock();
+    }
+    execute(task);
+  }
+
+  private void runAndUnlock(Runnable task) {
+    try {
+      task.run();
+    } finally {
+      unfinished.decrementAndGet();
+      running.unlock();
+    }
+  }
+}

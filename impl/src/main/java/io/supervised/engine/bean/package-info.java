@@ -1,5 +1,0 @@
-/** The definition of a supervised bean: its policy, its schedules and the factory of its instances. */
-@NullMarked
-package io.supervised.engine.bean;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,94 @@
+package io.supervised.engine.child.bean;
+
+import io.supervised.Restart;
+import io.supervised.RestartLimit;
+import io.supervised.Supervised;
+import io.supervised.SupervisedException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The supervision policy for the children of a bean, unless their specification overrides it.
+ *
+ * @param shutdownTimeout how long they may take to stop; empty for the node's setting
+ * @param keepOn the exceptions that called methods may throw without crashing the child
+ * @param groupPosition their position in a group, if any
+ * @param rebalance whether they may be moved for rebalancing
+ * @param onDemand the settings for starting an absent child when it is called; empty if that is disabled
+ */
+public record BeanPolicy(
+    Restart restart,
+    RestartLimit limit,
+    Optional<Duration> shutdownTimeout,
+    Set<Class<? extends Throwable>> keepOn,
+    Optional<GroupPosition> groupPosition,
+    RebalanceRule rebalance,
+    Optional<OnDemand> onDemand) {
+
+  /** The policy of a bean that declares no settings. */
+  public static final BeanPolicy DEFAULT = new BeanPolicy(
+      Restart.PERMANENT,
+      new RestartLimit(Supervised.UNLIMITED, Duration.ofSeconds(5)),
+      Optional.empty(),
+      Set.of());
+
+  /** Standard interceptors reject calls with these exceptions. They are matched by name, because their APIs are optional. */
+  private static final Set<String> REJECTIONS = Set.of(
+      "io.quarkus.security.ForbiddenException",
+      "io.quarkus.security.UnauthorizedException",
+      "jakarta.validation.ConstraintViolationException",
+      "org.eclipse.microprofile.faulttolerance.exceptions.FaultToleranceException");
+
+  /** Creates the policy of a bean whose children belong to no group. */
+  public BeanPolicy(
+      Restart restart,
+      RestartLimit limit,
+      Optional<Duration> shutdownTimeout,
+      Set<Class<? extends Throwable>> keepOn) {
+    this(
+        restart,
+        limit,
+        shutdownTimeout,
+        keepOn,
+        Optional.empty(),
+        RebalanceRule.WHEN_IDLE,
+        Optional.empty());
+  }
+
+  public BeanPolicy {
+    keepOn = Set.copyOf(keepOn);
+  }
+
+  /** Returns a copy with a position in a group. */
+  public BeanPolicy withGroupPosition(GroupPosition other) {
+    return new BeanPolicy(
+        restart, limit, shutdownTimeout, keepOn, Optional.of(other), rebalance, onDemand);
+  }
+
+  /** Returns a copy with another rebalancing rule. */
+  public BeanPolicy withRebalance(RebalanceRule other) {
+    return new BeanPolicy(restart, limit, shutdownTimeout, keepOn, groupPosition, other, onDemand);
+  }
+
+  /** Returns a copy for children that start on demand. */
+  public BeanPolicy withOnDemand(OnDemand settings) {
+    return new BeanPolicy(
+        restart, limit, shutdownTimeout, keepOn, groupPosition, rebalance, Optional.of(settings));
+  }
+
+  /** Whether this exception from a called method crashes the child. A failed call to another child is not a crash. */
+  public boolean isCrash(Throwable thrown) {
+    boolean unchecked = thrown instanceof RuntimeException || thrown instanceof Error;
+    boolean fromEngine = thrown instanceof SupervisedException;
+    return unchecked
+        && !fromEngine
+        && !isRejection(thrown.getClass())
+        && keepOn.stream().noneMatch(kept -> kept.isInstance(thrown));
+  }
+
+  private static boolean isRejection(Class<?> thrown) {
+    return REJECTIONS.contains(thrown.getName())
+        || (thrown.getSuperclass() != null && isRejection(thrown.getSuperclass()));
+  }
+}

@@ -1,0 +1,55 @@
+package io.supervised.engine.child.bean;
+
+import io.supervised.Cron;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A method that runs on a cron schedule. Its last tick is stored under its name, and again under its name and expression, so that a changed
+ * expression is noticed.
+ *
+ * @param method accessible
+ * @param expression identifies the schedule
+ */
+public record CronMethod(Method method, TickSchedule schedule, Cron.Missed missed, String expression) {
+  private static final char SEPARATOR = ' ';
+
+  /** A method whose schedule never changes. */
+  public CronMethod(Method method, TickSchedule schedule, Cron.Missed missed) {
+    this(method, schedule, missed, "");
+  }
+
+  /** The next tick for which a passivated child is activated; it may be in the past. */
+  public Optional<Instant> dueTime(Map<String, Instant> ticks, Instant deployed) {
+    return missed == Cron.Missed.RUN_ONCE
+        ? lastTick(ticks, deployed).flatMap(schedule::next)
+        : Optional.empty();
+  }
+
+  /**
+   * The time up to which ticks have run. For a changed expression, ticks before its deployment do not count as missed.
+   */
+  public Optional<Instant> lastTick(Map<String, Instant> ticks, Instant deployed) {
+    boolean changed = ticks.keySet().stream()
+        .anyMatch(key -> key.startsWith(name() + SEPARATOR) && !key.equals(tickKey()));
+    return Optional.ofNullable(ticks.get(name()))
+        .map(last -> changed && last.isBefore(deployed) ? deployed : last);
+  }
+
+  /** A method without parameters has no overloads. */
+  public String name() {
+    return method.getName();
+  }
+
+  public String tickKey() {
+    return expression.isEmpty() ? name() : name() + SEPARATOR + expression;
+  }
+
+  /** The name of the method in the key of a tick. */
+  public static String nameIn(String tickKey) {
+    int end = tickKey.indexOf(SEPARATOR);
+    return end < 0 ? tickKey : tickKey.substring(0, end);
+  }
+}

@@ -1,0 +1,65 @@
+package io.supervised.engine.child.bean;
+
+import io.supervised.Stateful;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** An instance whose method calls are observed, from their invocation until their result is available. */
+public record ObservedInstance(Instance instance, Observer observer) implements ForwardingInstance {
+
+  /** Is notified of each method invocation. Called by any thread; must not throw. */
+  @FunctionalInterface
+  public interface Observer {
+
+    /** Called on the invoking thread before the method runs. */
+    Run onInvocation(Method method);
+  }
+
+  /** One invocation of a method. */
+  @FunctionalInterface
+  public interface Run {
+
+    /** Called when the thread leaves the method; an asynchronous result may still be pending. */
+    default void methodReturned() {}
+
+    /** Called on any thread when the result or failure is available. */
+    void ended(@Nullable Throwable failure);
+  }
+
+  @Override
+  public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+      throws IllegalAccessException, InvocationTargetException {
+    if (method.getDeclaringClass() == Stateful.class) {
+      return instance.invoke(method, arguments); // a checkpoint is not a call
+    }
+    Run run = observer.onInvocation(method);
+    Object result;
+    try {
+      result = instance.invoke(method, arguments);
+    } catch (InvocationTargetException thrown) {
+      run.ended(thrown.getTargetException());
+      throw thrown;
+    } catch (IllegalAccessException | RuntimeException | Error failed) {
+      run.ended(failed);
+      throw failed;
+    } finally {
+      run.methodReturned();
+    }
+    if (result instanceof CompletionStage<?> stage) {
+      var unused = stage.whenComplete((value, failure) -> run.ended(cause(failure)));
+    } else {
+      run.ended(null);
+    }
+    return result;
+  }
+
+  private static @Nullable Throwable cause(@Nullable Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+}

@@ -1,0 +1,26 @@
+package io.supervised.engine.child.bean;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Settings for children that start when they are called.
+ *
+ * @param names must match the whole name of a child, as it is known within its supervisor
+ * @param idleTimeout how long a child may be idle before it stops; empty for no limit
+ * @param passivates whether it is then passivated, so that the next call finds its state
+ * @param maxActive the maximum number of active children per node, above which the least recently used are passivated
+ */
+public record OnDemand(Pattern names, Optional<Duration> idleTimeout, boolean passivates, int maxActive) {
+
+  /** Creates settings without a limit on active children. */
+  public OnDemand(Pattern names, Optional<Duration> idleTimeout, boolean passivates) {
+    this(names, idleTimeout, passivates, Integer.MAX_VALUE);
+  }
+
+  /** Whether the number of active children is limited. */
+  public boolean isLimited() {
+    return maxActive < Integer.MAX_VALUE;
+  }
+}

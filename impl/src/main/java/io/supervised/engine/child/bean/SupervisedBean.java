@@ -1,0 +1,166 @@
+package io.supervised.engine.child.bean;
+
+import io.supervised.Run;
+import io.supervised.TransactionalState;
+import io.supervised.engine.child.state.StateRules;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A bean whose instances the supervisor runs.
+ *
+ * @param name unique in the cluster
+ * @param instances how many children it has, at least 1
+ * @param everyNode whether each node has one of its own instead
+ * @param autoStart whether they start with the cluster
+ * @param policy how they are supervised
+ * @param timers their methods with a fixed delay
+ * @param crons their methods with a cron schedule
+ * @param state the rules for the state that outlives their instances, if they have any
+ */
+public record SupervisedBean(
+    String name,
+    Class<?> type,
+    int instances,
+    boolean everyNode,
+    boolean autoStart,
+    InstanceFactory factory,
+    BeanPolicy policy,
+    List<TimedMethod> timers,
+    List<CronMethod> crons,
+    Optional<StateRules> state) {
+
+  public SupervisedBean {
+    timers = List.copyOf(timers);
+    crons = List.copyOf(crons);
+  }
+
+  /** Creates a bean with the default policy. */
+  public SupervisedBean(
+      String name,
+      Class<?> type,
+      int instances,
+      boolean everyNode,
+      boolean autoStart,
+      InstanceFactory factory) {
+    this(
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        BeanPolicy.DEFAULT,
+        TimedMethod.of(type),
+        List.of(),
+        Optional.empty());
+  }
+
+  /** A bean with one child that starts with the cluster. */
+  public static SupervisedBean of(String name, Class<?> type, InstanceFactory factory) {
+    return new SupervisedBean(name, type, 1, false, true, factory);
+  }
+
+  public SupervisedBean withInstances(int instances) {
+    return new SupervisedBean(
+        name, type, instances, everyNode, autoStart, factory, policy, timers, crons, state);
+  }
+
+  /** The same bean under another policy. */
+  public SupervisedBean withPolicy(BeanPolicy other) {
+    return new SupervisedBean(
+        name, type, instances, everyNode, autoStart, factory, other, timers, crons, state);
+  }
+
+  /** The same bean with other cron methods. */
+  public SupervisedBean withCrons(List<CronMethod> other) {
+    return withSchedules(timers, other);
+  }
+
+  /** The same bean with other schedules. */
+  public SupervisedBean withSchedules(List<TimedMethod> otherTimers, List<CronMethod> otherCrons) {
+    return new SupervisedBean(
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        otherTimers,
+        otherCrons,
+        state);
+  }
+
+  public boolean isScheduled(Method method) {
+    return Stream.concat(
+            timers.stream().map(TimedMethod::method), crons.stream().map(CronMethod::method))
+        .anyMatch(method::equals);
+  }
+
+  /** The same bean with state. */
+  public SupervisedBean withState(StateRules other) {
+    return new SupervisedBean(
+        name,
+        type,
+        instances,
+        everyNode,
+        autoStart,
+        factory,
+        policy,
+        timers,
+        crons,
+        Optional.of(other));
+  }
+
+  /** The same bean with another instance factory. */
+  public SupervisedBean withFactory(InstanceFactory other) {
+    return new SupervisedBean(
+        name, type, instances, everyNode, autoStart, other, policy, timers, crons, state);
+  }
+
+  /**
+   * The names of its children, by index: the bean name, or {@code name-0 … name-(n-1)}. Does not apply to an
+   * {@code everyNode} bean.
+   */
+  public List<String> childNames() {
+    return instances == 1
+        ? List.of(name)
+        : IntStream.range(0, instances).mapToObj(index -> name + "-" + index).toList();
+  }
+
+  /** The method that is the bean's work loop, if it has one; accessible, whatever its visibility. */
+  public Optional<Method> workLoop() {
+    for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
+      Optional<Method> loop = Arrays.stream(declaring.getDeclaredMethods())
+          .filter(method -> method.isAnnotationPresent(Run.class))
+          .findFirst();
+      if (loop.isPresent()) {
+        loop.get().setAccessible(true);
+        return loop;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether its children work without being called. */
+  public boolean hasOwnWork() {
+    return workLoop().isPresent() || !crons.isEmpty() || !timers.isEmpty();
+  }
+
+  /** The {@code @Every} methods that run so often that a child never counts as idle. */
+  public List<String> timersThatKeepItActive() {
+    return policy.onDemand().flatMap(OnDemand::idleTimeout).stream()
+        .flatMap(idleTimeout -> timers.stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
+        .map(timed -> timed.method().getName())
+        .toList();
+  }
+
+  public boolean hasTransactionalState() {
+    return type.isAnnotationPresent(TransactionalState.class);
+  }
+}

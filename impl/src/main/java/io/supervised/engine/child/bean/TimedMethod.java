@@ -1,0 +1,23 @@
+package io.supervised.engine.child.bean;
+
+import io.supervised.Every;
+import io.supervised.engine.base.stub.AnnotatedMethods;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A method that runs with a fixed delay. */
+public record TimedMethod(Method method, Duration period) {
+
+  /** The methods of a bean whose {@link Every} has a literal period, made accessible. */
+  public static List<TimedMethod> of(Class<?> bean) {
+    List<TimedMethod> timed = new ArrayList<>();
+    for (Method method : AnnotatedMethods.of(bean, Every.class)) {
+      method.setAccessible(true);
+      TimerRules.parsePeriod(method.getAnnotation(Every.class).value())
+          .ifPresent(period -> timed.add(new TimedMethod(method, period)));
+    }
+    return List.copyOf(timed);
+  }
+}

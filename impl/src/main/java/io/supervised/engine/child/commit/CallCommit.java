@@ -1,0 +1,185 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.engine.child.state.WriteOutcome;
+import java.lang.reflect.InvocationTargetException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one call and commits or rolls back its changes before the caller gets the result. Used by one thread at a time. */
+public final class CallCommit {
+  private final CommitContext child;
+  private final CallMode mode;
+  private final CallChanges changes;
+
+  /** The code of a call. */
+  @FunctionalInterface
+  public interface Invocation {
+    @Nullable
+    Object invoke() throws IllegalAccessException, InvocationTargetException;
+  }
+
+  /** A call of a child; {@code receipt} is null unless it has a key or delivers a message or reminder. */
+  public CallCommit(CommitContext child, CallMode mode, @Nullable ReceiptRecorder receipt) {
+    this.child = child;
+    this.mode = mode;
+    this.changes = new CallChanges(child, mode, receipt);
+  }
+
+  /**
+   * Returns or throws what the invocation does; a stage is replaced by one that completes after the commit. A result may
+   * come as a {@link HeldReply}.
+   *
+   * @throws io.supervised.OutcomeUnknownException if the changes of the call may be lost
+   */
+  public @Nullable Object run(Invocation invocation)
+      throws IllegalAccessException, InvocationTargetException {
+    // A local caller can be another child on the same thread.
+    CallTransactions outer = CallTransactions.bind(null);
+    boolean pending = false;
+    try {
+      changes.begin();
+      Object result;
+      try {
+        result = tracked(invocation);
+      } catch (InvocationTargetException thrown) {
+        fail(thrown.getTargetException());
+        throw thrown;
+      } catch (RuntimeException | Error thrown) {
+        fail(thrown);
+        throw thrown;
+      }
+      if (result instanceof CompletionStage<?> stage) {
+        CompletionStage<?> committed = finishAfter(stage);
+        pending = true;
+        return committed;
+      }
+      changes.apply(result, null);
+      return reply(result);
+    } finally {
+      CallTransactions.bind(outer);
+      if (!pending) {
+        changes.releaseSnapshots();
+      }
+    }
+  }
+
+  private @Nullable Object tracked(Invocation invocation)
+      throws IllegalAccessException, InvocationTargetException {
+    CallTransactions.bind(changes.transactions());
+    try {
+      return invocation.invoke();
+    } finally {
+
+      CallTransactions.bind(null);
+    }
+  }
+
+  private void fail(Throwable thrown) {
+    if (!changes.isCrash(thrown)) {
+      finish(null, thrown);
+      return;
+    }
+    changes.freezeAfter(thrown);
+    child.crash(thrown);
+    StateKeeper keeper = child.keeper();
+    if (keeper != null && mode.pipelined() && keeper.rules().replicatesEachCall()) {
+      keeper.replication().awaitEarlierWrites(); // the exception may reveal their state
+    }
+  }
+
+  private <T> CompletionStage<T> finishAfter(CompletionStage<T> stage) {
+    CallTransactions transactions = changes.transactions();
+    if (transactions == null) {
+      finish(null, null);
+      if (!mode.atomic()) {
+        return stage;
+      }
+    } else {
+      var unused = transactions.rollbackTarget(null, true); // applied when the stage completes
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<Runnable> completion = new CompletableFuture<>();
+    var unused = stage.whenComplete(
+        (value, thrown) -> completion.complete(() -> finish(result, value, thrown)));
+    if (completion.isDone()) {
+      completion.join().run();
+    } else {
+      var unusedToo = completion.thenAccept(completionExecutor()::execute);
+    }
+    return result;
+  }
+
+  private Executor completionExecutor() {
+    StateKeeper keeper = child.keeper();
+    if (keeper == null && !mode.atomic()) { // the stage may yet use the ledger
+      changes.shareTurn();
+      return task -> {
+        if (child.keeper() == null) {
+          task.run();
+        } else {
+          child.complete(task, mode.concurrent());
+        }
+      };
+    }
+    boolean reversible = changes.needsTurn();
+    if (reversible && !mode.concurrent()) {
+      return child.extendTurn();
+    }
+    changes.shareTurn();
+    if (!reversible
+        && keeper != null
+        && keeper.rules().replicatesEachCall()
+        && keeper.snapshotLock().runUnlessReserved(keeper::tryCheckpoint)) {
+      // The next call can see what the method has changed so far. A failed snapshot is repeated
+      // when the stage, which may be changing the state right now, has completed.
+      keeper.replication().writeAndAwait();
+    }
+    return task -> child.complete(task, mode.concurrent());
+  }
+
+  private <T> void finish(CompletableFuture<T> result, T value, @Nullable Throwable thrown) {
+
+    try {
+      finish(value, thrown);
+    } catch (RuntimeException | Error unsaved) {
+      changes.releaseSnapshots();
+      result.completeExceptionally(unsaved);
+      return;
+    }
+    changes.releaseSnapshots();
+    if (thrown == null) {
+      result.complete(value);
+    } else {
+      result.completeExceptionally(thrown);
+    }
+  }
+
+  private void finish(@Nullable Object result, @Nullable Throwable thrown) {
+    changes.apply(result, thrown);
+    if (changes.isDurable()) {
+      child.requireKeeper().replication().writeAndAwait();
+      child.terminateIfFinished();
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
+  private @Nullable Object reply(@Nullable Object result) {
+    if (!changes.isDurable()) {
+      return result;
+    }
+    StateKeeper keeper = child.requireKeeper();
+    CompletableFuture<WriteOutcome> write = keeper.replication().write();
+    if (write.isDone()
+        || mode.concurrent()
+        || !child.mayHoldReply()
+        || keeper.ledger().get().isFinished()) {
+      keeper.replication().await(write);
+      child.terminateIfFinished();
+      return result;
+    }
+    return HeldReply.of(
+        result, write, mode.pipelined() && keeper.rules().replicatesEachCall(), keeper, child);
+  }
+}

@@ -1,0 +1,228 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.TransactionalWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the kept state follow the transactions of one call, which run one after another. The container integration finds it through
+ * {@link #current} and reports each transaction. Used by one thread at a time.
+ */
+public final class CallTransactions {
+  private static final ThreadLocal<@Nullable CallTransactions> CURRENT = new ThreadLocal<>();
+
+  private final CommitContext child;
+  private final CallChanges call;
+  private final boolean atomic;
+  private @Nullable Transaction open;
+  private @Nullable Snapshot savepoint;
+  private @Nullable Snapshot lastCommitted;
+  private boolean reentered;
+
+  /** The state that the open transaction has written to the state row. */
+  private @Nullable Snapshot prepared;
+
+  CallTransactions(CommitContext child, CallChanges call, boolean atomic) {
+    this.child = child;
+    this.call = call;
+    this.atomic = atomic;
+  }
+
+  /** The transactions of the call that runs on this thread; null if there is none, or it is read-only. */
+  public static @Nullable CallTransactions current() {
+    CallTransactions current = CURRENT.get();
+    return current == null || current.reentered ? null : current;
+  }
+
+  /** Binds a call to this thread, and returns the one that was bound. */
+  static @Nullable CallTransactions bind(@Nullable CallTransactions call) {
+    CallTransactions previous = CURRENT.get();
+    CURRENT.set(call);
+    return previous;
+  }
+
+  private StateKeeper keeper() {
+    return child.requireKeeper();
+  }
+
+  /** Whether this thread runs a call of the child that will commit changes of its ledger. */
+  public static boolean isInCallOf(CommitContext child) {
+    CallTransactions current = current();
+    return current != null && current.child == child;
+  }
+
+  /** Whether this thread runs a concurrent call of the child that can be rolled back, which would also undo the changes of others. */
+  public static boolean isInReversibleConcurrentCallOf(CommitContext child) {
+    CallTransactions current = current();
+    return current != null
+        && current.child == child
+        && current.call.isConcurrent()
+        && (current.atomic || current.isActive());
+  }
+
+  /** Such a bean may run in the transaction of a local caller. */
+  public boolean isOfStatelessBean() {
+    return child.isStateless();
+  }
+
+  /** A transactional method has ended, and {@link #prepare} follows. If it is the called one, its transaction commits the outcome with the receipt. */
+  public void methodEnded(Method method, @Nullable Object result, @Nullable Throwable thrown) {
+    call.methodEnded(method, result, thrown);
+  }
+
+  /** Whether any exception of the method must roll its transaction back. */
+  public boolean isAtomic() {
+    return atomic;
+  }
+
+  /** Whether a transaction of this call is active, so that another one is nested in it. */
+  public boolean isActive() {
+    return open != null && open.outcome(null) == Transaction.Outcome.ACTIVE;
+  }
+
+  /**
+   * A transaction has begun.
+   *
+   * @param midCall whether the method may have changed the state before
+   */
+  public void begin(Transaction transaction, boolean midCall) {
+    settle();
+    if (!call.isExemptFromRollback()) {
+      withoutTracking(() -> savepoint = midCall ? presentState() : keeper().savepoint());
+    }
+    open = transaction;
+  }
+
+  /** Not a checkpoint: a crash must not keep half of a call. */
+  private @Nullable Snapshot presentState() {
+    try {
+      return keeper().snapshot();
+    } catch (Exception | Error unsaved) {
+      return null;
+    } // reported if the transaction rolls back
+  }
+
+  /** The transaction is about to commit. Throws, and so prevents that, if the call would be undone afterwards. */
+  public void prepare() {
+    if (call.isExemptFromRollback()) {
+      return;
+    }
+    if (keeper().isFrozen()) {
+      throw child.outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
+    }
+    child.awaitOutput();
+    call.prepareReceipt();
+    if (atomic || call.isDurable()) {
+      withoutTracking(this::prepareState);
+    }
+  }
+
+  private void prepareState() {
+    Snapshot state;
+    try {
+      state = keeper().snapshot();
+    } catch (Exception failed) {
+      throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+    }
+    if (keeper().replication().writer() instanceof TransactionalWriter row) {
+      keeper()
+          .replication()
+          .writeAndAwait(); // or a concurrent read would write the old state with a later
+      // version
+      row.writeInTransaction(state);
+      prepared = state;
+    }
+  }
+
+  /** A commit whose connection broke is reported as failed, although the database may have applied it. The row decides. */
+  private Transaction.Outcome outcome(@Nullable Throwable thrown) {
+    Transaction.Outcome reported = open == null ? Transaction.Outcome.ACTIVE : open.outcome(thrown);
+    Snapshot written = prepared;
+    if (reported == Transaction.Outcome.ACTIVE || written == null) {
+      return reported;
+    }
+    prepared = null;
+    try {
+      return reported == Transaction.Outcome.COMMITTED
+              || keeper().replication().writer().open().hasSameContent(written)
+          ? Transaction.Outcome.COMMITTED
+          : reported;
+    } catch (RuntimeException unreadable) {
+      CommitLog.LOG.inDoubt(child.childName(), unreadable);
+      keeper().discard();
+      child.reload();
+      return reported;
+    }
+  }
+
+  /** Applies the outcome of a completed transaction while the call continues. Throws if the instance cannot be rolled back. */
+  public void settle() {
+    withoutTracking(() -> {
+      Snapshot target = rollbackTarget(null, true);
+      if (target != null) {
+        if (!keeper().restoreInPlace(target)) {
+          throw CommitLog.LOG.notRestoredInPlace(child.childName());
+        }
+        open = null;
+      }
+    });
+  }
+
+  /**
+   * The state to return to if the last transaction has rolled back, or null.
+   *
+   * @param mayFail whether the call has failed or still can, which must not undo a committed transaction
+   */
+  @Nullable
+  Snapshot rollbackTarget(@Nullable Throwable thrown, boolean mayFail) {
+    if (call.isExemptFromRollback()) {
+      return null;
+    }
+    Transaction.Outcome outcome = outcome(thrown);
+    if (outcome == Transaction.Outcome.COMMITTED) {
+      open = null;
+      if (mayFail) {
+        saveCommitted();
+      }
+    } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
+      if (savepoint == null) {
+        open = null;
+        CommitLog.LOG.notRolledBack(child.childName());
+      }
+      return savepoint;
+    }
+    return null;
+  }
+
+  private void saveCommitted() {
+    keeper().markUsed();
+    keeper().markStale();
+    lastCommitted = keeper().savepoint();
+    if (call.isDurable()) {
+      var unused = keeper().replication().write();
+    }
+  }
+
+  /** Whether the outcome of a transaction has yet to be applied. */
+  boolean isUnsettled() {
+    return open != null;
+  }
+
+  /** The state at the last commit, if the call continued or failed after one. */
+  @Nullable
+  Snapshot lastCommitted() {
+    return lastCommitted;
+  }
+
+  /** The container intercepts {@code Stateful.snapshot} and {@code restore} like the method of the call. */
+  private void withoutTracking(Runnable stateAccess) {
+    reentered = true;
+    try {
+      stateAccess.run();
+    } finally {
+      reentered = false;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the checkpoints of one activation to its {@link StateWriter}, each once, and waits for the outcome. Thread-safe. */
+public final class CheckpointReplication {
+  private final CommitContext child;
+  private final StateWriter writer;
+  private final Supplier<Snapshot> checkpoints;
+  private final WorkingLedger ledgers;
+
+  /** The state as restored; null once another one was written. */
+  private @Nullable Snapshot restored;
+
+  private @Nullable Snapshot written;
+  private @Nullable CompletableFuture<WriteOutcome> lastWrite;
+  private boolean timedOut;
+  private boolean closed;
+
+  CheckpointReplication(
+      CommitContext child,
+      StateWriter writer,
+      Supplier<Snapshot> checkpoints,
+      WorkingLedger ledgers) {
+    this.ledgers = ledgers;
+    this.child = child;
+    this.writer = writer;
+    this.checkpoints = checkpoints;
+  }
+
+  StateWriter writer() {
+    return writer;
+  }
+
+  synchronized void restored(Snapshot state) {
+    restored = state;
+  }
+
+  synchronized boolean isRestored(Snapshot state) {
+    return state.hasSameContent(restored);
+  }
+
+  /**
+   * Replicates the checkpoint, unless this activation has done so. A restored state is written once too: its writer may have died when only
+   * some members had it.
+   */
+  public synchronized CompletableFuture<WriteOutcome> write() {
+    if (closed) {
+      return WriteOutcome.ACTIVATION_ENDED.completed();
+    }
+    Snapshot checkpoint = checkpoints.get();
+    CompletableFuture<WriteOutcome> last = lastWrite;
+    if (last != null
+        && checkpoint.hasSameContent(written)
+        && (!last.isDone() || last.join().isSafe())) {
+      return last;
+    }
+    if (!checkpoint.hasSameContent(restored)) {
+      restored = null;
+    }
+    Ledger ledger = ledgers.read(checkpoint);
+    CompletableFuture<WriteOutcome> next = writer
+        .write(checkpoint, restored == null)
+        .toCompletableFuture()
+        .thenApply(outcome -> {
+          child.written(ledger, outcome);
+          return outcome;
+        });
+    written = checkpoint;
+    lastWrite = next;
+    if (timedOut) {
+      next.complete(WriteOutcome.TIMED_OUT);
+    }
+    return next;
+  }
+
+  /** Blocks until all members have the checkpoint, or throws {@link io.supervised.OutcomeUnknownException}. */
+  public void writeAndAwait() {
+    await(write());
+  }
+
+  /** As {@link #writeAndAwait} for the writes so far; starts none unless the last one has failed. */
+  public void awaitEarlierWrites() {
+    CompletableFuture<WriteOutcome> last;
+    synchronized (this) {
+      last = lastWrite;
+    }
+    if (last != null) {
+      await(last.isDone() && !last.join().isSafe() ? write() : last);
+    }
+  }
+
+  /** Blocks until a write has ended, and throws unless it is safe. */
+  public void await(CompletableFuture<WriteOutcome> write) {
+    WriteOutcome outcome;
+    try {
+      outcome = write.get();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+      throw child.outcomeUnknown("the thread was interrupted during the write");
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+    if (!outcome.isSafe()) {
+      throw unacknowledged(outcome);
+    }
+  }
+
+  RuntimeException unacknowledged(WriteOutcome outcome) {
+    return outcome == WriteOutcome.NOT_STORED
+        ? CommitLog.LOG.notStored(child.childName())
+        : child.outcomeUnknown(outcome.description());
+  }
+
+  /** Releases calls that wait for replication, because the shutdown timeout has expired. The write continues. */
+  public void timeOut() {
+    CompletableFuture<WriteOutcome> pending;
+    synchronized (this) {
+      timedOut = true;
+      pending = lastWrite;
+    }
+    if (pending != null) {
+      pending.complete(WriteOutcome.TIMED_OUT);
+    }
+  }
+
+  synchronized void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,82 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.state.StateOwner;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The services that the commit of a call needs from the activation that runs it. Thread-safe. */
+public interface CommitContext {
+  String childName();
+
+  boolean isStateless();
+
+  /** Null while a child without state has not used its ledger. */
+  @Nullable
+  StateKeeper keeper();
+
+  /** Creates the keeper of such a child. May block and throw. */
+  StateKeeper requireKeeper();
+
+  /** The write of a checkpoint with this ledger has ended. Must not block. */
+  void written(Ledger ledger, WriteOutcome outcome);
+
+  /** Terminates the child if its replicated ledger says so, and blocks until all members know. */
+  void terminateIfFinished();
+
+  /** Whether other code may change the state while a call has the turn. */
+  boolean hasConcurrentWriters();
+
+  /** The format level of the cluster. */
+  default int formatLevel() {
+    return FormatGate.BASELINE;
+  }
+
+  /** Whether the activation is stopping or has stopped. */
+  boolean isStopping();
+
+  /** Whether a work loop or a pending stage may change the state between calls. */
+  boolean hasBackgroundWork();
+
+  /** Whether any code but the running call may use the instance, or it holds a resource. */
+  boolean isInstanceShared();
+
+  /** Whether the bean's policy makes this exception of a method a crash. */
+  boolean isCrash(Throwable thrown);
+
+  void crash(Throwable thrown);
+
+  /** Crashes the activation because its state cannot be saved or rolled back. */
+  void failState(Throwable cause);
+
+  /** The exception for a call that ran but whose state may be lost. */
+  RuntimeException outcomeUnknown(String why);
+
+  /** Ends the activation, without counting a crash, so that the next one reads the saved state. */
+  void reload();
+
+  /** Destroys the instance and creates another one in the same activation. */
+  void replaceInstance(Initializer initializer) throws Exception;
+
+  /** Gives a new instance its state. */
+  interface Initializer {
+    void restore(StateOwner instance) throws Exception;
+  }
+
+  /** Keeps the mailbox from starting the next call. The executor accepts one task, after which the mailbox continues. */
+  Executor extendTurn();
+
+  /** Whether the caller of the call that has the turn accepts a {@link HeldReply}. */
+  boolean mayHoldReply();
+
+  /** Accepts one task, which sends a held reply; with {@code keepTurn} the next call starts after it. */
+  Executor replyExecutor(boolean keepTurn);
+
+  /** Blocks until the state of earlier pipelined calls is replicated, and throws if that fails. */
+  void awaitOutput();
+
+  /** Runs the completion of a call between other calls, or concurrently with them; also while the activation stops. */
+  void complete(Runnable completion, boolean concurrent);
+}

@@ -1,0 +1,209 @@
+package io.supervised.engine.child.executor;
+
+import io.supervised.engine.child.executor.ThreadKind.ThreadMaker;
+import io.supervised.engine.child.ChildLog;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The threads of children and calls: a bounded pool that starts and stops children, pools for calls, for user callbacks and for internal
+ * callbacks, a sender thread for each lagging process, and a thread for each work loop. If the server provides managed threads, user code
+ * runs on those.
+ */
+public final class ChildThreads implements AutoCloseable {
+
+  static final int POOL_SIZE = 64;
+  static final int MAX_CALLS = 1_000;
+  static final long CALLBACKS_MILLIS = 1_000;
+  private static final int INTERNAL_CALLBACK_THREADS = 8;
+  private static final long IDLE_SECONDS = 10;
+
+  private final String prefix;
+  private final ThreadMaker maker;
+  private final ScheduledExecutorService timer;
+  private final ThreadPoolExecutor pool;
+  private final ThreadPoolExecutor forCalls;
+  private final ThreadPoolExecutor forCallbacks;
+  private final ThreadPoolExecutor internalCallbacks;
+  private final ThreadPoolExecutor senders;
+  private final ThreadPoolExecutor submitter;
+  private final ElasticPool calls;
+  private final ElasticPool callbacks;
+  private final ClassLoader loader;
+  private final Optional<ChildExecutors> managedExecutors;
+  private final AtomicLong numbers = new AtomicLong();
+
+  /**
+   * Creates pools that start their threads on demand.
+   *
+   * @param serverExecutor runs user code while it is usable; all other work runs on the node's own threads
+   * @param loader the application's class loader
+   */
+  public ChildThreads(
+      String prefix,
+      ThreadKind kind,
+      Optional<ServerExecutor> serverExecutor,
+      ClassLoader loader,
+      ScheduledExecutorService timer) {
+    this(prefix, kind.maker(loader), kind.ofStarts().maker(loader), serverExecutor, loader, timer);
+  }
+
+  public ChildThreads(
+      String prefix,
+      ThreadMaker maker,
+      Optional<ServerExecutor> serverExecutor,
+      ClassLoader loader,
+      ScheduledExecutorService timer) {
+    this(prefix, maker, maker, serverExecutor, loader, timer);
+  }
+
+  private ChildThreads(
+      String prefix,
+      ThreadMaker maker,
+      ThreadMaker starting,
+      Optional<ServerExecutor> serverExecutor,
+      ClassLoader loader,
+      ScheduledExecutorService timer) {
+    this.prefix = prefix;
+    this.maker = maker;
+    this.loader = loader;
+    this.timer = timer;
+    this.pool = pool(POOL_SIZE, "worker-", starting);
+    this.internalCallbacks = pool(INTERNAL_CALLBACK_THREADS, "ending-", maker);
+    this.forCalls = threadPerTaskPool(MAX_CALLS, "call-");
+    this.forCallbacks = threadPerTaskPool(MAX_CALLS, "callback-");
+    this.senders = threadPerTaskPool(Integer.MAX_VALUE, "sender-");
+    this.submitter = pool(1, "handing-", maker);
+    this.managedExecutors = serverExecutor.map(each -> new ChildExecutors(
+        new ServerThreads(each, loader, submitter, timer), loader, pool, forCalls, forCallbacks));
+    int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    this.calls = new ElasticPool(spares, managedExecutors.map(ChildExecutors::calls).orElse(forCalls), timer);
+    this.callbacks =
+        new ElasticPool(spares, managedExecutors.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
+  }
+
+  private ThreadPoolExecutor threadPerTaskPool(int maxThreads, String name) {
+    return new ThreadPoolExecutor(
+        0,
+        maxThreads,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        task -> thread(name + numbers.incrementAndGet(), task));
+  }
+
+  /** A pool with a queue, in which a task that follows another one at once need not wake a thread. */
+  private ThreadPoolExecutor pool(int size, String name, ThreadMaker threads) {
+    ThreadPoolExecutor created = new ThreadPoolExecutor(
+        size,
+        size,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        task -> threads.make(prefix + name + numbers.incrementAndGet(), task));
+    created.allowCoreThreadTimeOut(true);
+    return created;
+  }
+
+  public void execute(Runnable task) {
+    managedExecutors.map(ChildExecutors::starts).orElse(pool).execute(task);
+  }
+
+  /** Runs calls, and rejects them once all threads have been blocked for two seconds. */
+  public Executor calls() {
+    return calls;
+  }
+
+  /** Runs user callbacks on the completion of calls, which may wait for other calls. Never rejects or blocks. */
+  public Executor callbacks() {
+    return this::callBack;
+  }
+
+  private void callBack(Runnable task) {
+    try {
+      callbacks.executeLater(task);
+    } catch (RejectedExecutionException ended) {
+      // the waiting caller must be notified, and this thread may be one that must not block
+      runAfterShutdown(task);
+    }
+  }
+
+  /** Runs the node's internal callbacks on the completion of calls, which never wait for other calls. Never rejects or blocks. */
+  public Executor internalCallbacks() {
+    return task -> {
+      try {
+        internalCallbacks.execute(task);
+      } catch (RejectedExecutionException ended) {
+        task.run();
+      }
+    };
+  }
+
+  /** Runs tasks that block on other processes, each on its own thread. There is one such task for each process. */
+  public Executor senders() {
+    return task -> {
+      try {
+        senders.execute(task);
+      } catch (RejectedExecutionException ended) {
+        ChildLog.LOG.trace("nothing is sent after the end of the node", ended);
+      }
+    };
+  }
+
+  public ScheduledFuture<?> schedule(Runnable task, long millis) {
+    return timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** A task for {@link #executeLoop}. */
+  public InterruptibleTask interruptible(Runnable task) {
+    return new InterruptibleTask(task, loader, finished -> {});
+  }
+
+  /** Runs a work loop on a thread that it keeps until it ends. */
+  public void executeLoop(String name, InterruptibleTask loop) {
+    Executor own = task -> thread(name, task).start();
+    managedExecutors.ifPresentOrElse(managed -> managed.executeLoop(loop, own), () -> own.execute(loop));
+  }
+
+  /** A thread that is not started yet, with the application's class loader. */
+  private Thread thread(String name, Runnable task) {
+    return maker.make(prefix + name, task);
+  }
+
+  /** Shuts down the pools and interrupts the running tasks, callbacks only after a grace period to receive the outcome of their calls. */
+  @Override
+  public void close() {
+    managedExecutors.ifPresent(ChildExecutors::close);
+    submitter.shutdownNow();
+    pool.shutdownNow();
+    forCalls.shutdownNow();
+    senders.shutdownNow();
+    internalCallbacks.shutdown();
+    try {
+      pool.awaitTermination(1, TimeUnit.SECONDS);
+      forCalls.awaitTermination(1, TimeUnit.SECONDS);
+      senders.awaitTermination(1, TimeUnit.SECONDS);
+      internalCallbacks.awaitTermination(1, TimeUnit.SECONDS);
+      forCallbacks.shutdown();
+      forCallbacks.awaitTermination(CALLBACKS_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+    internalCallbacks.shutdownNow();
+    forCallbacks.shutdownNow();
+    calls.close(this::runAfterShutdown);
+    callbacks.close(this::runAfterShutdown);
+  }
+
+  private void runAfterShutdown(Runnable task) {
+    thread("callback-" + numbers.incrementAndGet(), task).start();
+  }
+}

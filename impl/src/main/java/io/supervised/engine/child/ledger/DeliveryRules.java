@@ -1,0 +1,112 @@
+package io.supervised.engine.child.ledger;
+
+import io.supervised.ChildFailedException;
+import io.supervised.DeliveryPolicy;
+import io.supervised.NotExecutedException;
+import io.supervised.OutboxFullException;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.OverloadedException;
+import io.supervised.QuorumLostException;
+import io.supervised.StateUnavailableException;
+import io.supervised.StoreUnavailableException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.base.text.Durations;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link DeliveryPolicy} of a bean, with durations in milliseconds. */
+@DeliveryPolicy // the defaults
+public record DeliveryRules(
+    int maxAttempts,
+    long backoff,
+    long maxBackoff,
+    int outboxCapacity,
+    long keyRetention,
+    int maxKeyBytes) {
+  public static final DeliveryRules DEFAULT = of(DeliveryRules.class, error -> {});
+  private static final int MAX_NAME = 1_024;
+  private static final int MAX_DOUBLINGS = 27; // 365 days, doubled that often, still fit a long
+
+  /** Reports each invalid value as a sentence about the bean. */
+  public static DeliveryRules of(Class<?> bean, Consumer<String> definitionErrors) {
+    DeliveryPolicy policy = bean.getAnnotation(DeliveryPolicy.class);
+    return policy == null
+        ? DEFAULT
+        : new DeliveryRules(
+            number("maxAttempts", policy.maxAttempts(), 1, Integer.MAX_VALUE, definitionErrors),
+            millis("backoff", policy.backoff(), definitionErrors),
+            millis("maxBackoff", policy.maxBackoff(), definitionErrors),
+            number("outboxCapacity", policy.outboxCapacity(), 1, Integer.MAX_VALUE, definitionErrors),
+            millis("keyRetention", policy.keyRetention(), definitionErrors),
+            number("maxKeyBytes", policy.maxKeyBytes(), 8 << 10, 128 << 20, definitionErrors));
+  }
+
+  private static int number(String name, int value, int min, int max, Consumer<String> definitionErrors) {
+    if (value < min || value > max) {
+      definitionErrors.accept(
+          "its @DeliveryPolicy has " + name + " = " + value + "; use " + min + " to " + max);
+    }
+    return value;
+  }
+
+  private static long millis(String name, String text, Consumer<String> definitionErrors) {
+    try {
+      long millis = Durations.parse(text).toMillis();
+      if (millis >= 1 && millis <= Duration.ofDays(365).toMillis()) {
+        return millis;
+      }
+    } catch (DateTimeParseException | ArithmeticException invalid) {
+      // reported below
+    }
+    definitionErrors.accept(
+        "its @DeliveryPolicy has " + name + " = '" + text + "'; use a duration of 1ms to 365d");
+    return 1;
+  }
+
+  /** Returns a valid reminder name or idempotency key, and throws for any other. */
+  public static String checkName(String what, @Nullable String name) {
+    if (name == null || name.isBlank() || name.length() > MAX_NAME) {
+      throw LedgerLog.LOG.invalidName(what, MAX_NAME);
+    }
+    return name;
+  }
+
+  /** Whether a failure is an outage or backpressure. It parks nothing, or an operator would have to retry every outbox afterwards. */
+  public static boolean isTransient(Throwable failure) {
+    return failure.getClass() == NotExecutedException.class
+        || Stream.of(
+                OutcomeUnknownException.class,
+                QuorumLostException.class,
+                StoreUnavailableException.class,
+                StateUnavailableException.class,
+                OverloadedException.class,
+                OutboxFullException.class)
+            .anyMatch(type -> type.isInstance(failure));
+  }
+
+  /**
+   * Whether the receiver's handler has thrown a failure. The receiver runs it only after finding no receipt, so no earlier attempt was
+   * applied either. A failure of the engine proves nothing, even if the handler has only passed it on.
+   */
+  public static boolean isRejection(Throwable failure) {
+    return failure instanceof ChildFailedException
+        || !(failure instanceof SupervisedException
+            || String.valueOf(failure.getMessage()).startsWith("SUPV"));
+  }
+
+  /** Counts a failure, and schedules the next attempt or parks the delivery. */
+  public Attempts afterFailure(Attempts before, String cause, boolean mayPark, long now) {
+    int failures = before.failures() + 1;
+    long delay = Math.max(
+        backoff, Math.min(maxBackoff, backoff << Math.min(before.failures(), MAX_DOUBLINGS)));
+    return new Attempts(
+        failures,
+        mayPark && failures >= maxAttempts ? PendingWork.NEVER : now + delay,
+        cause,
+        before.status());
+  }
+}

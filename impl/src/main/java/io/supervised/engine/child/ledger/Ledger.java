@@ -1,0 +1,165 @@
+package io.supervised.engine.child.ledger;
+
+import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.Reminder;
+import io.supervised.engine.codec.LedgerSection;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.UnreadableStateException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reminders, outgoing messages and receipts of one child. Immutable.
+ *
+ * @param keys the outcomes of keyed calls
+ * @param senders the last sequence number that the child has applied of each stream
+ * @param terminating whether the child has terminated itself, which takes effect once its outbox is empty
+ */
+public record Ledger(Backlog backlog, ReceiptLog keys, ReceiptLog senders, boolean terminating) {
+
+  /** The format level of {@link #terminating}, {@link BacklogPage} and {@link Attempts.Status}. */
+  public static final int LEVEL = 3;
+
+  public static final Ledger EMPTY =
+      new Ledger(Backlog.EMPTY, ReceiptLog.EMPTY, ReceiptLog.EMPTY, false);
+
+  /** Reads a record that needs no page, such as one of a backup. */
+  public static Ledger of(Snapshot record) {
+    return of(record, slot -> new byte[0], null);
+  }
+
+  /**
+   * Throws {@link UnreadableStateException} if the section is damaged, has a later format or lacks its page.
+   *
+   * @param pages returns the bytes of a page by its name, or none
+   * @param known a page that need not be read again
+   */
+  public static Ledger of(
+      Snapshot record, Function<String, byte[]> pages, @Nullable BacklogPage known) {
+    byte[] section = LedgerSection.of(record);
+    return section == null
+        ? EMPTY
+        : LedgerCodec.read(
+            section,
+            id -> known != null && known.id() == id
+                ? known
+                : LedgerCodec.readPage(id, pages.apply(BacklogPage.slotOf(id))));
+  }
+
+  /**
+   * Returns the part of a terminated child's record that is retained: its latest receipts of messages. A sender that has missed an
+   * acknowledgement sends again, and the next child of that name must not apply the message a second time.
+   */
+  public static Ledger remainderOf(Snapshot record) {
+    ReceiptLog log = withoutPage(record).senders;
+    long forgotten = Math.max(log.forgottenUntil(), log.chain().newest());
+    return EMPTY.with(
+        ReceiptKind.SENDER, new ReceiptLog(ReceiptLog.Chain.NONE, forgotten, log.tail()));
+  }
+
+  /** Reads the record without its page. Empty if it is damaged, which its activation reports. */
+  private static Ledger withoutPage(Snapshot record) {
+    byte[] section = LedgerSection.of(record);
+    try {
+      return section == null
+          ? EMPTY
+          : LedgerCodec.read(section, id -> new BacklogPage(id, Backlog.EMPTY));
+    } catch (UnreadableStateException damaged) {
+      return EMPTY;
+    }
+  }
+
+  /** Whether terminating a child deletes reminders that it has not given up itself. Beside messages, those in a page go unnoticed. */
+  public static boolean losesReminders(Snapshot record) {
+    PendingWork work = PendingWork.of(record);
+    Ledger ledger = work.isNone() ? EMPTY : withoutPage(record);
+    return !work.isNone()
+        && !ledger.terminating
+        && (work.messages() == 0 || !ledger.reminders().isEmpty());
+  }
+
+  /** Whether a record is incomplete without its {@link BacklogPage}. */
+  public static boolean refersToPage(Snapshot record) {
+    return withoutPage(record).backlog.page() != null;
+  }
+
+  /** The bean's state alone. */
+  public static Snapshot strip(Snapshot record) {
+    return LedgerSection.strip(record);
+  }
+
+  public Snapshot replaceIn(Snapshot record) {
+    return LedgerSection.replace(record, isEmpty() ? null : LedgerCodec.write(this));
+  }
+
+  public boolean isEmpty() {
+    return backlog.size() == 0 && keys.isEmpty() && senders.isEmpty() && !terminating;
+  }
+
+  public ReceiptLog log(ReceiptKind kind) {
+    return kind == ReceiptKind.KEY ? keys : senders;
+  }
+
+  public Ledger with(ReceiptKind kind, ReceiptLog log) {
+    return kind == ReceiptKind.KEY
+        ? new Ledger(backlog, log, senders, terminating)
+        : new Ledger(backlog, keys, log, terminating);
+  }
+
+  public Ledger with(UnaryOperator<Backlog> change) {
+    return new Ledger(change.apply(backlog), keys, senders, terminating);
+  }
+
+  public Ledger withTermination(boolean requested) {
+    return new Ledger(backlog, keys, senders, requested);
+  }
+
+  /** Whether the child's own termination can take effect. */
+  public boolean isFinished() {
+    return terminating && backlog.outgoing() == 0;
+  }
+
+  /** Whether the latest receipts show that the child has applied a message. */
+  public boolean hasRecentlyApplied(MessageId id) {
+    return Receipt.find(senders.receipts(), id.stream())
+        .filter(last -> last.check() >= id.sequence())
+        .isPresent();
+  }
+
+  /** The reminders and outgoing messages, in the order of their creation. */
+  public List<PendingMessage> messages() {
+    return backlog.all();
+  }
+
+  public List<PendingMessage> outbox() {
+    return messages().stream().filter(each -> !each.isReminder()).toList();
+  }
+
+  public List<PendingDelivery> pending() {
+    return messages().stream().map(PendingMessage::describe).toList();
+  }
+
+  public List<Reminder> reminders() {
+    return messages().stream()
+        .flatMap(each -> each.asReminder().stream())
+        .sorted(Comparator.comparing(Reminder::due))
+        .toList();
+  }
+
+  /** The earliest reminder or undeliverable message. A terminating child fires no reminder. */
+  public Optional<PendingMessage> nextLocal() {
+    return backlog.nextLocal(!terminating);
+  }
+
+  public PendingWork work() {
+    if (isFinished()) {
+      return new PendingWork(0, 0, 0);
+    }
+    return backlog.size() == 0 ? PendingWork.NONE : backlog.work(!terminating);
+  }
+}

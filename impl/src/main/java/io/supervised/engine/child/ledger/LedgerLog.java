@@ -1,0 +1,222 @@
+package io.supervised.engine.child.ledger;
+
+import io.supervised.IdempotencyConflictException;
+import io.supervised.NotExecutedException;
+import io.supervised.OutboxFullException;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.base.text.Escapes;
+import java.lang.invoke.MethodHandles;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jboss.logging.BasicLogger;
+import org.jboss.logging.Logger;
+import org.jboss.logging.annotations.Cause;
+import org.jboss.logging.annotations.FormatWith;
+import org.jboss.logging.annotations.LogMessage;
+import org.jboss.logging.annotations.Message;
+import org.jboss.logging.annotations.MessageLogger;
+
+/** Ids 3500 to 3599, 193 and 194. */
+@MessageLogger(projectCode = "SUPV", length = 5)
+public interface LedgerLog extends BasicLogger {
+  LedgerLog LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), LedgerLog.class, "io.supervised.child");
+
+  @Message(
+      id = 193,
+      value = "%s has no unique most specific @Receive method for a %s; the message was not sent."
+          + " Its @Receive methods accept: %s")
+  IllegalArgumentException noReceiver(String type, String message, List<Class<?>> taken);
+
+  @Message(id = 194, value = "A message must not be null")
+  IllegalArgumentException noMessage();
+
+  @Message(id = 3500, value = "%s must not be null or blank, or longer than %d characters")
+  IllegalArgumentException invalidName(String what, int limit);
+
+  @Message(
+      id = 3501,
+      value =
+          "Reminder '%s' has the time %s. Use a time that is at most 1,000 years ahead, or a period "
+              + "of 1 ms to 1,000 years")
+  IllegalArgumentException invalidTime(String name, String value);
+
+  @Message(
+      id = 3502,
+      value =
+          "A reliable message cannot be sent to %s. Pass a Child from Supervisor.child, without an "
+              + "idempotency key")
+  IllegalArgumentException invalidReceiver(String receiver);
+
+  @Message(
+      id = 3503,
+      value =
+          "The outbox of child '%s' is full for receiver '%s' (%d messages). Retry later, resolve its parked messages, "
+              + "or raise @DeliveryPolicy(outboxCapacity)")
+  OutboxFullException outboxFull(String child, String receiver, int messages);
+
+  @Message(
+      id = 3504,
+      value =
+          "The pending reminders and messages of child '%s' would exceed %d bytes. Use fewer or "
+              + "smaller ones, or raise supervised.state.max-size")
+  OutboxFullException tooLarge(String child, int limit);
+
+  @Message(
+      id = 3505,
+      value =
+          "Child '%s' cannot use reminders, reliable messages or idempotency keys at format level %d."
+              + " Upgrade all nodes, and remove supervised.cluster.format-level")
+  NotExecutedException needsLevel(String child, int level);
+
+  @Message(
+      id = 3506,
+      value =
+          "Child '%s' cannot use reminders, reliable messages or idempotency keys, because it retains"
+              + " a state that its bean no longer has. Terminate the child to delete that state")
+  NotExecutedException foreignState(String child);
+
+  @Message(
+      id = 3507,
+      value =
+          "Child '%s' has seen this idempotency key with another method or other arguments; the call "
+              + "did not run. Use a new key for each request")
+  IdempotencyConflictException conflict(String child);
+
+  @Message(
+      id = 3508,
+      value =
+          "An earlier call to child '%s' with this idempotency key committed a transaction, but did "
+              + "not complete. It is not repeated. Read the child's state to learn the outcome")
+  OutcomeUnknownException unfinished(String child);
+
+  @Message(
+      id = 3509,
+      value =
+          "An earlier call to child '%s' with this idempotency key has completed, but its outcome "
+              + "cannot be returned: %s. Read the child's state instead")
+  SupervisedException noResult(String child, String cause);
+
+  @Message(
+      id = 3510,
+      value = "This exception is the stored outcome of a call with the same idempotency key, which "
+          + "completed at %s. Use a new key to run the call again")
+  SupervisedException replayed(Instant completed);
+
+  @Message(
+      id = 3511,
+      value =
+          "A keyed call to child '%s' may have run, and its retry has failed. Repeat it with the same"
+              + " idempotency key")
+  OutcomeUnknownException retryFailed(String child, @Cause Throwable cause);
+
+  @Message(
+      id = 3512,
+      value =
+          "Child '%s' no longer knows whether it has applied a message that was sent at %s. Check its"
+              + " state, then retry or discard the parked message")
+  SupervisedException senderForgotten(String child, Instant sent);
+
+  @Message(
+      id = 3513,
+      value =
+          "A stored %s does not fit this release: %s. Add @FormerNames, or deploy a release that can "
+              + "read it")
+  String unreadableValue(String type, String cause);
+
+  @Message(
+      id = 3514,
+      value =
+          "The reminders, messages and idempotency keys in the child's state cannot be read (%s). "
+              + "Deploy the release that wrote them, or restore a backup")
+  String unreadableLedger(String cause);
+
+  @Message(
+      id = 3515,
+      value =
+          "A reference to child '%s' with an idempotency key cannot be serialized. Pass the key "
+              + "separately")
+  String keyedReference(String child);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 3516,
+      value =
+          "Delivery '%s' (%s) of child '%s' failed, and is retried with backoff. Correct the cause "
+              + "below")
+  void deliveryFailed(
+      @FormatWith(Escapes.Name.class) String id, String type, String child, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 3517,
+      value =
+          "Delivery '%s' (%s) of child '%s' is parked after %d attempts. Correct the cause below, "
+              + "then retry or discard it on the child's page")
+  void parked(
+      @FormatWith(Escapes.Name.class) String id,
+      String type,
+      String child,
+      int attempts,
+      @Cause Throwable cause);
+
+  @Message(
+      id = 3518,
+      value =
+          "%d reminders or messages are parked, for example in child '%s'. Retry or discard them on "
+              + "the child's page")
+  String parkedProblem(long count, String child);
+
+  @Message(
+      id = 3519,
+      value =
+          "%d reliable messages may not have been delivered, because their sender was terminated, "
+              + "most recently child '%s'. Check the state of the receivers")
+  String messagesDropped(long count, String child);
+
+  @Message(
+      id = 3520,
+      value =
+          "%d idempotency keys were evicted before the end of their retention, most recently by child"
+              + " '%s', so their duplicates would run again. Raise @DeliveryPolicy(maxKeyBytes)")
+  String keysEvicted(long count, String child);
+
+  @Message(
+      id = 3521,
+      value =
+          "%d pages of idempotency keys or message receipts are missing, most recently of child '%s',"
+              + " so duplicates of keyed calls may run again. Check whether the store has lost entries")
+  String pagesLost(long count, String child);
+
+  @Message(
+      id = 3522,
+      value =
+          "The call did not run, because the receipts of child '%s' cannot be read. Check the store, "
+              + "and repeat the call")
+  NotExecutedException pagesUnreadable(String child, @Cause Throwable cause);
+
+  @Message(
+      id = 3523,
+      value =
+          "Reminders or messages are delayed after %d further attempts, most recently of child '%s'. They are"
+              + " retried until the receiver is available and has capacity. See the child's page for the cause")
+  String delayed(long count, String child);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 3524,
+      value =
+          "Children of bean '%s' expire after %s, which deletes their idempotency keys before the end of"
+              + " their retention. Use passivateAfter, or lower @DeliveryPolicy(keyRetention)")
+  void keysExpireEarly(String bean, @FormatWith(DurationText.class) Duration expireAfter);
+
+  @Message(
+      id = 3525,
+      value =
+          "Child '%s' cannot change reminders or send reliably in a @Concurrent call that is @Atomic or"
+              + " transactional, because a rollback would undo other calls. Remove @Concurrent")
+  SupervisedException concurrentRollback(String child);
+}

@@ -1,0 +1,144 @@
+package io.supervised.engine.child.ledger;
+
+import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.Reminder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reminder, or a message in the outbox.
+ *
+ * @param time when a reminder is due or a message was sent, in epoch milliseconds
+ * @param payload as written by {@link StoredValues}; not to be changed
+ */
+@SuppressWarnings("ArrayRecordComponent") // compared by id
+public record PendingMessage(
+    MessageId id, Route route, long time, String type, byte[] payload, Attempts attempts) {
+  public boolean isReminder() {
+    return route instanceof Route.ToSelf;
+  }
+
+  public static String labelOfReminder(String name) {
+    return "reminder:" + name;
+  }
+
+  /** The id that an operator uses. */
+  public String label() {
+    return route instanceof Route.ToSelf self
+        ? labelOfReminder(self.name())
+        : "message:" + Long.toHexString(id.stream().getMostSignificantBits()) + "-" + id.sequence();
+  }
+
+  /** Empty for a reminder. */
+  public String receiver() {
+    return route instanceof Route.ToChild other ? other.child() : "";
+  }
+
+  /** Whether it is a message that is still to be sent. */
+  public boolean isQueued() {
+    return !isReminder() && !isUndeliverable();
+  }
+
+  public boolean isReleased() {
+    return attempts.next() == Attempts.RELEASED;
+  }
+
+  public boolean isUndeliverable() {
+    return attempts.status() == Attempts.Status.UNDELIVERABLE;
+  }
+
+  /** The time of the next attempt. A parked periodic reminder resumes with its next occurrence. */
+  public long nextAttempt() {
+    if (attempts.isParked() && period() > 0) {
+      return time + period();
+    }
+    return isReminder() ? Math.max(time, attempts.next()) : attempts.next();
+  }
+
+  /** The same after a failed attempt. A parked periodic reminder is due at the last occurrence that it has missed. */
+  public PendingMessage failed(Attempts next, long now) {
+    return next.isParked() && period() > 0
+        ? new PendingMessage(id, route, lastOccurrence(now), type, payload, next)
+        : with(next);
+  }
+
+  private long lastOccurrence(long now) {
+    return time + Math.max(0, now - time) / period() * period();
+  }
+
+  /**
+   * This reminder with the message of another one that repeats its declaration. It is no longer parked if anything has changed.
+   *
+   * @param explicit whether the other one states its due time, rather than a delay
+   */
+  public PendingMessage redeclared(PendingMessage other, boolean explicit) {
+    long due = explicit ? other.time : time;
+    if (due == time && Arrays.equals(payload, other.payload)) {
+      return this;
+    }
+    Attempts progress = attempts.isParked() || (attempts.failures() == 0 && !isUndeliverable())
+        ? other.attempts.at(due)
+        : attempts;
+    return new PendingMessage(id, route, due, other.type, other.payload, progress);
+  }
+
+  long period() {
+    return route instanceof Route.ToSelf self ? self.period() : 0;
+  }
+
+  public PendingMessage with(Attempts next) {
+    return new PendingMessage(id, route, time, type, payload, next);
+  }
+
+  public PendingMessage inDoubt() {
+    return with(attempts.with(Attempts.Status.IN_DOUBT));
+  }
+
+  /** A message counts as sent again, so that a receiver which has forgotten its sender accepts it. */
+  public PendingMessage retried(long now) {
+    return new PendingMessage(
+        id,
+        route,
+        isReminder() ? time : now,
+        type,
+        payload,
+        Attempts.startingAt(isQueued() ? Attempts.RELEASED : now, attempts.status()));
+  }
+
+  /** The first occurrence of a periodic reminder after {@code now}; null for any other. */
+  public @Nullable PendingMessage nextOccurrence(MessageId nextId, long now) {
+    if (period() == 0) {
+      return null;
+    }
+    long due = lastOccurrence(now) + period();
+    return new PendingMessage(
+        nextId, route, due, type, payload, Attempts.startingAt(due, Attempts.Status.NOT_APPLIED));
+  }
+
+  PendingDelivery describe() {
+    return new PendingDelivery(
+        label(),
+        isReminder() ? "reminder" : "message",
+        receiver(),
+        type,
+        Instant.ofEpochMilli(attempts.isParked() ? time : Math.max(time, attempts.next())),
+        period(),
+        attempts.failures(),
+        attempts.lastFailure(),
+        attempts.isParked());
+  }
+
+  Optional<Reminder> asReminder() {
+    return route instanceof Route.ToSelf self
+        ? Optional.of(new Reminder(
+            self.name(),
+            Instant.ofEpochMilli(time),
+            self.period() == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(self.period())),
+            attempts.failures(),
+            attempts.isParked()))
+        : Optional.empty();
+  }
+}

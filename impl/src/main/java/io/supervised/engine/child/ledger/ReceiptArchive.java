@@ -1,0 +1,144 @@
+package io.supervised.engine.child.ledger;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Indexes the pages of one receipt log, and moves a full tail to new pages. A commit therefore writes at most one page's worth of
+ * receipts, however many the child retains. Used in the child's turn; to be discarded after any exception.
+ */
+public final class ReceiptArchive {
+  static final int PAGE_BYTES = 3 << 10;
+
+  /** The activation that owns the log. Methods block, and throw if they fail. */
+  public interface Storage {
+    /** Returns no bytes for an empty slot. */
+    byte[] read(String page);
+
+    /** Replicates pages, by name. */
+    void write(Map<String, byte[]> pages);
+
+    /** Replicates the child's record with this log. */
+    void commit(ReceiptLog log);
+
+    /** Reports receipts that were dropped before the end of their retention. */
+    void evicted(int receipts);
+
+    void missing(int pages);
+  }
+
+  private final ReceiptKind kind;
+  private final DeliveryRules rules;
+  private final Storage storage;
+  private final Deque<ReceiptPage> pages = new ArrayDeque<>();
+  private final Map<UUID, ReceiptPage> index = new HashMap<>();
+  private final BitSet usedSlots = new BitSet();
+  private long bytes;
+  private long forgottenUntil;
+
+  public ReceiptArchive(ReceiptKind kind, DeliveryRules rules, Storage storage, ReceiptLog log) {
+    this.kind = kind;
+    this.rules = rules;
+    this.storage = storage;
+    forgottenUntil = log.forgottenUntil();
+    ReceiptPage.load(kind, log.chain(), storage::read).forEach(this::append);
+    if (pages.size() < log.chain().pages()) {
+      forgottenUntil = Math.max(forgottenUntil, log.chain().newest());
+      storage.missing(log.chain().pages() - pages.size());
+    }
+  }
+
+  private void append(ReceiptPage page) {
+    pages.add(page);
+    usedSlots.set(page.slot());
+    bytes += page.bytes().length;
+    page.receipts().forEach(receipt -> index.put(receipt.id(), page));
+  }
+
+  public Optional<Receipt> find(ReceiptLog log, UUID id) {
+    return Receipt.find(log.receipts(), id)
+        .or(() ->
+            Optional.ofNullable(index.get(id)).flatMap(page -> Receipt.find(page.receipts(), id)));
+  }
+
+  /** Whether a receipt of that time or a later one may have been dropped. */
+  public boolean mayHaveForgotten(long time) {
+    return time <= forgottenUntil;
+  }
+
+  /** Archives the tail if it is full, and drops the pages that are expired or beyond the size limit. */
+  public void compact(ReceiptLog log, long now) {
+    long expiry = now - kind.retention(rules);
+    boolean full = log.tail().length >= PAGE_BYTES;
+    if (!full && (pages.isEmpty() || log.chain().newest() >= expiry)) {
+      return;
+    }
+    List<Receipt> archived = full ? log.receipts() : List.of();
+    storage.write(paginate(archived)); // before the record refers to them
+    int slots = Math.max(log.chain().slots(), usedSlots.length());
+    long newest =
+        archived.stream().mapToLong(Receipt::time).reduce(log.chain().newest(), Math::max);
+    Map<String, byte[]> emptied = dropOldest(expiry);
+    storage.commit(new ReceiptLog(
+        new ReceiptLog.Chain(head(), pages.size(), slots, newest),
+        forgottenUntil,
+        full ? new byte[0] : log.tail()));
+    storage.write(emptied); // after the record has ceased to
+  }
+
+  private long head() {
+    return pages.isEmpty() ? 0 : pages.getLast().id();
+  }
+
+  private Map<String, byte[]> paginate(List<Receipt> receipts) {
+    Map<String, byte[]> written = new LinkedHashMap<>();
+    int first = 0;
+    int size = 0;
+    for (int end = 1; end <= receipts.size(); end++) {
+      size += receipts.get(end - 1).size();
+      if (size >= PAGE_BYTES || end == receipts.size()) {
+        ReceiptPage page =
+            ReceiptPage.of(usedSlots.nextClearBit(0), head(), receipts.subList(first, end));
+        append(page);
+        written.put(kind.page(page.slot()), page.bytes());
+        first = end;
+        size = 0;
+      }
+    }
+    return written;
+  }
+
+  private Map<String, byte[]> dropOldest(long expiry) {
+    Map<String, byte[]> emptied = new LinkedHashMap<>();
+    while (!pages.isEmpty()) {
+      ReceiptPage page = pages.getFirst();
+      List<Receipt> current = page.receipts().stream()
+          .filter(receipt -> page.equals(index.get(receipt.id())))
+          .toList();
+      int retained =
+          (int) current.stream().filter(receipt -> receipt.time() >= expiry).count();
+      if (retained > 0) {
+        if (bytes <= kind.maxBytes(rules) || pages.size() == 1) {
+          break;
+        }
+        storage.evicted(retained);
+      }
+      for (Receipt receipt : current) {
+        index.remove(receipt.id());
+        forgottenUntil = Math.max(forgottenUntil, receipt.time());
+      }
+      pages.removeFirst();
+      usedSlots.clear(page.slot());
+      bytes -= page.bytes().length;
+      emptied.put(kind.page(page.slot()), new byte[0]);
+    }
+    return emptied;
+  }
+}

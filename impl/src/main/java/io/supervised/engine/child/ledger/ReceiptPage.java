@@ -1,0 +1,90 @@
+package io.supervised.engine.child.ledger;
+
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.UnreadableStateException;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * Older receipts, in an entry of their own that is written once. Each page names its predecessor by a random id, so a page that a
+ * failed activation or a terminated child has left in a slot is never mistaken for part of the log.
+ */
+@SuppressWarnings("ArrayRecordComponent") // compared by slot
+public record ReceiptPage(int slot, byte[] bytes) {
+  private static final int HEADER = 2 * Long.BYTES;
+
+  static ReceiptPage of(int slot, long previous, List<Receipt> receipts) {
+    byte[] content = Receipt.write(receipts);
+    return new ReceiptPage(
+        slot,
+        ByteBuffer.allocate(HEADER + content.length)
+            .putLong(UUID.randomUUID().getLeastSignificantBits())
+            .putLong(previous)
+            .put(content)
+            .array());
+  }
+
+  long id() {
+    return ByteBuffer.wrap(bytes).getLong(0);
+  }
+
+  private long previous() {
+    return ByteBuffer.wrap(bytes).getLong(Long.BYTES);
+  }
+
+  List<Receipt> receipts() {
+    return Receipt.read(bytes, HEADER);
+  }
+
+  /** Reads the pages of a chain, the oldest first. If one is missing, the result lacks it and all older ones. */
+  static Deque<ReceiptPage> load(
+      ReceiptKind kind, ReceiptLog.Chain chain, Function<String, byte[]> reader) {
+    Map<Long, ReceiptPage> byId = new HashMap<>();
+    for (int slot = 0; slot < chain.slots(); slot++) {
+      ReceiptPage page = new ReceiptPage(slot, reader.apply(kind.page(slot)));
+      if (page.bytes.length >= HEADER) {
+        byId.put(page.id(), page);
+      }
+    }
+    Deque<ReceiptPage> pages = new ArrayDeque<>();
+    for (ReceiptPage page = byId.get(chain.head());
+        page != null && pages.size() < chain.pages();
+        page = byId.get(page.previous())) {
+      pages.addFirst(page);
+    }
+    return pages;
+  }
+
+  /**
+   * Returns a record that contains all its receipts, for a backup or another segment. The child writes new pages when it next uses them.
+   *
+   * @param reader returns the bytes of a page by its name, or none
+   */
+  public static Snapshot inline(Snapshot record, Function<String, byte[]> reader) {
+    Ledger ledger;
+    try {
+      ledger = Ledger.of(record, reader, null).with(backlog -> backlog.basedOn(null));
+    } catch (UnreadableStateException reportedByActivation) {
+      return record;
+    }
+    for (ReceiptKind kind : ReceiptKind.values()) {
+      ReceiptLog log = ledger.log(kind);
+      Deque<ReceiptPage> pages = load(kind, log.chain(), reader);
+      ByteArrayOutputStream all = new ByteArrayOutputStream();
+      pages.forEach(page -> all.write(page.bytes, HEADER, page.bytes.length - HEADER));
+      all.writeBytes(log.tail());
+      // Pages that are missing here stay missing, so that the child reports them.
+      ReceiptLog.Chain missing = new ReceiptLog.Chain(
+          0, log.chain().pages() - pages.size(), 0, log.chain().newest());
+      ledger = ledger.with(kind, new ReceiptLog(missing, log.forgottenUntil(), all.toByteArray()));
+    }
+    return ledger.replaceIn(record);
+  }
+}

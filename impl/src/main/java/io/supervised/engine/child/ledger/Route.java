@@ -1,0 +1,60 @@
+package io.supervised.engine.child.ledger;
+
+import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.base.stub.MethodTable;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The destination of a {@link PendingMessage}. */
+public sealed interface Route {
+  /** A reminder; its period is in milliseconds, and 0 if it fires once. */
+  record ToSelf(String name, long period) implements Route {}
+
+  /**
+   * A reliable message.
+   *
+   * @param type the key of the type by which the receiver is called
+   * @param context the call context of the sender, such as its trace and user, and the name of the type
+   */
+  record ToChild(String child, long type, List<String> context) implements Route {
+    /** The name of the last entry of the context. Release 95a146de neither writes nor uses it. */
+    private static final String TYPE = "\0type";
+
+    public static ToChild of(String child, Class<?> type, List<String> context) {
+      return new ToChild(
+          child,
+          MethodTable.key(type),
+          Stream.concat(context.stream(), Stream.of(TYPE, type.getName())).toList());
+    }
+
+    /** Whether a bean is of the type by which the receiver is called, or of that type after a move. */
+    public boolean reaches(Class<?> bean) {
+      return Declarations.typesOf(bean).stream().anyMatch(each -> MethodTable.key(each) == type)
+          || hasMovedType(bean, context);
+    }
+
+    /** Whether the type that the context of a message names is gone, and a bean has one with the same simple name. */
+    public static boolean hasMovedType(Class<?> bean, List<String> context) {
+      if (context.size() < 2 || !context.get(context.size() - 2).equals(TYPE)) {
+        return false;
+      }
+      String name = context.get(context.size() - 1);
+      try {
+        Class.forName(name, false, bean.getClassLoader());
+        return false;
+      } catch (ClassNotFoundException gone) {
+        return Declarations.typesOf(bean).stream()
+            .anyMatch(each -> ClassNames.simple(each.getName()).equals(ClassNames.simple(name)));
+      }
+    }
+  }
+
+  /** A child reference that can receive reliable messages. */
+  interface Receiver {
+    /** Throws {@link IllegalArgumentException} if the child does not accept the message. */
+    ToChild routeFor(Object message);
+
+    /** The type by which the child is called. */
+    Class<?> type();
+  }
+}

@@ -1,0 +1,192 @@
+package io.supervised.engine.child.state;
+
+import io.supervised.engine.codec.LedgerSection;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.UnreadableStateException;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.codec.mapping.MismatchException;
+import io.supervised.engine.codec.tree.Shape;
+import io.supervised.engine.codec.tree.StateDocument;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Takes and restores the snapshots of one activation. Methods throw whatever the code of the bean throws. Thread-safe. */
+public final class InstanceState {
+  private final StateRules rules;
+  private final FormatGate formats;
+  private volatile Shape root;
+  private volatile @Nullable StateEncoder restoredEncoder;
+
+  /** A state of format 2 stays so in a cluster that was restarted at level 1, because format 1 cannot hold all of it. */
+  private volatile boolean wasDocument;
+
+  private volatile @Nullable Baseline baseline;
+
+  /**
+   * Lets a state keep its lower {@code stateVersion} until it changes, so that the earlier release can still read it.
+   *
+   * @param restored the state of the instance after the restore
+   * @param saved the snapshot that is saved instead
+   */
+  private record Baseline(Snapshot restored, Snapshot saved) {}
+
+  public InstanceState(StateRules rules, FormatGate formats) {
+    this.rules = rules;
+    this.formats = formats;
+    this.root = rules.schema().root();
+  }
+
+  /**
+   * Records the collections that the fields of a new instance have, so that a later release can detect that it has
+   * changed them.
+   */
+  public void begin(StateOwner created) {
+    root = rules.form().root(created);
+  }
+
+  /** Whether a new object would behave the same, so that an idle child need not retain this one. */
+  public boolean isBlank() {
+    return baseline == null
+        && !encoder().carriesData()
+        && formats.allows(2)
+        && root.equals(rules.schema().root());
+  }
+
+  private StateEncoder encoder() {
+    return Objects.requireNonNullElse(restoredEncoder, rules.plainEncoder());
+  }
+
+  public Snapshot take(StateOwner subject, Codec codec) throws Exception {
+    return take(subject, codec, false);
+  }
+
+  /** With {@code forSections}, the result never has format 1. */
+  public Snapshot take(StateOwner subject, Codec codec, boolean forSections) throws Exception {
+    @Nullable Object[] values = read(subject);
+    Baseline before = baseline;
+    boolean legacy = !forSections && writesLegacy();
+    if (before != null || !legacy || values == null) {
+      Snapshot state = document(values, codec);
+      if (before != null
+          && state.hasSameContent(before.restored())
+          && (!forSections || LedgerSection.fits(before.saved()))) {
+        return before.saved();
+      } else if (!legacy || values == null) {
+        return state;
+      }
+    }
+    return new Snapshot(rules.version(), encoder().encodeLegacy(values, codec));
+  }
+
+  private boolean writesLegacy() {
+    return !wasDocument && !formats.allows(2);
+  }
+
+  private @Nullable Object @Nullable [] read(StateOwner subject) throws Exception {
+    try {
+      return rules.form().read(subject);
+    } catch (InvocationTargetException thrown) {
+      throw StateRules.target(thrown);
+    }
+  }
+
+  private Snapshot document(@Nullable Object @Nullable [] values, Codec codec) {
+    return values == null && !encoder().hasSections()
+        ? Snapshot.NONE
+        : new Snapshot(
+            rules.version(),
+            encoder().encode(root, values == null ? new Object[1] : values, codec));
+  }
+
+  /**
+   * Sets the state of an instance.
+   *
+   * @throws UnreadableStateException if it does not fit this release; the instance is then unchanged
+   */
+  public void restore(String child, StateOwner subject, Snapshot state, Codec codec) throws Exception {
+    if (StateDocument.isDocument(state.bytes())) {
+      wasDocument = true;
+    }
+    Baseline before = baseline;
+    // A rollback must also reset the fields that the old version lacks.
+    Snapshot source =
+        before != null && state.hasSameContent(before.saved()) ? before.restored() : state;
+    StateDecoder.Decoded decoded =
+        decode(child, source, codec, field -> rules.form().field(subject, field));
+    rules.reportUnknown(child, decoded.unknownFields());
+    StateEncoder restored = new StateEncoder(rules.schema(), decoded);
+    restoredEncoder = restored.carriesData() || !formats.allows(2) ? restored : null;
+    try {
+      rules.form().restore(subject, decoded.values(), decoded.version());
+    } catch (InvocationTargetException thrown) {
+      throw StateRules.target(thrown);
+    }
+    if (source.version() < rules.version() && !source.isNone()) {
+      baseline = baseline(subject, state, decoded, codec);
+    }
+  }
+
+  private StateDecoder.Decoded decode(
+      String child, Snapshot state, Codec codec, IntFunction<@Nullable Object> initial) {
+    StateDecoder decoder = new StateDecoder(rules, codec);
+    try {
+      StateDecoder.Decoded decoded = decoder.decode(state, root, initial);
+      if (decoded.unknown() != null && writesLegacy()) {
+        var unused = decoder
+            .legacy()
+            .asWritten(decoded.unknown().ofRoot()); // or no snapshot could be written
+      }
+      return decoded;
+    } catch (MismatchException mismatch) {
+      throw StateRules.unreadable(child, state, mismatch);
+    }
+  }
+
+  private @Nullable Baseline baseline(
+      StateOwner subject, Snapshot stored, StateDecoder.Decoded decoded, Codec codec) {
+    try {
+      Snapshot restored = document(read(subject), codec);
+      // The initial value of a new field may be random. It is a compatible change, so it is saved
+      // under the old version.
+      boolean extended = rules.form() instanceof KeepFieldsForm
+          && decoded.version() == stored.version()
+          && !decoded.missingFields().isEmpty()
+          && !writesLegacy();
+      return new Baseline(
+          restored, extended ? new Snapshot(stored.version(), restored.bytes()) : stored);
+    } catch (Exception noSnapshotYet) {
+      return null; // reported by the next checkpoint
+    }
+  }
+
+  /**
+   * Sets the state of an instance that is in use.
+   *
+   * @return false if the instance has another state afterwards: {@link io.supervised.Stateful#restore} may add to what it holds
+   */
+  public boolean overwrite(String child, StateOwner subject, Snapshot state, Codec codec)
+      throws Exception {
+    if (state.isNone()) {
+      return false;
+    }
+    restore(child, subject, state, codec);
+    if (rules.form() instanceof KeepFieldsForm) {
+      return true;
+    }
+    Snapshot result = take(subject, codec);
+    return result.hasSameContent(state)
+        || (!result.isNone()
+            && Arrays.equals(copy(child, result, codec), copy(child, state, codec)));
+  }
+
+  /** Java serialization includes the capacity of hash tables, so only copies are comparable. */
+  private byte[] copy(String child, Snapshot state, Codec codec) {
+    return rules
+        .plainEncoder()
+        .encode(decode(child, state, codec, field -> null).values(), codec);
+  }
+}

@@ -1,0 +1,131 @@
+package io.supervised.engine.child.state;
+
+import static io.supervised.engine.child.state.LegacyFormat.STATE;
+
+import io.supervised.engine.codec.EvolutionLog;
+import io.supervised.SerializationException;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.mapping.TreeBuilder;
+import io.supervised.engine.codec.tree.LimitExceededException;
+import io.supervised.engine.codec.tree.Name;
+import io.supervised.engine.codec.tree.Shape;
+import io.supervised.engine.codec.tree.StateDocument;
+import io.supervised.engine.codec.tree.TreeNode;
+import io.supervised.engine.codec.tree.UnknownValues;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes the successive states of one activation, with the values and sections that its release does not know. Thread-safe. */
+final class StateEncoder {
+  private final BeanSchema schema;
+  private final Map<String, byte[]> sections;
+  private final Shape stored;
+  private volatile @Nullable UnknownValues unknown;
+
+  StateEncoder(BeanSchema schema, StateDecoder.@Nullable Decoded restored) {
+    this.schema = schema;
+    this.sections = restored == null ? Map.of() : restored.sections();
+    this.stored = restored == null ? schema.root() : restored.stored();
+    this.unknown = restored == null ? null : restored.unknown();
+  }
+
+  boolean carriesData() {
+    return unknown != null || hasSections();
+  }
+
+  boolean hasSections() {
+    return !sections.isEmpty();
+  }
+
+  /** Format 2 or 3. The size never decides how a value is stored, only whether it is. */
+  byte[] encode(Shape root, @Nullable Object[] values, Codec codec) {
+    StateSerialization serialization = new StateSerialization(codec);
+    try {
+      return write(root, values, serialization);
+    } catch (LimitExceededException exceeded) {
+      if (!exceeded.isDepth() && fitsSerialized(values, serialization)) {
+        return writeOversized(root, values, codec);
+      }
+      throw refusal(exceeded, serialization);
+    }
+  }
+
+  /** Earlier releases measured a state in Java serialization, which is shorter for some values. Such states remain within the limit. */
+  private static boolean fitsSerialized(
+      @Nullable Object[] values, StateSerialization serialization) {
+    try {
+      var unused = serialization.codec().encode(values, STATE);
+      return true;
+    } catch (SerializationException tooLargeOrUnsupported) {
+      return false;
+    }
+  }
+
+  private byte[] writeOversized(Shape root, @Nullable Object[] values, Codec codec) {
+    StateSerialization withHardLimit = new StateSerialization(codec.withMaxBytes(StateRules.HARD_LIMIT));
+    try {
+      return write(root, values, withHardLimit);
+    } catch (LimitExceededException exceeded) {
+      throw refusal(exceeded, withHardLimit);
+    }
+  }
+
+  private SerializationException refusal(
+      LimitExceededException exceeded, StateSerialization serialization) {
+    return exceeded.isDepth()
+        ? serialization.tooDeep(schema.bean().getName(), STATE, StateDocument.MAX_DEPTH)
+        : serialization.tooLarge(schema.bean(), STATE);
+  }
+
+  private byte[] write(Shape root, @Nullable Object[] values, StateSerialization serialization) {
+    TreeBuilder builder = new TreeBuilder(schema, serialization);
+    TreeNode tree = builder.build(root, values);
+    UnknownValues carried = unknown;
+    if (carried != null && builder.isSerializedAsWhole() && carried.areNested()) {
+      throw new SerializationException(
+          EvolutionLog.LOG.nestedUnknownValues(), schema.bean().getName(), STATE);
+    }
+    UnknownValues next = carried == null ? null : carried.addTo(tree);
+    byte[] bytes = new StateDocument(tree, sections)
+        .write(serialization.maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
+    if (carried != null) {
+      unknown = next;
+    }
+    return bytes;
+  }
+
+  /** Format 1. */
+  byte[] encodeLegacy(@Nullable Object[] values, Codec codec) {
+    try {
+      return new LegacyFormat(schema, new StateSerialization(codec)).write(values, stored, unknown);
+    } catch (SerializationException refused) {
+      var unused = encode(schema.root(), values, codec); // throws if the level is not the cause
+      throw new SerializationException(
+          EvolutionLog.LOG.needsLevel(String.valueOf(refused.getMessage())),
+          refused.typeName(),
+          refused.path());
+    }
+  }
+
+  /** Encodes decoded values, which may lack fields. */
+  byte[] encode(Map<Integer, @Nullable Object> values, Codec codec) {
+    Shape root = schema
+        .root()
+        .withFields(values.keySet().stream()
+            .map(schema.root().fields()::get)
+            .map(this::withStoredInitial)
+            .toList());
+    return encode(root, values.values().toArray(), codec);
+  }
+
+  /** Without an instance, the initial collections remain those of the release that wrote the state. */
+  private Name withStoredInitial(Name field) {
+    return stored.fields().stream()
+        .filter(field::matches)
+        .findFirst()
+        .map(old -> field.withDeclaration(null, old.initial()))
+        .orElse(field);
+  }
+}

@@ -1,0 +1,41 @@
+package io.supervised.engine.child.state;
+
+import io.supervised.engine.codec.Snapshot;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** One activation's access to the replicated state of its child, fenced by the activation's token. Thread-safe. */
+public interface StateWriter {
+  /** Reads the state that the previous activation saved; called before any write. May block and throw. */
+  Snapshot open();
+
+  /**
+   * Replicates a state without blocking. Writes take effect in the order of the calls. The stage never fails.
+   *
+   * @param changed false while the activation has not changed what it restored
+   */
+  CompletionStage<WriteOutcome> write(Snapshot state, boolean changed);
+
+  /** Whether a node has brought a newer state from its store since {@link #open}. May block. */
+  default boolean hasNewerState() {
+    return false;
+  }
+
+  /** Reports such a state as discarded, if there is one, because this activation has changed its own. May block. */
+  default void discardNewerState() {}
+
+  /** Reads a page of the child's older receipts; returns no bytes if there is none. May block and throw. */
+  default byte[] readPage(String page) {
+    return new byte[0];
+  }
+
+  /** Replicates such a page, as {@link #write} does a state. */
+  default CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
+    return WriteOutcome.ACTIVATION_ENDED.completed();
+  }
+
+  /** Completes with whether the child is known to be terminated, so that no activation will read its state. */
+  default CompletionStage<Boolean> isTerminated() {
+    return CompletableFuture.completedStage(false);
+  }
+}

@@ -1,0 +1,59 @@
+package io.supervised.engine.child.state;
+
+import io.supervised.Stateful;
+import io.supervised.engine.codec.mapping.BeanSchema;
+import io.supervised.engine.codec.mapping.DeclaredType;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a {@link Stateful} bean, which its {@code snapshot} method returns. */
+final class StatefulForm implements StateForm {
+
+  private static final Method SNAPSHOT = method("snapshot");
+  private static final Method RESTORE = method("restore", Object.class, int.class);
+
+  private final BeanSchema schema;
+
+  StatefulForm(Class<?> type) {
+    schema = new BeanSchema(
+        type,
+        STATEFUL,
+        List.of(DeclaredType.of(type).asSupertype(Stateful.class).argument(0)));
+  }
+
+  @Override
+  public BeanSchema schema() {
+    return schema;
+  }
+
+  /** Whether a bean overrides the method that receives the version. */
+  static boolean convertsVersions(Class<?> type) {
+    return Stateful.class.isAssignableFrom(type) && !List.of(type.getMethods()).contains(RESTORE);
+  }
+
+  private static Method method(String name, Class<?>... parameters) {
+    try {
+      return Stateful.class.getMethod(name, parameters);
+    } catch (NoSuchMethodException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  @Override
+  public @Nullable Object @Nullable [] read(StateOwner subject)
+      throws IllegalAccessException, InvocationTargetException {
+    Object snapshot = subject.invoke(SNAPSHOT, new Object[0]);
+    return snapshot == null ? null : new @Nullable Object[] {snapshot};
+  }
+
+  @Override
+  public void restore(StateOwner subject, Map<Integer, @Nullable Object> values, int version)
+      throws IllegalAccessException, InvocationTargetException {
+    if (values.get(0) != null) {
+      subject.invoke(RESTORE, new @Nullable Object[] {values.get(0), version});
+    }
+  }
+}

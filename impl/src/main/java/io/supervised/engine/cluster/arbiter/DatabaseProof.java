@@ -1,0 +1,199 @@
+package io.supervised.engine.cluster.arbiter;
+
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.base.jdbc.DatabaseLog;
+import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.cluster.peer.Inquiry;
+import io.supervised.engine.cluster.peer.PeerNetwork;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.base.thread.DaemonThreads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+
+/**
+ * Proves that this node and the others use the same databases: one node commits a new mark, and the other must find it. An
+ * identifier that is stored permanently would not do, because a dump copies it.
+ *
+ * <p>A node answers before it asks, so of two nodes that start together, at least one asks the other. Thread-safe.
+ */
+public final class DatabaseProof implements Inquiry.Responder, AutoCloseable {
+
+  private static final Duration RETRY = Duration.ofMillis(250);
+  private static final Duration REQUIRED_LIMIT = Duration.ofSeconds(10);
+
+  /** After that, the data grid has dropped a frozen node, and the silent address is that of a host that is off. */
+  private static final int LEASES_FOR_SILENT_NODES = 3;
+
+  private final String name;
+  private final List<SharedDatabase> databases;
+  private final PeerNetwork network;
+  private final Duration lease;
+  private final ExecutorService threads;
+  private final AtomicBoolean reviewing = new AtomicBoolean();
+
+  /** The nodes that share all databases with this one, or whose release cannot prove it. */
+  private final Set<NodeId> settled = ConcurrentHashMap.newKeySet();
+
+  /** The roles in which a node that has passed its own proof has found a mark. Used by the starting thread only. */
+  private final Set<DatabaseRole> confirmed = EnumSet.noneOf(DatabaseRole.class);
+
+  private volatile boolean passed;
+  private volatile Optional<Problem> problem = Optional.empty();
+
+  public DatabaseProof(
+      String name, List<SharedDatabase> databases, PeerNetwork network, Duration lease) {
+    this.name = name;
+    this.databases = databases;
+    this.network = network;
+    this.lease = lease;
+    this.threads =
+        Executors.newCachedThreadPool(DaemonThreads.factory("supervised-" + name + "-proof"));
+  }
+
+  @Override
+  public Map<String, String> answer(NodeId requester, Map<String, String> marks) {
+    Map<String, String> answer = new HashMap<>();
+    for (SharedDatabase database : databases) {
+      String mark = marks.get(database.role().name());
+      if (mark != null) {
+        answer.put(database.role().name(), lookFor(mark, database));
+      }
+    }
+    if (answer.values().stream().allMatch(ProofRound.FOUND::equals)) {
+      settled.add(requester);
+    }
+    answer.put(ProofRound.NODE, name);
+    answer.put(ProofRound.PASSED, String.valueOf(passed));
+    return answer;
+  }
+
+  private String lookFor(String mark, SharedDatabase database) {
+    try {
+      return database.hasMark(mark, limit(database)) ? ProofRound.FOUND : ProofRound.MISSING;
+    } catch (Exception failed) {
+      return SqlErrors.describe(failed);
+    }
+  }
+
+  /** A slow tie-breaker must not delay a start for long. */
+  private Duration limit(SharedDatabase database) {
+    return database.role().isRequired() ? REQUIRED_LIMIT : lease;
+  }
+
+  /**
+   * Asks every node that this one knows of. To be called before the node reads or changes the cluster's data.
+   *
+   * @param gridSize the number of nodes in the data grid, including this one
+   * @throws io.supervised.StartupException if a database differs, or a required one cannot be compared within the timeout
+   */
+  public void beforeJoin(Duration timeout, IntSupplier gridSize) throws InterruptedException {
+    prove(network.others(), timeout, gridSize);
+    passed = true;
+  }
+
+  /** As {@link #beforeJoin}, for the members that were unreachable or unknown then. */
+  public void afterJoin(Duration timeout, List<Member> others) throws InterruptedException {
+    prove(unsettled(others), timeout, () -> 1);
+  }
+
+  private void prove(Collection<Address> addresses, Duration timeout, IntSupplier gridSize)
+      throws InterruptedException {
+    long begun = System.nanoTime();
+    while (!databases.isEmpty()) {
+      ProofRound round = ask(addresses);
+      confirmed.addAll(round.confirmed());
+      List<String> differences = round.differences(confirmed);
+      if (!differences.isEmpty()) {
+        throw DatabaseLog.LOG.refused(String.join("; ", differences));
+      }
+      if (!round.requiredWriteFailures().isEmpty()) {
+        throw DatabaseLog.LOG.unproven(String.join("; ", round.requiredWriteFailures()));
+      }
+      Duration waited = Duration.ofNanos(System.nanoTime() - begun);
+      List<String> readFailures = round.requiredReadFailures(confirmed);
+      if (!readFailures.isEmpty() && waited.compareTo(timeout) >= 0) {
+        throw DatabaseLog.LOG.unproven(String.join("; ", readFailures));
+      }
+      boolean awaitsSilentNode = confirmed.size() < databases.size()
+          && round.mayHaveMissed(gridSize.getAsInt() - 1)
+          && waited.compareTo(lease.multipliedBy(LEASES_FOR_SILENT_NODES)) < 0;
+      if (readFailures.isEmpty() && !awaitsSilentNode) {
+        return;
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY.toMillis());
+    }
+  }
+
+  private ProofRound ask(Collection<Address> addresses) throws InterruptedException {
+    ProofRound round = new ProofRound(databases, this::limit);
+    round.ask(addresses, network, threads);
+    settled.addAll(round.settled());
+    return round;
+  }
+
+  private List<Address> unsettled(List<Member> others) {
+    return others.stream()
+        .filter(member -> !settled.contains(member.id()))
+        .map(Member::address)
+        .toList();
+  }
+
+  /** Repeats the proof with the members for which it has not succeeded yet, and reports a difference. Returns at once. */
+  public void review(List<Member> others) {
+    settled.retainAll(others.stream().map(Member::id).toList());
+    List<Address> open = databases.isEmpty() ? List.of() : unsettled(others);
+    if (open.isEmpty()) {
+      problem = Optional.empty();
+    } else if (reviewing.compareAndSet(false, true)) {
+      threads.execute(() -> {
+        try {
+          report(ask(open).differences(Set.of()));
+        } catch (InterruptedException closed) {
+          Thread.currentThread().interrupt();
+        } finally {
+          reviewing.set(false);
+        }
+      });
+    }
+  }
+
+  /** A round without a difference may have had no answer, so only {@link #review} ends the problem. */
+  private void report(List<String> differences) {
+    if (differences.isEmpty()) {
+      return;
+    }
+    String message = DatabaseLog.LOG.notShared(String.join("; ", differences));
+    if (problem.isEmpty()) {
+      DatabaseLog.LOG.error(message);
+    }
+    Instant since = problem.map(Problem::since).orElseGet(Instant::now);
+    problem = Optional.of(new Problem("database-not-shared", message, 1, since));
+  }
+
+  /** Present while a member uses another database. */
+  public Optional<Problem> problem() {
+    return problem;
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,133 @@
+package io.supervised.engine.cluster.arbiter;
+
+import io.supervised.engine.core.Effect.Heartbeat;
+import io.supervised.engine.core.Epoch;
+import io.supervised.engine.core.Input;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.NodeRow;
+import io.supervised.engine.core.Time;
+import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.MembershipLog;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.base.thread.DaemonThreads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Performs a node's heartbeats on a thread of its own. While the database is slow, only the newest one waits. Thread-safe. */
+public final class NodeRegistration implements AutoCloseable {
+
+  private static final Duration RETRY = Duration.ofMillis(500);
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+
+  private final DatabaseDiscovery discovery;
+  private final Consumer<Input.Event> answers;
+  private final ThreadPoolExecutor thread;
+  private volatile Optional<NodeId> registered = Optional.empty();
+  private volatile Optional<Problem> problem = Optional.empty();
+
+  public NodeRegistration(
+      DatabaseDiscovery discovery, Consumer<Input.Event> answers, String threadName) {
+    this.discovery = discovery;
+    this.answers = answers;
+    this.thread = new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.SECONDS,
+        new ArrayBlockingQueue<>(1),
+        DaemonThreads.factory(threadName),
+        new ThreadPoolExecutor.DiscardOldestPolicy());
+  }
+
+  /**
+   * Registers the node before its data grid connects, so that nodes that start together form one grid.
+   *
+   * @throws io.supervised.StartupException if the database does not respond in time
+   */
+  public void open(NodeId node, Duration timeout) {
+    NodeRow row = new NodeRow(
+        node, discovery.self().lifeAddress(), 0, false, discovery.outageTolerance().toMillis());
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      try {
+        exchange(
+            new Heartbeat(row, Epoch.NONE, List.of(), Time.NEVER),
+            Duration.ofNanos(deadline - System.nanoTime()).plus(RETRY));
+        return;
+      } catch (InterruptedException stop) {
+        Thread.currentThread().interrupt();
+        throw MembershipLog.LOG.notRegistered(timeout, "the start was interrupted", stop);
+      } catch (Exception failed) {
+        if (System.nanoTime() + RETRY.toNanos() - deadline >= 0) {
+          throw MembershipLog.LOG.notRegistered(timeout, SqlErrors.describe(failed), failed);
+        }
+        report(failed);
+        LockSupport.parkNanos(RETRY.toNanos());
+      }
+    }
+  }
+
+  /** Returns at once. A failed heartbeat has no answer. */
+  public void send(Heartbeat heartbeat) {
+    thread.execute(() -> {
+      try {
+        answers.accept(exchange(heartbeat, discovery.outageTolerance().dividedBy(3)));
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      } catch (Exception failed) {
+        report(failed);
+      }
+    });
+  }
+
+  private Input.TableRead exchange(Heartbeat heartbeat, Duration limit) throws Exception {
+    Input.TableRead read = discovery.table().exchange(heartbeat, limit);
+    registered = Optional.of(heartbeat.row().node());
+    if (problem.isPresent()) {
+      problem = Optional.empty();
+      MembershipLog.LOG.databaseRecovered();
+    }
+    return read;
+  }
+
+  private void report(Exception failed) {
+    if (problem.isEmpty()) {
+      String message = MembershipLog.LOG.databaseFails(
+          discovery.self(), SqlErrors.describe(failed), discovery.outageTolerance());
+      problem = Optional.of(new Problem("discovery-failing", message, 1, Instant.now()));
+      MembershipLog.LOG.warn(message);
+    }
+  }
+
+  /** Present while heartbeats fail. */
+  public Optional<Problem> problem() {
+    return problem;
+  }
+
+  /** Gives up the node's claim. Its children must have stopped. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      // a heartbeat in flight would insert the row again
+      if (thread.awaitTermination(CLOSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+          && registered.isPresent()) {
+        discovery.table().remove(registered.get(), CLOSE_LIMIT);
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    } catch (Exception failed) {
+      MembershipLog.LOG.debug("the registration is left to expire", failed);
+    } finally {
+      thread.shutdownNow();
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package io.supervised.engine.cluster.arbiter;
+
+import io.supervised.engine.base.jdbc.TableDefinition;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** The rows of one cluster in the table of tie-breakers. Part 0 has the version for compare-and-set. */
+final class TieBreakerTable {
+
+  private static final int MAX_PART_LENGTH = 2_000;
+  private static final String END = ".";
+
+  private static final int ATTEMPTS = 10;
+
+  /** The SQL state class of a transaction that was rolled back because of a conflict with another. */
+  private static final String ROLLED_BACK = "40";
+
+  private final String cluster;
+
+  TieBreakerTable(String cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * The content of the rows at one moment.
+   *
+   * @param version 0 if there are none yet
+   */
+  record Row(long version, String text) {}
+
+  /**
+   * Reads what was written last.
+   *
+   * @throws SQLException also if a part is missing: an acceptor that forgets its promises would let both partitions continue
+   */
+  Row read(Connection connection) throws SQLException {
+    for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
+      Optional<Row> whole = readOnce(connection);
+      if (whole.isPresent()) {
+        return whole.get();
+      }
+      connection.rollback(); // some databases show half of what another transaction writes
+    }
+    return readOnce(connection).orElseThrow(this::incompleteData);
+  }
+
+  private Optional<Row> readOnce(Connection connection) throws SQLException {
+    StringBuilder text = new StringBuilder();
+    long version = 0;
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT part, version, content, cluster_name"
+            + " FROM supervised_tie_breaker WHERE cluster_name = ? ORDER BY part")) {
+      query.setString(1, cluster);
+      try (ResultSet rows = query.executeQuery()) {
+        for (int part = 0; rows.next(); part++) {
+          if (!cluster.equals(rows.getString(4))) {
+            throw clusterNameCollision(rows.getString(4));
+          }
+          version = part == 0 ? rows.getLong(2) : version;
+          if (rows.getInt(1) != part || rows.getLong(2) != version) {
+            return Optional.empty();
+          }
+          text.append(rows.getString(3));
+        }
+      }
+    }
+    if (version == 0) {
+      return Optional.of(new Row(0, ""));
+    }
+    int end = text.indexOf(END);
+    return end < 0 ? Optional.empty() : Optional.of(new Row(version, text.substring(0, end)));
+  }
+
+  private SQLException clusterNameCollision(String other) {
+    return new SQLException(
+        "the database does not distinguish cluster '" + cluster + "' from '" + other
+            + "', whose rows are in table supervised_tie_breaker. Rename one cluster, or use a"
+            + " case-sensitive collation for column cluster_name");
+  }
+
+  private SQLException incompleteData() {
+    return new SQLException("the data in table supervised_tie_breaker for cluster '" + cluster
+        + "' is incomplete. If it was edited manually, stop all nodes of the cluster and"
+        + " delete its rows");
+  }
+
+  /** Writes the text unless the row has changed since it was read, and returns whether it was written. */
+  boolean replace(Connection connection, Row before, String text) throws SQLException {
+    try {
+      if (write(connection, before, text + END)) {
+        connection.commit();
+        return true;
+      }
+    } catch (SQLException failed) {
+      if (!isRolledBack(failed)) {
+        throw failed;
+      }
+    }
+    connection.rollback();
+    return false;
+  }
+
+  private boolean write(Connection connection, Row before, String whole) throws SQLException {
+    String first = whole.substring(0, Math.min(MAX_PART_LENGTH, whole.length()));
+    boolean won = before.version() == 0
+        ? insert(connection, 0, 1, first)
+        : update(connection, before.version(), first);
+    if (!won) {
+      return false;
+    }
+    deleteFurtherParts(connection);
+    for (int part = 1; part * MAX_PART_LENGTH < whole.length(); part++) {
+      int from = part * MAX_PART_LENGTH;
+      String more = whole.substring(from, Math.min(from + MAX_PART_LENGTH, whole.length()));
+      insert(connection, part, before.version() + 1, more);
+    }
+    return true;
+  }
+
+  private boolean update(Connection connection, long version, String content) throws SQLException {
+    try (PreparedStatement update =
+        connection.prepareStatement("UPDATE supervised_tie_breaker SET version = ?, content = ?"
+            + " WHERE cluster_name = ? AND part = 0 AND version = ?")) {
+      update.setLong(1, version + 1);
+      update.setString(2, content);
+      update.setString(3, cluster);
+      update.setLong(4, version);
+      return update.executeUpdate() == 1;
+    }
+  }
+
+  private boolean insert(Connection connection, int part, long version, String content)
+      throws SQLException {
+    try (PreparedStatement insert = connection.prepareStatement(
+        "INSERT INTO supervised_tie_breaker (cluster_name, part, version, content) VALUES (?, ?, ?, ?)")) {
+      insert.setString(1, cluster);
+      insert.setInt(2, part);
+      insert.setLong(3, version);
+      insert.setString(4, content);
+      insert.executeUpdate();
+      return true;
+    } catch (SQLException present) {
+      if (part == 0 && TableDefinition.isDuplicateKey(present)) {
+        return false;
+      }
+      throw present;
+    }
+  }
+
+  private void deleteFurtherParts(Connection connection) throws SQLException {
+    try (PreparedStatement delete = connection.prepareStatement(
+        "DELETE FROM supervised_tie_breaker WHERE cluster_name = ? AND part > 0")) {
+      delete.setString(1, cluster);
+      delete.executeUpdate();
+    }
+  }
+
+  private static boolean isRolledBack(SQLException failed) {
+    String state = failed.getSQLState();
+    return state != null && state.startsWith(ROLLED_BACK);
+  }
+}

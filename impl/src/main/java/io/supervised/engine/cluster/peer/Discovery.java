@@ -1,0 +1,52 @@
+package io.supervised.engine.cluster.peer;
+
+import io.supervised.engine.core.Address;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Provides the addresses at which the nodes of a cluster can be. */
+public sealed interface Discovery
+    permits LocalDiscovery, HostsDiscovery, DnsDiscovery, DatabaseDiscovery {
+
+  /** All addresses at which nodes can be, including this node's unless it is unlisted. */
+  List<NodePorts> endpoints();
+
+  /** An action that runs once this node has its address, while no other node on this machine selects one. */
+  interface EndpointAction<V> {
+    V at(NodePorts endpoint) throws Exception;
+  }
+
+  /** Selects this node's address, and runs the action before other nodes select theirs. */
+  <V> V selectEndpoint(Duration timeout, EndpointAction<V> action) throws Exception;
+
+  /** Whether a process listens at any other address. */
+  boolean hasOtherListener(NodePorts except);
+
+  /** The default name of a node at an address. */
+  String nameAt(NodePorts endpoint);
+
+  /** The default number of addresses that a new cluster needs. */
+  int defaultQuorum();
+
+  /** The addresses as text; identical on all nodes that can form one cluster. */
+  String describe();
+
+  /** Describes for the log which clients are trusted. */
+  String describeTrust();
+
+  /** Whether the addresses change, so that they must be polled. */
+  default boolean isDynamic() {
+    return false;
+  }
+
+  /** The addresses of the life sockets. */
+  default List<Address> addresses() {
+    return endpoints().stream().map(NodePorts::lifeAddress).toList();
+  }
+
+  /** Explains why no other node can be found, if the cause is known; may wait for the DNS. */
+  default Optional<String> diagnosis() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,48 @@
+package io.supervised.engine.cluster.peer;
+
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.NodeId;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/**
+ * The first message from each end of a connection, which identifies the node. Its format never changes, so that nodes of any two
+ * versions can distinguish each other from foreign processes.
+ *
+ * @param wire version of the messages that the sender uses
+ */
+record Hello(String cluster, int wire, NodeId node, Address address) {
+
+  private static final int MAGIC = 0x53555056; // SUPV
+  private static final int MAX_BYTES = 2_048;
+
+  /** The received bytes are not a hello. */
+  static final class ForeignProtocolException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    ForeignProtocolException(String what) {
+      super(what);
+    }
+  }
+
+  void writeTo(DataOutputStream out) throws IOException {
+    FrameWriter fields = new FrameWriter(out);
+    fields.writeInt(MAGIC);
+    fields.writeInt(wire);
+    fields.writeUTF(cluster);
+    fields.node(node);
+    fields.address(address);
+    fields.flush();
+  }
+
+  /** Reads a hello, and nothing of what comes after it. */
+  static Hello readFrom(DataInputStream in) throws IOException {
+    if (in.readInt() != MAGIC) {
+      throw new ForeignProtocolException("it uses another protocol");
+    }
+    int wire = in.readInt();
+    FrameReader fields = new FrameReader(in, MAX_BYTES);
+    return new Hello(fields.text(), wire, fields.node(), fields.address());
+  }
+}

@@ -1,0 +1,25 @@
+package io.supervised.engine.cluster.peer;
+
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Effect;
+import io.supervised.engine.core.Input;
+import io.supervised.engine.core.NodeId;
+import java.time.Duration;
+import java.util.List;
+
+/** The registrations and the generation of one cluster in a database. */
+public interface NodeTable {
+
+  /**
+   * Performs a heartbeat. If it throws, any of its steps may still take effect.
+   *
+   * @throws Exception if the database fails or exceeds the limit
+   */
+  Input.TableRead exchange(Effect.Heartbeat heartbeat, Duration limit) throws Exception;
+
+  /** Deletes the row of an incarnation that has stopped. */
+  void remove(NodeId node, Duration limit) throws Exception;
+
+  /** The addresses that the last heartbeat read. Does not block. */
+  List<Address> addresses();
+}

@@ -1,0 +1,55 @@
+package io.supervised.engine.cluster.tls;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+
+/** The certificate of an HTTPS server, in files that may change. The server trusts no authority: each format names its own file for that. */
+public record ServerCertificate(CertificateFiles.Format format) implements Credentials {
+
+  public static ServerCertificate pem(Path certificate, Path key) {
+    return new ServerCertificate(new PemFiles(certificate, key, certificate));
+  }
+
+  public static ServerCertificate keyStore(Path file, String password) {
+    return new ServerCertificate(new KeyStoreFiles(file, password, file, password));
+  }
+
+  /** Returns sockets for a client that trusts only the certificates in a PEM file. */
+  public static SSLSocketFactory trusting(Path file) throws GeneralSecurityException, IOException {
+    TrustManager trust =
+        Identity.trustManager(PemFiles.certificates(file, CredentialFiles.read(file)));
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, new TrustManager[] {trust}, null);
+    return context.getSocketFactory();
+  }
+
+  @Override
+  public Content read() throws IOException {
+    return new Contents(format, CredentialFiles.readAll(format.files()));
+  }
+
+  private record Contents(CertificateFiles.Format format, List<ByteBuffer> bytes) implements Content {
+
+    private Identity identity() throws GeneralSecurityException, IOException {
+      return format.identity(bytes.stream().map(ByteBuffer::array).toList());
+    }
+
+    @Override
+    public SSLContext context(String node) throws GeneralSecurityException, IOException {
+      return identity().serverContext();
+    }
+
+    @Override
+    public Optional<Instant> expiry() throws GeneralSecurityException, IOException {
+      return Optional.of(identity().expiry());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.supervised.engine.cluster.tls;
+
+import io.supervised.StartupException;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Optional;
+
+/**
+ * Creates sockets for TLS 1.3 with mutual authentication. The credentials are reread as connections are made, at most once a
+ * second. New credentials apply from the next connection on, and open connections are unaffected. Thread-safe.
+ */
+public final class TlsSocketFactory implements NodeSocketFactory {
+
+  private final ReloadingContext context;
+  private final String node;
+
+  private TlsSocketFactory(ReloadingContext context, String node) {
+    this.context = context;
+    this.node = node;
+  }
+
+  /**
+   * Creates the sockets of the node with this name.
+   *
+   * @throws StartupException if the credentials are unreadable or unusable
+   */
+  public static TlsSocketFactory of(Credentials credentials, String node) {
+    return new TlsSocketFactory(
+        new ReloadingContext(
+            credentials, node, "supervised.transport.secret and supervised.transport.tls"),
+        node);
+  }
+
+  @Override
+  public Socket client() {
+    return new TlsSocket(context.current(), true);
+  }
+
+  @Override
+  public ServerSocket server() throws IOException {
+    return new TlsServerSocket(context::current);
+  }
+
+  @Override
+  public ServerSocket authenticatingServer() throws IOException {
+    return new AuthenticatingServerSocket(context::current, "supervised-" + node + "-proof-");
+  }
+
+  @Override
+  public Optional<String> peerName(Socket socket) {
+    return socket instanceof TlsSocket secured ? secured.peerName() : Optional.empty();
+  }
+
+  @Override
+  public boolean isSecure() {
+    return true;
+  }
+
+  public ReloadingContext context() {
+    return context;
+  }
+}

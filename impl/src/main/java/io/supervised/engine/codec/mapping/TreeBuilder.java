@@ -1,0 +1,317 @@
+package io.supervised.engine.codec.mapping;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.SerializationException;
+import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.tree.LimitExceededException;
+import io.supervised.engine.codec.tree.NodeKind;
+import io.supervised.engine.codec.tree.Shape;
+import io.supervised.engine.codec.tree.StateDocument;
+import io.supervised.engine.codec.tree.TreeNode;
+import java.io.IOException;
+import java.lang.reflect.Array;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the tree of one state, message or call from the application's objects. An object with a custom serial form becomes one opaque
+ * node. Throws a {@link SerializationException} with the field path for whatever could not be restored.
+ */
+public final class TreeBuilder {
+  /** Bounds the recursion: a node beyond so many references is converted after the stack has unwound. */
+  private static final int MAX_RECURSION = 128;
+
+  private final BeanSchema schema;
+  private final StateSerialization serialization;
+  private @Nullable ObjectGraph graph;
+  private long size;
+  private int recursion;
+  private @Nullable Deque<Runnable> deferred;
+
+  /** Why the tree does not reproduce the references; null if it does. */
+  private @Nullable String obstacle;
+
+  private Cycles.@Nullable BackReference cycle;
+
+  public TreeBuilder(BeanSchema schema, StateSerialization serialization) {
+    this.schema = schema;
+    this.serialization = serialization;
+  }
+
+  /**
+   * Returns the tree of some fields. If only Java serialization of all of them preserves their references, they are parts of one frame.
+   *
+   * @throws LimitExceededException if the tree has more values than the state may have bytes
+   */
+  public TreeNode build(Shape root, @Nullable Object[] values) {
+    TreeNode tree = byField(root, values);
+    if (tree != null) {
+      return tree;
+    }
+    String bean = schema.bean().getName();
+    String reason = requireNonNull(obstacle);
+    byte[] frame;
+    try {
+      frame = serialization.codec().encode(values, "value");
+    } catch (SerializationException refused) {
+      throw cycle == null
+          ? MappingLog.LOG.notSerializableAsWhole(
+              "A value of " + bean, refused.path(), reason, String.valueOf(refused.getMessage()))
+          : MappingLog.LOG.cycle(cycle.target().type(), cycle.path().toString());
+    }
+    if (schema.isFirst("serialized")) {
+      MappingLog.LOG.serializedAsWhole(bean, reason);
+    }
+    return ofFrame(root, values, frame(frame), 0, 1);
+  }
+
+  /** Whether {@link #build} has used Java serialization for all fields. */
+  public boolean isSerializedAsWhole() {
+    return obstacle != null;
+  }
+
+  /** As {@link #build}, but returns null instead of using Java serialization for all fields. */
+  public @Nullable TreeNode byField(Shape root, @Nullable Object[] values) {
+    TreeNode tree = convert(new TreeNode(root, values.clone()), null);
+    convertDeferred();
+    if (graph == null) {
+      return tree;
+    }
+    if (schema.isStored()) { // a call passes a view as a copy
+      graph.refuseLiveViews();
+    }
+    Cycles cycles = graph.finish(tree);
+    cycle = cycles == null ? null : cycles.unresolvable();
+    obstacle = cycle == null
+        ? graph.sharedWithSerialForm()
+        : "'" + cycle.path() + "' refers back to the enclosing "
+            + cycle.target().type();
+    if (obstacle == null && cycles != null && schema.isStored()) {
+      checkImmutableSets(tree, cycles);
+    }
+    return obstacle == null ? tree : null;
+  }
+
+  /** An immutable set or map in a cycle hashes elements that may be incomplete. Only a trial shows whether that matters. */
+  private void checkImmutableSets(TreeNode tree, Cycles cycles) {
+    if (cycles.leadingToCycle().stream()
+        .map(TreeNode::source)
+        .anyMatch(ContainerBinder::isHashedOnce)) {
+      try {
+        TreeNode copy = StateDocument.read(
+                new StateDocument(tree, Map.of()).write(Integer.MAX_VALUE, true))
+            .root();
+        new TreeBinder(schema, serialization, false).bindAsWritten(copy);
+      } catch (IOException | MismatchException unrestorable) {
+        obstacle = String.valueOf(unrestorable.getMessage());
+      }
+    }
+  }
+
+  /** A node for one value of a frame that holds a whole state. */
+  public static TreeNode part(String type, TreeNode frame, int index) {
+    return new TreeNode(Shape.of(NodeKind.SERIALIZED, type), frame.share(), index);
+  }
+
+  /** A tree whose objects are all in one frame, the value of field {@code i} at {@code first + i * step}. */
+  public static TreeNode ofFrame(
+      Shape root, @Nullable Object[] values, TreeNode frame, int first, int step) {
+    @Nullable Object[] parts = values.clone();
+    for (int at = 0; at < parts.length; at++) {
+      Object value = parts[at];
+      if (value != null && !ValueType.isLeaf(value) && !(value instanceof TreeNode)) {
+        parts[at] = part(value.getClass().getName(), frame, first + at * step);
+      }
+    }
+    return new TreeNode(root, parts);
+  }
+
+  public static TreeNode frame(byte[] bytes) {
+    return new TreeNode(ValueType.BYTES.shape(), new Object[] {bytes});
+  }
+
+  /** Created on demand, because most small states have only leaves. */
+  private ObjectGraph graph() {
+    if (graph == null) {
+      graph = new ObjectGraph();
+    }
+    return graph;
+  }
+
+  /** Replaces the objects in a node by their nodes. */
+  private TreeNode convert(TreeNode node, @Nullable FieldPath parent) {
+    if (parent != null && recursion == MAX_RECURSION) {
+      FieldPath position = parent.fixed();
+      deferred = deferred == null ? new ArrayDeque<>() : deferred;
+      deferred.add(() -> convert(node, position));
+      return node;
+    }
+    recursion++;
+    @Nullable Object[] values = node.values();
+    FieldPath path = null;
+    for (int at = 0; at < values.length; at++) {
+      if (!ValueType.isLeaf(values[at])) {
+        path = path == null ? new FieldPath(parent, node.shape()) : path;
+        values[at] = nodeOf(
+            requireNonNull(values[at]),
+            path.at(at, isMapValueOfCall(node, at) ? values[at - 1] : null));
+      }
+    }
+    recursion--;
+    return node;
+  }
+
+  private boolean isMapValueOfCall(TreeNode node, int at) {
+    return node.kind() == NodeKind.MAP
+        && (at - node.shape().fields().size()) % 2 == 1
+        && !schema.isStored();
+  }
+
+  private void convertDeferred() {
+    while (deferred != null && !deferred.isEmpty()) {
+      deferred.remove().run();
+    }
+  }
+
+  TreeNode node(Object object, FieldPath path) {
+    TreeNode node = nodeOf(object, path);
+    convertDeferred();
+    return node;
+  }
+
+  private TreeNode nodeOf(Object object, FieldPath path) {
+    if (object instanceof TreeNode ready) {
+      return ready;
+    } else if (object instanceof Enum<?> constant) {
+      return new TreeNode(
+          requireNonNull(allowed(constant.getDeclaringClass(), path).constants().get(constant)));
+    }
+    TreeNode seen = graph == null ? null : graph.nodeOf(object);
+    if (seen != null) {
+      return seen;
+    }
+    TreeNode jdk = object instanceof Record ? null : jdkNode(object, path);
+    if (jdk != null) {
+      return jdk;
+    }
+    References.Reference child = serialization.references().of(object);
+    if (child != null) {
+      return fields(child, schema.model(child.getClass()), path);
+    }
+    return switch (schema.model(object.getClass()).shape().kind()) {
+      case OBJECT -> fields(object, allowed(object.getClass(), path), path);
+      case LIST ->
+        schema.isStored() || object instanceof Object[]
+            ? array(object, allowed(object.getClass(), path), path)
+            : serialized(
+                object, path); // avoids boxing, and no release converts the values of a call
+      default -> serialized(object, path);
+    };
+  }
+
+  private @Nullable TreeNode jdkNode(Object object, FieldPath path) {
+    ValueType value = ValueType.forClass(object.getClass());
+    Object leaf = value == null ? null : value.toLeaf().apply(object);
+    if (value != null && leaf != null) {
+      TreeNode node = new TreeNode(value.shape(), leaf);
+      return value.mutable() ? graph().add(object, node) : node;
+    }
+    ContainerType container = ContainerType.of(object);
+    if (container != null
+        && (!StateDocument.needsFormat3(container.shape())
+            || serialization.allowsLevel(StateDocument.FORMAT))) {
+      return container(object, container, path);
+    }
+    WrapperType wrapper = WrapperType.forClass(object.getClass());
+    if (wrapper == null) {
+      return null;
+    }
+    TreeNode node = new TreeNode(wrapper.shape(), wrapper.unwrap().apply(object));
+    if (wrapper.isOptional()) {
+      return convert(node, path);
+    }
+    if (object instanceof Set && !(object instanceof SortedSet)) {
+      graph().view(object, path);
+    }
+    synchronized (object) { // the lock of a synchronized view
+      return convert(graph().add(object, node), path);
+    }
+  }
+
+  private ClassModel allowed(Class<?> type, FieldPath path) {
+    if (!serialization.allows(type)) {
+      throw serialization.notAllowed(type, path.toString());
+    }
+    return schema.model(type);
+  }
+
+  private TreeNode fields(Object object, ClassModel model, FieldPath path) {
+    @Nullable Object[] values = new Object[count(model.fields().size())];
+    for (int at = 0; at < values.length; at++) {
+      values[at] = model.get(at, object);
+    }
+    if (model.altersComponents(values)) {
+      throw MappingLog.LOG.alteringConstructor(model.type().getName(), path.toString());
+    }
+    return convert(graph().add(object, new TreeNode(model.shape(), values)), path);
+  }
+
+  private TreeNode array(Object array, ClassModel model, FieldPath path) {
+    Object[] values = new Object[count(Array.getLength(array))];
+    Arrays.setAll(values, at -> Array.get(array, at));
+    return convert(graph().add(array, new TreeNode(model.shape(), values)), path);
+  }
+
+  private TreeNode container(Object container, ContainerType type, FieldPath path) {
+    var unused = count(
+        container instanceof Map<?, ?> map ? 2 * map.size() : ((Collection<?>) container).size());
+    List<@Nullable Object> values = ContainerType.elements(container);
+    if (!type.shape().fields().isEmpty()) {
+      values.add(0, ContainerType.parameter(container));
+    }
+    if (LiveViews.mayBeView(container)) {
+      graph().view(container, path);
+    }
+    TreeNode node = new TreeNode(type.shape(), values.toArray());
+    if (values.isEmpty() && type.freeze() != null) {
+      return node; // unrelated fields share the JDK's empty constants
+    }
+    convert(graph().add(container, node), path);
+    if (type.hashed()) {
+      graph().sortLater(node);
+    }
+    return node;
+  }
+
+  private TreeNode serialized(Object object, FieldPath path) {
+    Object copy = serialization.copyOfView(object);
+    if (copy != null) {
+      graph().view(object, path);
+      return graph().add(object, nodeOf(copy, path));
+    }
+    byte[] bytes = serialization.encode(
+        object, path.toString(), inner -> graph().serialized(inner, object, path));
+    var unused = count(bytes.length);
+    return graph()
+        .add(
+            object,
+            new TreeNode(schema.model(object.getClass()).serializedShape(), frame(bytes), 0));
+  }
+
+  private int count(int values) {
+    size += values;
+    if (size > serialization.maxBytes()) {
+      throw new LimitExceededException(false);
+    }
+    return values;
+  }
+}

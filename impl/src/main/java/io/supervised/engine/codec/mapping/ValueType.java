@@ -1,0 +1,195 @@
+package io.supervised.engine.codec.mapping;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.codec.tree.NodeKind;
+import io.supervised.engine.codec.tree.Shape;
+import io.supervised.engine.codec.tree.TreeNode;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Base64;
+import java.util.Currency;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A JDK type that is stored as one leaf. The names are part of the stored format.
+ *
+ * @param mutable whether references to one object must remain shared
+ */
+record ValueType(
+    Shape shape,
+    Class<?> type,
+    boolean mutable,
+    Function<Object, @Nullable Object> toLeaf,
+    Function<Object, Object> fromLeaf) {
+  static final ValueType BYTES = of(
+      byte[].class,
+      true,
+      bytes -> bytes,
+      leaf -> leaf instanceof String text ? Base64.getDecoder().decode(text) : (byte[]) leaf);
+
+  /** For a string with an unpaired surrogate, which UTF-8 cannot represent. */
+  static final ValueType UTF16 = text(String.class, false, text -> text);
+
+  private static final List<ValueType> ALL = List.of(
+      BYTES,
+      UTF16,
+      of(Byte.class, false, Byte::intValue, leaf -> Byte.valueOf(leaf.toString())),
+      of(Short.class, false, Short::intValue, leaf -> Short.valueOf(leaf.toString())),
+      text(Character.class, false, ValueType::character),
+      text(BigDecimal.class, false, BigDecimal::new),
+      text(BigInteger.class, false, BigInteger::new),
+      text(UUID.class, false, UUID::fromString),
+      text(URI.class, false, URI::create),
+      text(Currency.class, false, Currency::getInstance),
+      text(Instant.class, false, Instant::parse),
+      text(Duration.class, false, Duration::parse),
+      text(Period.class, false, Period::parse),
+      text(LocalDate.class, false, LocalDate::parse),
+      text(LocalTime.class, false, LocalTime::parse),
+      text(LocalDateTime.class, false, LocalDateTime::parse),
+      text(OffsetTime.class, false, OffsetTime::parse),
+      text(OffsetDateTime.class, false, OffsetDateTime::parse),
+      text(ZonedDateTime.class, false, ZonedDateTime::parse),
+      text(MonthDay.class, false, MonthDay::parse),
+      text(Year.class, false, text -> Year.of(Integer.parseInt(text))),
+      text(YearMonth.class, false, text -> YearMonth.parse(text.replaceFirst("^\\d{5}", "+$0"))),
+      text(ZoneId.class, false, ZoneId::of),
+      of(Locale.class, false, ValueType::languageTag, leaf -> Locale.forLanguageTag((String) leaf)),
+      of(
+          Date.class,
+          true,
+          date -> date.toInstant().toString(),
+          leaf -> Date.from(Instant.parse((String) leaf))),
+      text(StringBuilder.class, true, StringBuilder::new),
+      of(AtomicBoolean.class, true, AtomicBoolean::get, leaf -> new AtomicBoolean((Boolean) leaf)),
+      of(
+          AtomicInteger.class,
+          true,
+          AtomicInteger::get,
+          leaf -> new AtomicInteger(Integer.parseInt(leaf.toString()))),
+      of(
+          AtomicLong.class,
+          true,
+          AtomicLong::get,
+          leaf -> new AtomicLong(Long.parseLong(leaf.toString()))));
+
+  private static final Map<Class<?>, ValueType> BY_CLASS =
+      ALL.stream().collect(Collectors.toMap(ValueType::type, type -> type));
+  private static final Map<String, ValueType> BY_NAME =
+      ALL.stream().collect(Collectors.toMap(type -> type.type.getSimpleName(), type -> type));
+
+  static @Nullable ValueType forClass(Class<?> type) {
+    return BY_CLASS.get(ZoneId.class.isAssignableFrom(type) ? ZoneId.class : type);
+  }
+
+  static @Nullable ValueType named(String name) {
+    return BY_NAME.get(name);
+  }
+
+  static Object read(TreeNode node) {
+    return requireNonNull(BY_NAME.get(node.type()))
+        .fromLeaf
+        .apply(requireNonNull(node.values()[0]));
+  }
+
+  /** Whether a value is a leaf, an enum constant or an immutable JDK value. */
+  static boolean isImmutable(@Nullable Object value) {
+    ValueType type = value == null ? null : forClass(value.getClass());
+    return type == null ? isLeaf(value) || value instanceof Enum : !type.mutable;
+  }
+
+  /** Whether a value is stored as it is. */
+  static boolean isLeaf(@Nullable Object value) {
+    return value instanceof String text
+        ? isWellFormed(text)
+        : value == null
+            || value instanceof Integer
+            || value instanceof Long
+            || value instanceof Boolean
+            || value instanceof Double
+            || value instanceof Float;
+  }
+
+  private static boolean isWellFormed(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      if (Character.isSurrogate(text.charAt(at))) {
+        return text.codePoints()
+            .noneMatch(point -> Character.getType(point) == Character.SURROGATE);
+      }
+    }
+    return true;
+  }
+
+  private static <T> ValueType of(
+      Class<T> type,
+      boolean mutable,
+      Function<T, @Nullable Object> toLeaf,
+      Function<Object, Object> fromLeaf) {
+    return new ValueType(
+        Shape.of(NodeKind.VALUE, type.getSimpleName()),
+        type,
+        mutable,
+        value -> toLeaf.apply(type.cast(value)),
+        fromLeaf);
+  }
+
+  private static ValueType text(Class<?> type, boolean mutable, Function<String, Object> parse) {
+    return of(
+        type,
+        mutable,
+        value -> textLeaf(value.toString()),
+        leaf -> parse.apply(
+            leaf instanceof byte[] bytes
+                ? ByteBuffer.wrap(bytes).asCharBuffer().toString()
+                : (String) leaf));
+  }
+
+  private static Object textLeaf(String text) {
+    if (isWellFormed(text)) {
+      return text;
+    }
+    byte[] bytes = new byte[Character.BYTES * text.length()];
+    ByteBuffer.wrap(bytes).asCharBuffer().put(text);
+    return bytes;
+  }
+
+  private static Object character(String text) {
+    if (text.length() != 1) {
+      throw new IllegalArgumentException("not one character");
+    }
+    return text.charAt(0);
+  }
+
+  /** Null if the tag would lose a part of the locale, which is then serialized. */
+  private static @Nullable Object languageTag(Locale locale) {
+    return Locale.forLanguageTag(locale.toLanguageTag()).equals(locale)
+        ? locale.toLanguageTag()
+        : null;
+  }
+}

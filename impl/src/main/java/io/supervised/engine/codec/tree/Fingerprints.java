@@ -1,0 +1,80 @@
+package io.supervised.engine.codec.tree;
+
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Hashes and orders values by their known content, independently of the JVM, the order of fields and the width of integers. */
+public final class Fingerprints {
+  /** Bounds the work for shared nodes, and ends cycles. */
+  private static final int SHARED_LEVELS = 2;
+
+  private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+  private Fingerprints() {}
+
+  static long of(@Nullable Object value) {
+    return of(value, SHARED_LEVELS, 0);
+  }
+
+  private static long of(@Nullable Object value, int levels, int depth) {
+    if (value instanceof TreeNode node) {
+      int left = node.isShared() ? levels - 1 : levels;
+      return left < 0 || depth > StateDocument.MAX_DEPTH ? 0 : ofNode(node, left, depth + 1);
+    } else if (value instanceof String text) {
+      long hash = 1;
+      for (int at = 0; at < text.length(); at++) {
+        hash = mix(hash + text.charAt(at));
+      }
+      return hash;
+    } else if (value instanceof Integer || value instanceof Long) {
+      return ((Number) value).longValue();
+    } else if (value instanceof Number number) {
+      return Double.doubleToLongBits(number.doubleValue());
+    }
+    return mix(
+        1L + (value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value)));
+  }
+
+  private static long ofNode(TreeNode node, int levels, int depth) {
+    if (node.kind() == NodeKind.ENUM) {
+      return of(node.shape().fields().get(0).current());
+    }
+    long hash = node.kind() == NodeKind.OBJECT ? node.type().hashCode() : 0;
+    for (int at = 0; at < node.known(); at++) {
+      long position = node.kind() == NodeKind.OBJECT
+          ? node.shape().fields().get(at).current().hashCode()
+          : at + 1;
+      hash += mix(mix(position) + of(node.values()[at], levels, depth));
+    }
+    return hash;
+  }
+
+  private static long mix(long value) {
+    long product = value * MULTIPLIER;
+    return product ^ (product >>> 29);
+  }
+
+  private record SortKey(String text, long hash, int index) implements Comparable<SortKey> {
+    @Override
+    public int compareTo(SortKey other) {
+      return hash == other.hash ? text.compareTo(other.text) : Long.compare(hash, other.hash);
+    }
+  }
+
+  /** Sorts a hash set or map, whose iteration order depends on its history and on the JVM. */
+  public static void sort(TreeNode node) {
+    int width = node.kind() == NodeKind.MAP ? 2 : 1;
+    @Nullable Object[] unsorted = node.values().clone();
+    SortKey[] keys = new SortKey[unsorted.length / width];
+    Arrays.setAll(
+        keys,
+        at -> unsorted[at * width] instanceof String text
+            ? new SortKey(text, 0, at)
+            : new SortKey("", of(unsorted[at * width]), at));
+    Arrays.sort(keys);
+    for (int at = 0; at < keys.length; at++) {
+      System.arraycopy(unsorted, keys[at].index() * width, node.values(), at * width, width);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.supervised.engine.codec.tree;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Carries the fields that this release does not know from each tree of a child to the next. Immutable. */
+public final class UnknownValues {
+  /** The known nodes of the previous tree; only its root if nothing else matters. */
+  private final List<TreeNode> previous;
+
+  private UnknownValues(List<TreeNode> previous) {
+    this.previous = previous;
+  }
+
+  /** Those of a tree that was bound or has received them; null if it has none. */
+  public static @Nullable UnknownValues of(TreeNode root) {
+    List<TreeNode> nodes = root.reachable(false);
+    if (nodes.stream().noneMatch(TreeNode::hasUnknown)) {
+      return null;
+    }
+    TreeNode rest = unknownPart(root);
+    boolean rootOnly = nodes.stream().skip(1).noneMatch(TreeNode::hasUnknown)
+        && rest.reachable(true).stream().noneMatch(TreeNode::isShared);
+    return new UnknownValues(rootOnly ? List.of(rest) : nodes);
+  }
+
+  private static TreeNode unknownPart(TreeNode node) {
+    int size = node.values().length;
+    TreeNode part = new TreeNode(node.shape());
+    part.set(
+        node.shape().withFields(node.shape().fields().subList(node.known(), size)),
+        Arrays.copyOfRange(node.values(), node.known(), size),
+        size - node.known());
+    return part;
+  }
+
+  /** The unknown fields of the bean itself. */
+  public TreeNode ofRoot() {
+    return unknownPart(previous.get(0));
+  }
+
+  public boolean areNested() {
+    return previous.stream().skip(1).anyMatch(TreeNode::hasUnknown);
+  }
+
+  /** Adds the values to the next tree, and returns those to add to the one after it. */
+  public @Nullable UnknownValues addTo(TreeNode root) {
+    if (previous.size() == 1) {
+      append(previous.get(0), root);
+      return this;
+    }
+    List<TreeNode> nodes = root.reachable(false);
+    PredecessorMatcher succession = new PredecessorMatcher(previous, nodes);
+    Map<TreeNode, TreeNode> copies = new HashMap<>();
+    for (TreeNode node : nodes) {
+      TreeNode old = succession.predecessor(node);
+      if (old != null && old.hasUnknown() && old.type().equals(node.type())) {
+        append(old, node);
+        relink(node, succession, copies);
+      }
+    }
+    return of(root);
+  }
+
+  private static void append(TreeNode old, TreeNode node) {
+    int known = node.values().length;
+    int unknown = old.values().length - old.known();
+    List<Name> fields = new ArrayList<>(node.shape().fields());
+    fields.addAll(old.shape().fields().subList(old.known(), old.values().length));
+    @Nullable Object[] values = Arrays.copyOf(node.values(), known + unknown);
+    System.arraycopy(old.values(), old.known(), values, known, unknown);
+    node.set(old.shape().withFields(fields), values, unknown);
+  }
+
+  /** An unknown value may refer to a known object, which has a new node. Copies, so that a failed snapshot leaves the old tree intact. */
+  private static void relink(
+      TreeNode start, PredecessorMatcher succession, Map<TreeNode, TreeNode> copies) {
+    Deque<TreeNode> pending = new ArrayDeque<>(List.of(start));
+    for (TreeNode node = pending.poll(); node != null; node = pending.poll()) {
+      for (int at = node == start ? start.known() : 0; at < node.values().length; at++) {
+        if (node.values()[at] instanceof TreeNode old) {
+          TreeNode existing =
+              copies.containsKey(old) ? copies.get(old) : succession.sameObject(old);
+          if (existing != null && old.isShared()) {
+            node.values()[at] = existing.share();
+          } else {
+            TreeNode copy = new TreeNode(old.shape(), old.values().clone());
+            copies.put(old, copy);
+            node.values()[at] = copy;
+            pending.add(copy);
+          }
+        }
+      }
+    }
+  }
+}

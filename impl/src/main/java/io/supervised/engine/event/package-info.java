@@ -1,9 +1,0 @@
-/**
- * Delivers node and child events to a listener, in order, on a dedicated thread.
- *
- * <p>{@link io.supervised.engine.event.SupervisorListener} defines the events.
- */
-@NullMarked
-package io.supervised.engine.event;
-
-import org.jspecify.annotations.NullMarked;

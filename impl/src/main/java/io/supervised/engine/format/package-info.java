@@ -1,5 +1,0 @@
-/** Decides which wire and entry formats a node may write during a rolling upgrade. */
-@NullMarked
-package io.supervised.engine.format;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Times the methods of children, and aggregates the durations by child, by method and over time. */
-@NullMarked
-package io.supervised.engine.metrics;
-
-import org.jspecify.annotations.NullMarked;

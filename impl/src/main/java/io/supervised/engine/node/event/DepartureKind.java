@@ -1,0 +1,23 @@
+package io.supervised.engine.node.event;
+
+/** The way in which a node departed, as far as another node could observe. */
+public enum DepartureKind {
+  /** It announced a graceful shutdown. */
+  LEFT("has left"),
+  /** Its process has ended: its address refuses connections, or another process listens there. */
+  DIED("has died"),
+  /** It did not respond for longer than a lease. */
+  SILENT(
+      "was left out, for nobody heard it: it stood still, was cut off, or its machine went down");
+
+  private final String text;
+
+  DepartureKind(String text) {
+    this.text = text;
+  }
+
+  /** The description that follows the node's name. */
+  public String text() {
+    return text;
+  }
+}

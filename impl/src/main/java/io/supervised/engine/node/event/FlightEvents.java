@@ -1,0 +1,185 @@
+package io.supervised.engine.node.event;
+
+import io.supervised.ClusterNode;
+import io.supervised.event.ChildEvent;
+import io.supervised.event.CrashEvent;
+import io.supervised.event.GivenUpEvent;
+import java.lang.reflect.Method;
+import jdk.jfr.Category;
+import jdk.jfr.Description;
+import jdk.jfr.Event;
+import jdk.jfr.Label;
+import jdk.jfr.Name;
+import jdk.jfr.StackTrace;
+import jdk.jfr.Threshold;
+import org.jspecify.annotations.Nullable;
+
+/** The events of a recording. Users search for their names and fields, so these must not change. */
+final class FlightEvents {
+
+  private FlightEvents() {}
+
+  @Category("Supervised")
+  @StackTrace(false)
+  abstract static class NodeFlightEvent extends Event {
+
+    @Label("Node")
+    final String node;
+
+    NodeFlightEvent(ClusterNode node) {
+      this.node = node.name();
+    }
+  }
+
+  @Name("supervised.NodeUp")
+  @Label("Node Up")
+  static final class NodeUp extends NodeFlightEvent {
+
+    NodeUp(ClusterNode node) {
+      super(node);
+    }
+  }
+
+  @Name("supervised.NodeDown")
+  @Label("Node Down")
+  static final class NodeDown extends NodeFlightEvent {
+
+    NodeDown(ClusterNode node) {
+      super(node);
+    }
+  }
+
+  @Name("supervised.QuorumLost")
+  @Label("Quorum Lost")
+  static final class QuorumLost extends NodeFlightEvent {
+
+    QuorumLost(ClusterNode node) {
+      super(node);
+    }
+  }
+
+  @Name("supervised.QuorumRegained")
+  @Label("Quorum Regained")
+  static final class QuorumRegained extends NodeFlightEvent {
+
+    QuorumRegained(ClusterNode node) {
+      super(node);
+    }
+  }
+
+  /** An event of a child on this node. */
+  abstract static class ChildFlightEvent extends NodeFlightEvent {
+
+    @Label("Child")
+    final String child;
+
+    @Label("Bean")
+    final String bean;
+
+    ChildFlightEvent(ChildEvent event) {
+      super(event.node());
+      child = event.name();
+      bean = event.bean();
+    }
+  }
+
+  @Name("supervised.ChildStarted")
+  @Label("Child Started")
+  static final class ChildStarted extends ChildFlightEvent {
+
+    ChildStarted(ChildEvent event) {
+      super(event);
+    }
+  }
+
+  @Name("supervised.ChildStopped")
+  @Label("Child Stopped")
+  static final class ChildStopped extends ChildFlightEvent {
+
+    ChildStopped(ChildEvent event) {
+      super(event);
+    }
+  }
+
+  @Name("supervised.ChildMoved")
+  @Label("Child Moved")
+  @Description("A child moved or failed over to this node")
+  static final class ChildMoved extends ChildFlightEvent {
+
+    @Label("From")
+    final String from;
+
+    @Label("Reason")
+    final String reason;
+
+    ChildMoved(ChildArrival arrival) {
+      super(arrival.event().child());
+      from = arrival.event().from().name();
+      reason = arrival.reason().toString();
+    }
+  }
+
+  /** A child has failed. */
+  abstract static class Failed extends ChildFlightEvent {
+
+    @Label("Reason")
+    final String reason;
+
+    @Label("Restarts")
+    @Description("Number of previous restarts")
+    final long restarts;
+
+    Failed(ChildEvent event, String reason, long restarts) {
+      super(event);
+      this.reason = reason;
+      this.restarts = restarts;
+    }
+  }
+
+  @Name("supervised.ChildCrashed")
+  @Label("Child Crashed")
+  static final class ChildCrashed extends Failed {
+
+    ChildCrashed(CrashEvent event) {
+      super(event.child(), event.reason(), event.restarts());
+    }
+  }
+
+  @Name("supervised.ChildGivenUp")
+  @Label("Child Given Up")
+  static final class ChildGivenUp extends Failed {
+
+    ChildGivenUp(GivenUpEvent event) {
+      super(event.child(), event.reason(), event.restarts());
+    }
+  }
+
+  @Name("supervised.Call")
+  @Label("Call")
+  @Description("A call to a child, from invocation to outcome, measured on the calling node")
+  @Category("Supervised")
+  @Threshold("20 ms")
+  static final class Call extends Event {
+
+    @Label("Child")
+    String child = "";
+
+    @Label("Method")
+    String method = "";
+
+    @Label("Host")
+    @Description("Node of the child when the call completed; empty if unknown")
+    String host = "";
+
+    @Label("Failure")
+    @Description("Class of the exception, or empty")
+    String failure = "";
+
+    void describe(String called, Method invoked, String on, @Nullable Throwable thrown) {
+      child = called;
+      method = invoked.getDeclaringClass().getName() + "." + invoked.getName();
+      host = on;
+      failure = thrown == null ? "" : thrown.getClass().getName();
+    }
+  }
+}

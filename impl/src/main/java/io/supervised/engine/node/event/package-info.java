@@ -1,0 +1,9 @@
+/**
+ * Delivers node and child events to a listener, in order, on a dedicated thread.
+ *
+ * <p>{@link io.supervised.engine.node.event.SupervisorListener} defines the events.
+ */
+@NullMarked
+package io.supervised.engine.node.event;
+
+import org.jspecify.annotations.NullMarked;

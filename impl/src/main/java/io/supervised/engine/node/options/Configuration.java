@@ -1,0 +1,202 @@
+package io.supervised.engine.node.options;
+
+import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.segment.placement.PlacementOptions;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The settings of one node. Values are not validated here; the code that reads external configuration validates them first.
+ *
+ * @param cluster how the node finds its cluster
+ * @param ownership the safety and speed of failover
+ * @param calls how calls are made
+ * @param placement which nodes may run which children
+ * @param rebalance how children move when no node has failed
+ * @param supervision how the node handles children that crash or hang
+ * @param supervisors the named supervisors, each with the deadline of its calls and operations if it has one of its own
+ * @param nodeName the node's name, unique in the cluster; by default derived from its listen address
+ * @param childStopTimeout how long a child may take to stop
+ * @param admin the settings of the admin endpoint
+ */
+public record Configuration(
+    ClusterOptions cluster,
+    OwnershipOptions ownership,
+    CallOptions calls,
+    PlacementOptions placement,
+    RebalanceOptions rebalance,
+    SupervisionOptions supervision,
+    Map<String, Optional<Duration>> supervisors,
+    Optional<String> nodeName,
+    Duration childStopTimeout,
+    AdminOptions admin) {
+
+  public Configuration {
+    supervisors = Map.copyOf(supervisors);
+  }
+
+  /** The first port of the default range. */
+  public static final int DEFAULT_PORT = 17800;
+
+  /** How many ports the default range has. */
+  public static final int DEFAULT_RANGE = 20;
+
+  /** The settings of a node without any configuration: one cluster on this machine. */
+  public static Configuration defaults() {
+    ClusterOptions cluster = new ClusterOptions(
+        "supervised",
+        new LocalDiscovery(DEFAULT_PORT, DEFAULT_RANGE),
+        256,
+        false,
+        Duration.ofSeconds(30));
+    return new Configuration(
+        cluster,
+        OwnershipOptions.defaults(),
+        CallOptions.defaults(),
+        PlacementOptions.defaults(),
+        RebalanceOptions.defaults(),
+        SupervisionOptions.defaults(),
+        Map.of(),
+        Optional.empty(),
+        Duration.ofSeconds(10),
+        AdminOptions.defaults());
+  }
+
+  /** These settings for a node of the given name. */
+  public Configuration named(String name) {
+    return new Configuration(
+        cluster,
+        ownership,
+        calls,
+        placement,
+        rebalance,
+        supervision,
+        supervisors,
+        Optional.of(name),
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other cluster options. */
+  public Configuration in(ClusterOptions other) {
+    return new Configuration(
+        other,
+        ownership,
+        calls,
+        placement,
+        rebalance,
+        supervision,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other ownership options. */
+  public Configuration with(OwnershipOptions other) {
+    return new Configuration(
+        cluster,
+        other,
+        calls,
+        placement,
+        rebalance,
+        supervision,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other call options. */
+  public Configuration with(CallOptions other) {
+    return new Configuration(
+        cluster,
+        ownership,
+        other,
+        placement,
+        rebalance,
+        supervision,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other placement options. */
+  public Configuration with(PlacementOptions other) {
+    return new Configuration(
+        cluster,
+        ownership,
+        calls,
+        other,
+        rebalance,
+        supervision,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other rebalancing options. */
+  public Configuration with(RebalanceOptions other) {
+    return new Configuration(
+        cluster,
+        ownership,
+        calls,
+        placement,
+        other,
+        supervision,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other supervision options. */
+  public Configuration with(SupervisionOptions other) {
+    return new Configuration(
+        cluster,
+        ownership,
+        calls,
+        placement,
+        rebalance,
+        other,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with named supervisors. */
+  public Configuration with(Map<String, Optional<Duration>> named) {
+    return new Configuration(
+        cluster,
+        ownership,
+        calls,
+        placement,
+        rebalance,
+        supervision,
+        named,
+        nodeName,
+        childStopTimeout,
+        admin);
+  }
+
+  /** These settings with other admin options. */
+  public Configuration with(AdminOptions other) {
+    return new Configuration(
+        cluster,
+        ownership,
+        calls,
+        placement,
+        rebalance,
+        supervision,
+        supervisors,
+        nodeName,
+        childStopTimeout,
+        other);
+  }
+}

@@ -1,0 +1,9 @@
+package io.supervised.engine.node.options;
+
+/**
+ * A configured setting.
+ *
+ * @param value the value as given; never reveals a secret
+ * @param source the file or other source that defines it
+ */
+public record Setting(String key, String value, String source) {}

@@ -1,0 +1,202 @@
+package io.supervised.engine.node.recovery;
+
+import io.supervised.ChildInfo;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.node.event.EventDispatcher;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StateSnapshot;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.event.StateEvent;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the states that the cluster discards because it was bootstrapped again while this node, which holds them, was partitioned. Passes
+ * them to the application, which may be able to merge them with the surviving states.
+ *
+ * <p>Each state that the node brings back is checked repeatedly until the cluster has a newer one, which either descends from it or was
+ * started without it. Thread-safe; blocks on the data grid.
+ */
+public final class DiscardedStateDetector {
+
+  private static final long FIRST_CHECK_MILLIS = 1_000;
+  private static final long MAX_CHECK_INTERVAL_MILLIS = 600_000;
+  private static final int MAX_LOGGED_NAMES = 10;
+  private static final long MAX_WATCHED_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+  private final Grid grid;
+  private final Map<String, SupervisedBean> beans;
+  private final Codec codec;
+  private final EventDispatcher events;
+  private final BiConsumer<Long, Runnable> timer;
+  private final Map<String, byte[]> watched = new HashMap<>();
+  private final Map<String, byte[]> lost = new HashMap<>();
+  private boolean checkScheduled;
+
+  /** Read access to the registry. May block on the data grid. */
+  interface Grid {
+
+    /** The state under a {@link RegistryKey}; null if there is none. */
+    byte @Nullable [] state(String key);
+
+    Optional<ChildInfo> child(String name);
+  }
+
+  /**
+   * Creates an instance that watches no states yet.
+   *
+   * @param timer runs a task after a delay in milliseconds, on a thread that may block
+   */
+  public DiscardedStateDetector(
+      Grid grid,
+      Map<String, SupervisedBean> beans,
+      Codec codec,
+      EventDispatcher events,
+      BiConsumer<Long, Runnable> timer) {
+    this.grid = grid;
+    this.beans = beans;
+    this.codec = codec;
+    this.events = events;
+    this.timer = timer;
+  }
+
+  /** Starts watching the states with which the node has rejoined, given by their {@link RegistryKey}s. */
+  public synchronized void watch(Map<String, byte[]> states) {
+    if (states instanceof StateSnapshot) {
+      watchUpToLimit(states.entrySet().iterator());
+    } else {
+      watched.putAll(states);
+    }
+    if (!checkScheduled) {
+      scheduleCheck(FIRST_CHECK_MILLIS);
+    }
+  }
+
+  /** States that may exceed the heap are watched up to a limit. The rest is compared once, when the data grids have merged. */
+  private void watchUpToLimit(Iterator<Map.Entry<String, byte[]>> states) {
+    long bytes = watched.values().stream().mapToLong(state -> state.length).sum();
+    while (states.hasNext() && bytes < MAX_WATCHED_BYTES) {
+      Map.Entry<String, byte[]> state = states.next();
+      watched.put(state.getKey(), state.getValue());
+      bytes += state.getValue().length;
+    }
+    if (states.hasNext()) {
+      timer.accept(MAX_CHECK_INTERVAL_MILLIS, () -> {
+        List<String> discarded = new ArrayList<>();
+        states.forEachRemaining(state -> isReplaced(new AbstractMap.SimpleEntry<>(state), discarded));
+        log(discarded);
+      });
+    }
+  }
+
+  /** Reports states, by their {@link RegistryKey}s, that are known to be discarded. Returns at once. */
+  public void report(Map<String, byte[]> states) {
+    synchronized (lost) {
+      if (lost.isEmpty() && !states.isEmpty()) { // one log line for all that come meanwhile
+        timer.accept(FIRST_CHECK_MILLIS, this::fireLost);
+      }
+      lost.putAll(states);
+    }
+  }
+
+  private void fireLost() {
+    List<String> children = new ArrayList<>();
+    synchronized (lost) {
+      lost.forEach((key, frame) -> EntryCodec.read(key, frame).ifPresent(entry -> {
+        if (entry.desired() instanceof DesiredState.SavedState kept
+            && !kept.state().isNone()
+            && !RegistryKey.isInternal(key)) {
+          children.add(fire(key, kept.state()));
+        }
+      }));
+      lost.clear();
+    }
+    log(children);
+  }
+
+  /** Returns the name of the child. */
+  private String fire(String key, Snapshot state) {
+    String child = RegistryKey.name(RegistryKey.childOf(key));
+    events.postNodeEvent(listener -> event(child, state).ifPresent(listener::stateDiscarded));
+    return child;
+  }
+
+  private void scheduleCheck(long millis) {
+    checkScheduled = !watched.isEmpty();
+    if (checkScheduled) {
+      timer.accept(millis, () -> check(millis));
+    }
+  }
+
+  private synchronized void check(long waited) {
+    List<String> discarded = new ArrayList<>();
+    watched.entrySet().removeIf(state -> isReplaced(state, discarded));
+    log(discarded);
+    scheduleCheck(Math.min(2 * waited, MAX_CHECK_INTERVAL_MILLIS));
+  }
+
+  private static void log(List<String> discarded) {
+    if (!discarded.isEmpty()) {
+      List<String> some = discarded.subList(0, Math.min(MAX_LOGGED_NAMES, discarded.size()));
+      OperationLog.LOG.statesDiscarded(discarded.size(), some);
+    }
+  }
+
+  /** Whether the cluster has replaced the state. If the replacement was started without it, adds the child to {@code discarded}. */
+  private boolean isReplaced(Map.Entry<String, byte[]> candidate, List<String> discarded) {
+    String key = candidate.getKey();
+    if (RegistryKey.isInternal(key)) {
+      return true;
+    }
+    byte[] state = candidate.getValue();
+    byte[] present = present(key);
+    if (present == null || Arrays.equals(present, state)) {
+      return false;
+    }
+    if (EntryCodec.haveSameGrant(key, present, state)) {
+      candidate.setValue(present); // a write by this node as the partition began
+      return false;
+    }
+    EntryCodec.discardedBy(present, key, state).ifPresent(older -> discarded.add(fire(key, older)));
+    return true;
+  }
+
+  private byte @Nullable [] present(String key) {
+    try {
+      return grid.state(key);
+    } catch (RuntimeException unreachable) { // retried at the next check
+      OperationLog.LOG.debugf(unreachable, "state of '%s' not read", key);
+      return null;
+    }
+  }
+
+  /** Deserializes the state. Runs on the event thread, because it creates application objects. */
+  private Optional<StateEvent> event(String child, Snapshot state) {
+    String bean = grid.child(child).map(ChildInfo::bean).orElse("");
+    SupervisedBean known = beans.get(bean);
+    if (known == null || known.state().isEmpty()) {
+      String why = "this node has no bean '" + bean + "' with a state";
+      OperationLog.LOG.discardedStateUnread(child, why, null);
+      return Optional.empty();
+    }
+    try {
+      Object value = known.state().get().value(state, codec);
+      return Optional.of(new StateEvent(child, bean, value, state.version()));
+    } catch (Exception failed) {
+      OperationLog.LOG.discardedStateUnread(child, String.valueOf(failed.getMessage()), failed);
+      return Optional.empty();
+    }
+  }
+}

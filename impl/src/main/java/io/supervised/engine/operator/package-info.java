@@ -1,5 +1,0 @@
-/** Executes the admin endpoint's requests on other nodes: node facts, call metrics, scheduled jobs, and reading or replacing a state. */
-@NullMarked
-package io.supervised.engine.operator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The settings of a node.
- *
- * <p>{@link io.supervised.engine.options.Configuration} holds them all; each part belongs to the package that it configures.
- */
-@NullMarked
-package io.supervised.engine.options;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Restores children from the store, and reports state that a network partition has discarded. */
-@NullMarked
-package io.supervised.engine.recovery;
-
-import org.jspecify.annotations.NullMarked;

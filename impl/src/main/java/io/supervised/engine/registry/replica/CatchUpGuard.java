@@ -1,0 +1,138 @@
+package io.supervised.engine.registry.replica;
+
+import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.State;
+import io.supervised.engine.registry.ReplicaGuard;
+import io.supervised.engine.registry.replica.ReplicaRequest.Copy;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/**
+ * Keeps a node from reading its copy of a replicated registry while that copy is stale or incomplete. An evicted node can be admitted again
+ * before its data grid has noticed the eviction, and the data grid empties the copy before it transfers the current entries. Thread-safe.
+ */
+public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
+
+  private static final long READ_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long REPLY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long POLL_MILLIS = 20;
+
+  /**
+   * This node's membership at one moment.
+   *
+   * @param peers the other members; none while older versions are among them, which would not reply
+   */
+  record Membership(NodeId incarnation, boolean hasQuorum, boolean isInSync, List<UUID> peers) {}
+
+  private final Supplier<Membership> membership;
+  private final ToIntFunction<String> segmentOf;
+  private final ReplicaChannel channel;
+  private volatile Supplier<GridView> readable = () -> GridView.NONE;
+
+  /** The incarnation that has missed no write. The first one receives all entries when its cache starts. */
+  private volatile NodeId current;
+
+  public CatchUpGuard(ReplicaContext context, FrameChannel frames) {
+    this(
+        () -> membership(context),
+        context.segmentOf(),
+        new ReplicaChannel(frames, context.threadName("replica-requests")));
+  }
+
+  CatchUpGuard(
+      Supplier<Membership> membership, ToIntFunction<String> segmentOf, ReplicaChannel channel) {
+    this.membership = membership;
+    this.segmentOf = segmentOf;
+    this.channel = channel;
+    this.current = membership.get().incarnation();
+    channel.handle(ReplicaRequest.COPY, (from, unused) -> copy());
+  }
+
+  private static Membership membership(ReplicaContext context) {
+    State state = context.state().get();
+    List<UUID> peers = context.isEnabled()
+        ? state.members().stream()
+            .map(Member::data)
+            .filter(data -> !data.equals(state.self().data()))
+            .toList()
+        : List.of();
+    return new Membership(state.self().id(), state.hasQuorum(), state.isInSync(), peers);
+  }
+
+  /** Sets the source of the cache's view, which is {@link GridView#NONE} until this node has received all entries. */
+  public void attach(Supplier<GridView> view) {
+    readable = view;
+  }
+
+  private Copy copy() {
+    Membership now = membership.get();
+    return new Copy(now.isInSync() && now.incarnation().equals(current), readable.get());
+  }
+
+  @Override
+  public <T> T read(int segment, Supplier<T> read) {
+    long deadline = System.nanoTime() + READ_TIMEOUT_NANOS;
+    try {
+      while (System.nanoTime() - deadline < 0) {
+        Membership now = membership.get();
+        GridView view = readable.get();
+        if (!view.equals(GridView.NONE)
+            && (now.incarnation().equals(current) || confirm(now, view))) {
+          T result = read.get();
+          if (view.equals(readable.get())) {
+            return result;
+          }
+        } else if (now.hasQuorum()) {
+          Thread.sleep(POLL_MILLIS);
+        } else {
+          break;
+        }
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+    throw ReplicaLog.LOG.unavailable(segment);
+  }
+
+  @Override
+  public <T> T read(String key, Supplier<T> read) {
+    return read(segmentOf.applyAsInt(key), read);
+  }
+
+  /** The copy is current if a member with a current copy has the same view, or if all members with a copy do. */
+  private boolean confirm(Membership now, GridView view) {
+    if (!now.hasQuorum() || view.members().isEmpty()) {
+      return false;
+    }
+    long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
+    Collection<Copy> copies = channel
+        .ask(
+            ReplicaRequest.COPY,
+            ReplicaChannel.toAll(now.peers(), true),
+            node -> System.nanoTime() - deadline < 0)
+        .values();
+    boolean confirmed = copies.contains(new Copy(true, view))
+        || (copies.size() == now.peers().size()
+            && copies.stream().map(Copy::view).allMatch(List.of(view, GridView.NONE)::contains));
+    if (confirmed) {
+      current = now.incarnation();
+    }
+    return confirmed;
+  }
+
+  @Override
+  public void receive(UUID from, byte[] bytes, int offset, int length) {
+    channel.receive(from, bytes, offset, length);
+  }
+
+  public void close() {
+    channel.close();
+  }
+}

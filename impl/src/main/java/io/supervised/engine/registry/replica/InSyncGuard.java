@@ -1,0 +1,140 @@
+package io.supervised.engine.registry.replica;
+
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.InSyncTable;
+import io.supervised.engine.core.InSyncTable.Status;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ReplicaGuard;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.registry.WriteListener;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** Applies the active {@link InSyncTable} to reads and writes, and reports lost segments. Thread-safe. */
+final class InSyncGuard implements ReplicaGuard {
+
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+  private static final long POLL_MILLIS = 50;
+
+  private final ReplicaContext context;
+  private final LocalReplica local;
+  private final Set<Integer> unrecovered = new HashSet<>();
+  private final Instant started = Instant.now();
+  private volatile Set<Integer> lost = Set.of();
+  private volatile List<Problem> problems = List.of();
+
+  InSyncGuard(ReplicaContext context, LocalReplica local) {
+    this.context = context;
+    this.local = local;
+  }
+
+  @Override
+  public <T> T read(int segment, Supplier<T> read) {
+    if (!context.isEnabled()) {
+      return read.get();
+    }
+    long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
+    try {
+      while (!lost.contains(segment) && System.nanoTime() - deadline < 0) {
+        GridView view = local.view();
+        if (serves(segment, view)) {
+          T result = read.get();
+          if (view.equals(local.view())) {
+            return result;
+          }
+        } else if (local.isLeaving() || context.state().get().hasLostQuorum()) {
+          break;
+        } else {
+          local.awaitChange(POLL_MILLIS);
+        }
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+    throw ReplicaLog.LOG.unavailable(segment);
+  }
+
+  @Override
+  public <T> T read(String key, Supplier<T> read) {
+    return read(context.segmentOf().applyAsInt(key), read);
+  }
+
+  private boolean serves(int segment, GridView view) {
+    return local.state().serves(segment, view, context.self().id());
+  }
+
+  @Override
+  public Set<Integer> lost() {
+    return lost;
+  }
+
+  @Override
+  public boolean isLost(String key) {
+    return lost.contains(context.segmentOf().applyAsInt(key));
+  }
+
+  @Override
+  public WriteListener guarding(WriteListener listener) {
+    return new WriteListener() {
+      @Override
+      public void written(String key, Version version, GridView before, GridView after) {
+        listener.written(key, version, before, confirmed(key, after));
+      }
+
+      @Override
+      public void notStored(String key, Version version, GridView before, GridView after) {
+        listener.notStored(key, version, before, confirmed(key, after));
+      }
+
+      @Override
+      public void superseded(String key, Version version, ChildEntry by) {
+        listener.superseded(key, version, by);
+      }
+    };
+  }
+
+  /** The holder repeats a write that has ended in a view without members. */
+  private GridView confirmed(String key, GridView view) {
+    return !context.isEnabled() || serves(context.segmentOf().applyAsInt(key), view)
+        ? view
+        : GridView.NONE;
+  }
+
+  /** Called after a table was activated. */
+  synchronized void activated() {
+    InSyncTable table = local.state().active();
+    Set<Integer> now = table.segments(Status.LOST);
+    if (now.isEmpty()) {
+      problems = List.of();
+    } else if (!now.equals(lost)) {
+      Set<String> nodes = new TreeSet<>();
+      now.forEach(segment -> table.replicas(segment).forEach(replica -> nodes.add(replica.node())));
+      String message = ReplicaLog.LOG.lost(now.size(), table.rows().size(), nodes);
+      ReplicaLog.LOG.error(message);
+      Instant since = problems.stream().map(Problem::since).findFirst().orElseGet(Instant::now);
+      problems = List.of(new Problem("state-unavailable", message, now.size(), since));
+    }
+    lost = now;
+    unrecovered.addAll(now);
+    Set<Integer> recovered = table.segments(Status.AVAILABLE);
+    recovered.retainAll(unrecovered);
+    if (unrecovered.removeAll(recovered)) {
+      ReplicaLog.LOG.recovered(recovered.size());
+      context.recovered().accept(recovered);
+    }
+  }
+
+  /** All members know the same lost segments, so only the leader reports them. */
+  List<Problem> problems() {
+    if (!context.isEnabled()) {
+      return List.of(new Problem("replicas-untracked", ReplicaLog.LOG.untracked(), 1, started));
+    }
+    return context.state().get().leads() ? problems : List.of();
+  }
+}

@@ -1,0 +1,123 @@
+package io.supervised.engine.registry.replica;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.core.Epoch;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.InSyncTable.Status;
+import io.supervised.engine.core.ReplicaRound;
+import io.supervised.engine.core.ReplicaRound.Outcome;
+import io.supervised.engine.core.State;
+import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.base.thread.DaemonThreads;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link ReplicaRound} for each view and epoch while this node is the leader, and when an operator accepts a loss. Thread-safe. */
+final class ReplicaCoordinator {
+
+  private static final long RETRY_MILLIS = 20;
+  private static final long IDLE_MILLIS = 100;
+  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration ACCEPT_TIMEOUT = Duration.ofSeconds(20);
+
+  private final ReplicaContext context;
+  private final LocalReplica local;
+  private final ReplicaChannel channel;
+  private final Thread thread;
+  private volatile Set<Integer> expendable = Set.of();
+
+  // used by the thread alone
+  private @Nullable ReplicaRound round;
+  private @Nullable Epoch epoch;
+  private Outcome outcome = Outcome.UNFINISHED;
+  private long attempted;
+
+  ReplicaCoordinator(ReplicaContext context, LocalReplica local, ReplicaChannel channel) {
+    this.context = context;
+    this.local = local;
+    this.channel = channel;
+    this.thread = DaemonThreads.create(this::run, context.threadName("replicas"));
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  void stop() {
+    thread.interrupt();
+  }
+
+  private void run() {
+    try {
+      while (!local.isLeaving()) {
+        boolean busy = false;
+        try {
+          busy = attemptIfDue();
+        } catch (RuntimeException | Error failed) { // without rounds, no write is acknowledged
+          ReplicaLog.LOG.debug("round failed", failed);
+        }
+        local.awaitChange(busy ? RETRY_MILLIS : IDLE_MILLIS);
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean attemptIfDue() {
+    State state = context.state().get();
+    GridView view = local.view();
+    Set<Integer> accepted = expendable;
+    if (!context.isEnabled()
+        || (!state.leads() && accepted.isEmpty())
+        || !WriteRule.mayRecordReplicas(state, view)) {
+      return false;
+    }
+    Epoch current = requireNonNull(state.epoch()).epoch();
+    if (round == null || !round.view().equals(view) || !current.equals(epoch)) {
+      StoreReload store = new StoreReload(context, new SegmentRepair(context, local));
+      round = new ReplicaRound(
+          new RemoteReplicas(context, channel, store, node -> local.view().equals(view)),
+          view,
+          local.cache().owners());
+      epoch = current;
+      outcome = Outcome.UNFINISHED;
+    }
+    long promised = local.state().promised();
+    // another node may have begun a round and not finished it
+    boolean polling = outcome == Outcome.DEGRADED || promised != round.ballot();
+    if (outcome != Outcome.UNFINISHED
+        && accepted.isEmpty()
+        && !(polling && System.nanoTime() - attempted > POLL.toNanos())) {
+      return false;
+    }
+    outcome = round.attempt(
+        current, promised, segment -> context.acceptsLoss() || accepted.contains(segment));
+    attempted = System.nanoTime();
+    ReplicaLog.LOG.debugf(
+        "node '%s': round in topology %d is %s", context.node(), view.topology(), outcome);
+    return true;
+  }
+
+  /** Returns the segments that were lost, once they are available. Segments that are lost later are not affected. */
+  synchronized Set<Integer> acceptLoss() throws InterruptedException {
+    Set<Integer> lost = local.state().active().segments(Status.LOST);
+    long deadline = System.nanoTime() + ACCEPT_TIMEOUT.toNanos();
+    expendable = lost;
+    try {
+      while (!local.state().active().segments(Status.AVAILABLE).containsAll(lost)) {
+        if (System.nanoTime() - deadline > 0 || !context.state().get().hasQuorum()) {
+          throw ReplicaLog.LOG.lossNotAccepted(context.node());
+        }
+        local.awaitChange(IDLE_MILLIS);
+      }
+    } finally {
+      expendable = Set.of();
+    }
+    if (!lost.isEmpty()) {
+      ReplicaLog.LOG.lossAccepted(lost);
+    }
+    return lost;
+  }
+}

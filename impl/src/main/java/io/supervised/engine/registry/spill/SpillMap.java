@@ -1,0 +1,227 @@
+package io.supervised.engine.registry.spill;
+
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.SegmentListing;
+import java.io.IOException;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registry entries, each of which is either resident in the heap or evicted to a {@link SpillFile}. An entry that the file cannot take stays
+ * resident. Reading a damaged one throws {@link java.io.UncheckedIOException}, so it is never taken for absent.
+ *
+ * <p>Thread-safe. An iterator holds one page in the heap, and returns each key that exists throughout exactly once.
+ */
+public final class SpillMap extends AbstractMap<String, byte[]> {
+
+  private static final int HASHES = 1 << SpillTable.HASH_BITS;
+  private static final int PAGE_BYTES = 256 << 10;
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
+  private final SpillFile file;
+
+  /** Differs between maps, because inserting keys in the order of their hashes would take quadratic time. */
+  private final long seed;
+
+  private final Map<String, byte[]> resident = new ConcurrentHashMap<>();
+
+  /** Separate tables, so that a listing of children reads no state. */
+  private SpillTable children;
+
+  private SpillTable states;
+  private long allowance;
+
+  /**
+   * Creates an empty map.
+   *
+   * @param allowance how many bytes {@link #put} keeps resident before it starts to evict
+   */
+  public SpillMap(SpillFile file, long allowance) {
+    this(file, ThreadLocalRandom.current().nextLong(), new SpillTable(file), new SpillTable(file));
+    this.allowance = allowance;
+  }
+
+  private SpillMap(SpillFile file, long seed, SpillTable children, SpillTable states) {
+    this.file = file;
+    this.seed = seed;
+    this.children = children;
+    this.states = states;
+  }
+
+  /** Returns an independent copy, without reading or writing the file. */
+  public synchronized SpillMap snapshot() {
+    SpillMap copy = new SpillMap(file, seed, children.snapshot(), states.snapshot());
+    copy.resident.putAll(resident);
+    return copy;
+  }
+
+  @Override
+  public byte @Nullable [] get(Object key) {
+    byte[] value = resident.get(key);
+    return value == null && key instanceof String name ? find(name) : value;
+  }
+
+  private synchronized byte @Nullable [] find(String key) {
+    byte[] value = resident.get(key); // it may have become resident meanwhile
+    return value == null ? table(key).get(hash(key), key) : value;
+  }
+
+  @Override
+  public boolean containsKey(Object key) {
+    return get(key) != null;
+  }
+
+  @Override
+  public synchronized byte @Nullable [] put(String key, byte[] value) {
+    byte[] previous = get(key);
+    allowance -= value.length;
+    set(key, value, allowance < 0);
+    return previous;
+  }
+
+  synchronized void set(String key, byte[] value, boolean evict) {
+    if (evict && spill(key, value)) {
+      resident.remove(key);
+    } else if (resident.replace(key, value) == null) {
+      table(key).remove(hash(key), key);
+      resident.put(key, value);
+    }
+  }
+
+  private boolean spill(String key, byte[] value) {
+    if (!file.isWritable()) {
+      return false;
+    }
+    try {
+      table(key).put(hash(key), key, value);
+      return true;
+    } catch (IOException reportedByTheFile) {
+      return false;
+    }
+  }
+
+  @Override
+  public synchronized byte @Nullable [] remove(Object key) {
+    byte[] previous = get(key);
+    if (previous != null && resident.remove(key) == null && key instanceof String name) {
+      table(name).remove(hash(name), name);
+    }
+    return previous;
+  }
+
+  /** Also frees the space in the file. */
+  @Override
+  public synchronized void clear() {
+    resident.clear();
+    children.release();
+    states.release();
+    children = new SpillTable(file);
+    states = new SpillTable(file);
+  }
+
+  @Override
+  public synchronized int size() {
+    return resident.size() + children.size() + states.size();
+  }
+
+  synchronized long digest() {
+    return EntryDigest.of(resident) + children.digest() + states.digest();
+  }
+
+  Map<String, byte[]> resident() {
+    return resident;
+  }
+
+  /** Lists the entries that are not states. */
+  public synchronized SegmentListing list(boolean withEvicted) {
+    Map<String, byte[]> entries = new HashMap<>(resident);
+    entries.keySet().removeIf(RegistryKey::isState);
+    if (withEvicted) {
+      children.read(0, HASHES, entry -> entries.put(entry.getKey(), entry.getValue()));
+    }
+    return new SegmentListing(entries, withEvicted ? 0 : children.size());
+  }
+
+  /** Visits at least the entries that another map lacks. Cheap if both are snapshots of one map. The other must not change meanwhile. */
+  public synchronized void forEachNotIn(SpillMap other, BiConsumer<String, byte[]> action) {
+    resident.forEach(action);
+    children.readUnshared(other.children, entry -> action.accept(entry.getKey(), entry.getValue()));
+    states.readUnshared(other.states, entry -> action.accept(entry.getKey(), entry.getValue()));
+  }
+
+  @Override
+  public Set<Map.Entry<String, byte[]>> entrySet() {
+    return new AbstractSet<>() {
+      @Override
+      public Iterator<Map.Entry<String, byte[]>> iterator() {
+        return new PageIterator();
+      }
+
+      @Override
+      public int size() {
+        return SpillMap.this.size();
+      }
+    };
+  }
+
+  /** Returns the first hash of the next page. */
+  private synchronized int readPage(int from, Queue<Map.Entry<String, byte[]>> page) {
+    long pages = 1 + (children.bytes() + states.bytes()) / PAGE_BYTES;
+    int to = (int) Math.min(HASHES, from + 1 + HASHES / pages);
+    resident.forEach((key, value) -> {
+      int hash = hash(key);
+      if (hash >= from && hash < to) {
+        page.add(Map.entry(key, value));
+      }
+    });
+    children.read(from, to, page::add);
+    states.read(from, to, page::add);
+    return to;
+  }
+
+  private SpillTable table(String key) {
+    return RegistryKey.isState(key) ? states : children;
+  }
+
+  private int hash(String key) {
+    long hash = seed;
+    for (int at = 0; at < key.length(); at++) {
+      hash = (hash ^ key.charAt(at)) * GOLDEN_RATIO;
+      hash ^= hash >>> Integer.SIZE;
+    }
+    return (int) ((hash * GOLDEN_RATIO) >>> (Long.SIZE - SpillTable.HASH_BITS));
+  }
+
+  private final class PageIterator implements Iterator<Map.Entry<String, byte[]>> {
+
+    private final Queue<Map.Entry<String, byte[]>> page = new ArrayDeque<>();
+    private int from;
+
+    @Override
+    public boolean hasNext() {
+      while (page.isEmpty() && from < HASHES) {
+        from = readPage(from, page);
+      }
+      return !page.isEmpty();
+    }
+
+    @Override
+    public Map.Entry<String, byte[]> next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      return page.remove();
+    }
+  }
+}

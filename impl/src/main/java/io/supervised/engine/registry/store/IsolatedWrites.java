@@ -1,0 +1,107 @@
+package io.supervised.engine.registry.store;
+
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.TombstoneHorizon;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Retries the isolated entries of the {@link Backlog} one by one, so that a row which the database rejects or has locked delays no batch. Also
+ * detects a second cluster: it leaves rows that are newer than anything in this cluster's registry. Thread-safe.
+ */
+final class IsolatedWrites {
+
+  private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+
+  private record Failed(EntryChange change, StoreBackoff retries) {}
+
+  private final StoreBackend backend;
+  private final Backlog backlog;
+  private final StoreStatus status;
+  private final Store.Lookup registry;
+  private final Map<String, Failed> failed = new HashMap<>();
+
+  IsolatedWrites(StoreBackend backend, Backlog backlog, StoreStatus status, Store.Lookup registry) {
+    this.backend = backend;
+    this.backlog = backlog;
+    this.status = status;
+    this.registry = registry;
+  }
+
+  /** Tries the entries that have changed or whose backoff has passed, as long as the store as a whole is available. */
+  synchronized void retryDue(BooleanSupplier available) {
+    for (EntryChange change : backlog.isolated()) {
+      Failed last = failed.get(change.key());
+      boolean due =
+          last == null || !last.change().equals(change) || last.retries().nanosUntilDue() <= 0;
+      if (due && available.getAsBoolean()) {
+        attempt(change, newness -> isInRegistry(change.key(), newness));
+      }
+    }
+  }
+
+  /** Tries all entries at shutdown. The node has left the cluster by then, so newer rows of the remaining nodes are expected. */
+  synchronized void retryAll() {
+    int passesWithoutProgress = 0;
+    while (passesWithoutProgress < 2) { // one retry; horizons also follow in a later pass
+      int before = backlog.size();
+      for (EntryChange change : backlog.isolated()) {
+        if (!Thread.currentThread().isInterrupted()) {
+          attempt(change, newness -> !status.isForeign(change.key()));
+        }
+      }
+      passesWithoutProgress = backlog.size() < before ? 0 : passesWithoutProgress + 1;
+    }
+  }
+
+  private boolean isInRegistry(String key, String newness) {
+    byte[] present = registry.get(key);
+    return present != null && EntryCodec.newness(present).compareTo(newness) >= 0;
+  }
+
+  private void attempt(EntryChange change, Predicate<String> isOurs) {
+    try {
+      String newer = backend.write(List.of(change)).get(change.key());
+      if (newer == null || isOurs.test(newer)) {
+        failed.remove(change.key());
+        synchronized (status) { // see releaseOverdue
+          status.written(change.key());
+          backlog.written(List.of(change));
+        }
+      } else {
+        failed(change, () -> status.foreign(change));
+      }
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    } catch (Exception | Error failure) {
+      failed(change, () -> status.rejected(change, FailureText.of(failure)));
+    }
+  }
+
+  private void failed(EntryChange change, Runnable report) {
+    Failed last = failed.get(change.key());
+    StoreBackoff retries = last == null ? new StoreBackoff(MAX_DELAY) : last.retries();
+    retries.failed();
+    failed.put(change.key(), new Failed(change, retries));
+    if (retries.isPersistent()) {
+      report.run();
+      backlog.release(change.key());
+    }
+  }
+
+  /** Counts a tick of the watchdog, and ends the waits that exceed the limit. Does not wait for a write in flight. */
+  void releaseOverdue(int limit, String reason) {
+    synchronized (status) { // or an entry that is written just now would stay reported
+      for (EntryChange change : backlog.tick(limit)) {
+        if (!TombstoneHorizon.isKey(change.key())) {
+          status.rejected(change, reason);
+        }
+        backlog.release(change.key());
+      }
+    }
+  }
+}

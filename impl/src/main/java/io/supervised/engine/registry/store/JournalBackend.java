@@ -1,0 +1,191 @@
+package io.supervised.engine.registry.store;
+
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.store.Store.Entries;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal of a running node. Compaction writes a snapshot to a temporary file while appends continue, and replaces the journal only once the
+ * snapshot is durable. Thread-safe, with one compaction at a time.
+ */
+final class JournalBackend implements StoreBackend {
+
+  /** A journal is compacted when it exceeds both this size and {@link #GROWTH} times its snapshot. */
+  private static final long MIN_COMPACTION_BYTES = 16 << 20;
+
+  private static final int GROWTH = 4;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final JournalDirectory directory;
+  private final JournalNames names;
+  private final PreviousJournals previousJournals;
+
+  private final RecentAppends appended;
+
+  private @Nullable JournalFile journal;
+  private long limit;
+  private long checked = System.nanoTime();
+  private boolean broken;
+  private boolean closed;
+
+  JournalBackend(JournalDirectory directory, JournalNames names, PreviousJournals previousJournals, SpillFile spill) {
+    this.appended = new RecentAppends(spill);
+    this.directory = directory;
+    this.names = names;
+    this.previousJournals = previousJournals;
+  }
+
+  @Override
+  public void attach(Entries entries) {
+    appended.compareWith(entries::peek);
+  }
+
+  @Override
+  public synchronized Map<String, String> write(List<EntryChange> changes) throws IOException {
+    if (journal != null) { // otherwise the node is starting, and its first snapshot includes them
+      append(journal, changes);
+    }
+    for (EntryChange change : changes) {
+      if (change.removal()) {
+        appended.remove(change.key());
+      } else {
+        appended.add(change.key(), change.entry());
+      }
+    }
+    return Map.of();
+  }
+
+  private void append(JournalFile file, List<EntryChange> changes) throws IOException {
+    broken = true;
+    try {
+      file.reopenIfClosed();
+      for (EntryChange change : changes) {
+        if (!change.removal()) { // the next snapshot omits a removed entry
+          file.append(change.key(), change.entry());
+        }
+      }
+      file.commit(directory.force());
+      broken = false;
+    } finally {
+      if (broken) {
+        file.close();
+      }
+    }
+  }
+
+  @Override
+  public void synchronize(Entries entries, Consumer<EntryChange> missing) throws IOException {
+    previousJournals.removeTemporaryFiles();
+    Path target = names.next();
+    JournalFile next =
+        new JournalFile(names.temporary(target), directory.origin(), directory.disk());
+    Optional<JournalFile> obsolete = Optional.of(next);
+    try {
+      appended.setSnapshotRunning(true);
+      entries.forEach((key, entry) -> copy(EntryChange.write(key, entry), next));
+      next.commit(true); // the long fsync, outside the lock
+      obsolete = switchTo(next, target);
+    } finally {
+      appended.setSnapshotRunning(false);
+      obsolete.ifPresent(file -> {
+        file.close();
+        previousJournals.remove(file.path());
+      });
+    }
+    previousJournals.drop();
+  }
+
+  private void copy(EntryChange change, JournalFile snapshot) {
+    try {
+      snapshot.append(change.key(), change.entry());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    appended.seen(change.key(), change.entry());
+  }
+
+  /** Returns the previous journal. */
+  private synchronized Optional<JournalFile> switchTo(JournalFile next, Path target)
+      throws IOException {
+    if (closed) {
+      throw new IOException("the store is closed");
+    }
+    appended.appendTo(next);
+    next.commit(false);
+    next.sync();
+    next.rename(target);
+    directory.disk().syncDirectory(directory.directory());
+    Optional<JournalFile> previous = Optional.ofNullable(journal);
+    journal = next;
+    limit = Math.max(MIN_COMPACTION_BYTES, GROWTH * next.size());
+    broken = false;
+    appended.clear();
+    return previous;
+  }
+
+  @Override
+  public synchronized boolean isStale() {
+    JournalFile current = journal;
+    if (current == null || closed) {
+      return false;
+    }
+    if (System.nanoTime() - checked > CHECK_INTERVAL.toNanos()) {
+      checked = System.nanoTime();
+      previousJournals.forgetDeleted();
+      if (!isIntact(current)) {
+        broken = true;
+        current.close(); // appends to a deleted file would succeed
+      }
+    }
+    return broken || current.size() > limit;
+  }
+
+  private boolean isIntact(JournalFile current) {
+    try {
+      return Files.size(current.path()) >= current.size();
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  @Override
+  public boolean rejectsSingleEntries() {
+    return false;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return previousJournals.problems();
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    JournalFile last = journal;
+    if (last != null) {
+      try {
+        last.reopenIfClosed();
+        last.sync();
+      } catch (IOException failed) {
+        StoreLog.LOG.notSynced(last.path(), FailureText.of(failed));
+      } finally {
+        last.close();
+      }
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "directory " + directory.directory();
+  }
+}

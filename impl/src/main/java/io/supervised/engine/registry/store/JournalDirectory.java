@@ -1,0 +1,64 @@
+package io.supervised.engine.registry.store;
+
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.store.JournalFormat.Origin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+
+/**
+ * A store in a directory. Each node writes its own journal, and reads all others when it starts. The newer of two entries wins, so it does
+ * not matter in which order, how often or by which node they were written.
+ *
+ * @param origin the cluster whose journals are read
+ * @param force whether to sync each write to disk
+ */
+record JournalDirectory(
+    Path directory, Origin origin, boolean force, Clock clock, FileOperations disk)
+    implements StoreLocation {
+
+  @Override
+  public Opened open(String node, FailurePolicy policy, SpillFile spill) {
+    Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
+    JournalNames names = new JournalNames(directory, node, origin.cluster(), clock);
+    PreviousJournals previousJournals = new PreviousJournals(this, names);
+    try {
+      create(directory.toAbsolutePath());
+      if (!Files.isWritable(directory)) {
+        throw new IOException("it is not writable");
+      }
+      previousJournals.read((key, entry) -> {
+        if (EntryCodec.isNewer(entry, entries.get(key))) {
+          entries.put(key, entry);
+        }
+      });
+    } catch (IOException unusable) {
+      throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
+    }
+    return new Opened(entries, new JournalBackend(this, names, previousJournals, spill));
+  }
+
+  @Override
+  public Path scratchDirectory() {
+    return directory;
+  }
+
+  /** A new directory is durable only once its parent is synced. */
+  private void create(Path path) throws IOException {
+    Path parent = path.getParent();
+    if (parent != null && !Files.isDirectory(path)) {
+      create(parent);
+      Files.createDirectories(path);
+      disk.syncDirectory(parent);
+    }
+  }
+
+  @Override
+  public boolean isShared() {
+    return false;
+  }
+}

@@ -1,0 +1,150 @@
+package io.supervised.engine.registry.store;
+
+import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.registry.store.EntryTable.Row;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes rows by compare-and-set on one borrowed connection. This class uses standard SQL in a transaction. Its subclasses use statements that
+ * commit by themselves, so that a node which freezes holds no lock, and that wait only briefly for a locked row.
+ */
+sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
+
+  final EntryTable table;
+  final Connection connection;
+
+  RowStatements(EntryTable table, Connection connection) {
+    this.table = table;
+    this.connection = connection;
+  }
+
+  /** For a connection of the node's own, whose auto-commit mode it sets. */
+  static RowStatements own(EntryTable table, Connection connection) throws SQLException {
+    RowStatements statements = of(table, connection);
+    connection.setAutoCommit(statements.getClass() != RowStatements.class);
+    return statements;
+  }
+
+  static RowStatements of(EntryTable table, Connection connection) throws SQLException {
+    return switch (Dialect.of(connection)) {
+      case POSTGRESQL -> new PostgreSqlStatements(table, connection);
+      case MARIADB -> new MariaDbStatements(table, connection);
+      default -> new RowStatements(table, connection);
+    };
+  }
+
+  /**
+   * Writes or deletes the rows that have the expected newness, and commits.
+   *
+   * @param expected by id; a row without a value must not exist
+   * @return false if a row had another newness; the other rows may have been changed
+   */
+  final boolean apply(List<Row> rows, Map<String, String> expected) throws SQLException {
+    if (rows.isEmpty()) {
+      return true;
+    }
+    List<Row> writes = rows.stream().filter(row -> !row.change().removal()).toList();
+    List<Row> deletes = rows.stream()
+        .filter(row -> row.change().removal() && expected.containsKey(row.id()))
+        .toList();
+    boolean counted = writes.isEmpty() || write(writes, expected);
+    counted &= deletes.isEmpty() || delete(deletes, expected);
+    boolean applied = counted || areApplied(rows);
+    endTransaction(applied);
+    return applied;
+  }
+
+  /** Some drivers report no counts, and another node may have written the same entry. */
+  private boolean areApplied(List<Row> rows) throws SQLException {
+    Map<String, String> now = table.newness(connection, rows);
+    return rows.stream()
+        .allMatch(row ->
+            Objects.equals(now.get(row.id()), row.change().removal() ? null : row.newness()));
+  }
+
+  private void endTransaction(boolean commit) throws SQLException {
+    if (connection.getAutoCommit()) {
+      return;
+    } else if (commit) {
+      connection.commit();
+    } else {
+      connection.rollback();
+    }
+  }
+
+  /** As {@link #apply} for one row, which another node may insert at the same time. */
+  final boolean replace(Row row, @Nullable String expected) throws SQLException {
+    try {
+      return apply(List.of(row), expected == null ? Map.of() : Map.of(row.id(), expected));
+    } catch (SQLException failed) {
+      endTransaction(false);
+      if (expected != null || table.newness(connection, List.of(row)).isEmpty()) {
+        throw failed;
+      }
+      return false;
+    }
+  }
+
+  /** Returns whether the driver reports that all rows were written. */
+  boolean write(List<Row> rows, Map<String, String> expected) throws SQLException {
+    boolean counted = update(existing(rows, expected, true), expected);
+    counted &= insert(existing(rows, expected, false));
+    return counted;
+  }
+
+  private static List<Row> existing(List<Row> rows, Map<String, String> expected, boolean exists) {
+    return rows.stream().filter(row -> expected.containsKey(row.id()) == exists).toList();
+  }
+
+  boolean update(List<Row> rows, Map<String, String> expected) throws SQLException {
+    return table.update(connection, rows, expected);
+  }
+
+  boolean insert(List<Row> rows) throws SQLException {
+    return table.insert(connection, rows);
+  }
+
+  boolean delete(List<Row> rows, Map<String, String> expected) throws SQLException {
+    return table.delete(connection, rows, expected);
+  }
+
+  /** Replaces an older row in the application's transaction; returns false if it is missing or not older. */
+  boolean updateInTransaction(Row row) throws SQLException {
+    // compared here, since an ordering in SQL would depend on the collation
+    Optional<String> older =
+        table.lock(connection, row).filter(stored -> stored.compareTo(row.newness()) < 0);
+    return older.isPresent() && table.update(connection, row, older.get());
+  }
+
+  /** As {@link #replace}, for a row that {@link #updateInTransaction} writes. */
+  boolean claim(Row row, @Nullable String expected) throws SQLException {
+    return replace(row, expected);
+  }
+
+  /** Whether a statement gave up waiting for a locked row. */
+  boolean isLockTimeout(SQLException failure) {
+    return false;
+  }
+
+  /** Ends the session whose transaction prevents a {@link #claim}; returns whether there was one. */
+  boolean endLockingSession(Row row) throws SQLException {
+    return false;
+  }
+
+  /** Returns the update count. */
+  final int execute(String sql, List<?> values) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < values.size(); i++) {
+        statement.setObject(i + 1, values.get(i));
+      }
+      return statement.executeUpdate();
+    }
+  }
+}

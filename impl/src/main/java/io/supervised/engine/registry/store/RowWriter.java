@@ -1,0 +1,153 @@
+package io.supervised.engine.registry.store;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.store.EntryTable.Row;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Writes a batch of rows by compare-and-set. Java decides which entry is newer and SQL only tests for equality, so the result
+ * does not depend on the collation. Rows that this node wrote recently need no query. Thread-safe.
+ */
+final class RowWriter {
+
+  private static final int CACHED_ROWS = 10_000;
+  private static final int ATTEMPTS = 3;
+
+  private final EntryTable table;
+  private final RollbackDetector timeline;
+  private final Map<String, String> lastSeen = LruMap.withCapacity(CACHED_ROWS);
+
+  /** The keys whose last write found the row locked. A retry checks the lock first, so that many locked rows do not add up their waits. */
+  private final Set<String> locked = ConcurrentHashMap.newKeySet();
+
+  RowWriter(EntryTable table, RollbackDetector timeline) {
+    this.table = table;
+    this.timeline = timeline;
+  }
+
+  /** As {@link StoreBackend#write}. */
+  Map<String, String> write(Connection connection, List<EntryChange> changes) throws SQLException {
+    RowStatements statements = RowStatements.own(table, connection);
+    // all nodes lock rows in the same order
+    List<Row> rows =
+        changes.stream().map(table::row).sorted(Comparator.comparing(Row::id)).toList();
+    if (changes.stream().map(EntryChange::key).anyMatch(locked::remove)) {
+      requireUnlocked(connection, rows, false);
+    }
+    // Statements that commit separately must not store a state without its start or termination.
+    Set<String> withState = changes.stream()
+        .map(EntryChange::key)
+        .filter(RegistryKey::isState)
+        .map(RegistryKey::childOf)
+        .collect(Collectors.toSet());
+    Map<Boolean, List<Row>> first = rows.stream()
+        .collect(
+            Collectors.partitioningBy(row -> withState.contains(row.change().key())));
+    try {
+      Map<String, String> later = writeRows(statements, first.getOrDefault(true, List.of()));
+      later.putAll(writeRows(statements, first.getOrDefault(false, List.of())));
+      return later;
+    } catch (SQLException failed) {
+      if (statements.isLockTimeout(failed)) {
+        requireUnlocked(connection, rows, true);
+      }
+      throw failed;
+    }
+  }
+
+  /** {@code blocked} says that one of the rows was locked just now. If it is no visible row, another transaction is inserting it. */
+  private void requireUnlocked(Connection connection, List<Row> rows, boolean blocked)
+      throws SQLException {
+    Set<String> existing = table.newness(connection, rows).keySet();
+    Set<String> free = table.unlocked(connection, rows);
+    boolean inserted = blocked && free.containsAll(existing);
+    Set<String> keys = rows.stream()
+        .filter(row -> !free.contains(row.id()) && (inserted || existing.contains(row.id())))
+        .map(row -> row.change().key())
+        .collect(Collectors.toSet());
+    if (!keys.isEmpty()) {
+      locked.addAll(keys);
+      throw new LockedRowsException(keys);
+    }
+  }
+
+  private Map<String, String> writeRows(RowStatements statements, List<Row> rows)
+      throws SQLException {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Map<String, String> stored = stored(statements.connection, rows, attempt == 0);
+      if (statements.apply(rows.stream().filter(row -> replaces(row, stored)).toList(), stored)) {
+        return committed(rows, stored);
+      }
+    }
+    throw new SQLException("the database left a row unchanged in " + ATTEMPTS + " attempts");
+  }
+
+  private Map<String, String> stored(Connection connection, List<Row> rows, boolean useCache)
+      throws SQLException {
+    Map<String, String> stored = new HashMap<>();
+    List<Row> unknown = new ArrayList<>();
+    for (Row row : rows) {
+      String cached = lastSeen.get(row.id());
+      if (useCache && cached != null && cached.compareTo(row.newness()) <= 0) {
+        stored.put(row.id(), cached);
+      } else {
+        unknown.add(row);
+      }
+    }
+    stored.putAll(table.newness(connection, unknown));
+    for (Row row : unknown) {
+      String cached = lastSeen.remove(row.id());
+      if (cached != null
+          && !row.change().removal()
+          && cached.compareTo(stored.getOrDefault(row.id(), "")) > 0) {
+        timeline.regressed(row);
+      }
+    }
+    return stored;
+  }
+
+  private static boolean replaces(Row row, Map<String, String> stored) {
+    return row.newness().compareTo(stored.getOrDefault(row.id(), "")) >= 0;
+  }
+
+  private Map<String, String> committed(List<Row> rows, Map<String, String> stored) {
+    Map<String, String> later = new HashMap<>();
+    for (Row row : rows) {
+      timeline.committed(
+          row,
+          row.change().removal() || replaces(row, stored)
+              ? row.newness()
+              : requireNonNull(stored.get(row.id())));
+      if (row.change().removal()) {
+        lastSeen.remove(row.id());
+      } else if (replaces(row, stored)) {
+        lastSeen.put(row.id(), row.newness());
+      } else {
+        String newer = requireNonNull(stored.get(row.id()));
+        lastSeen.put(row.id(), newer);
+        // otherwise this holder has written it, or it is a decision of a previous holder
+        if (writingGrant(newer).compareTo(writingGrant(row.newness())) > 0) {
+          later.put(row.change().key(), newer);
+        }
+      }
+    }
+    return later;
+  }
+
+  /** The second half of a newness is the version of the write: a grant, then a sequence number. */
+  private static String writingGrant(String newness) {
+    int half = newness.length() / 2;
+    return newness.substring(half, Math.max(half, newness.length() - 2 * Long.BYTES));
+  }
+}

@@ -1,0 +1,266 @@
+package io.supervised.engine.registry.store;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.StartupException;
+import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.store.JournalFormat.Origin;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Persists the entries of the registry, so that they survive a restart of all nodes. Each incarnation of a node calls {@link #open}, {@link #start},
+ * {@link #catchUp} and {@link #close}, in this order. Thread-safe.
+ */
+public final class Store {
+
+  private final StoreLocation location;
+  private final FailurePolicy policy;
+  private final Clock clock;
+  private volatile String node = "";
+  private volatile HeapEvictor eviction;
+  private volatile @Nullable StoreBackend backend;
+  private volatile @Nullable StoreWriter writer;
+
+  Store(StoreLocation location, FailurePolicy policy, Clock clock) {
+    this.location = location;
+    this.policy = policy;
+    this.clock = clock;
+    this.eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
+  }
+
+  /**
+   * A store in a directory, which nodes of one machine may share.
+   *
+   * @param segments the number of segments that names hash to
+   * @param force whether a write completes only once it is synced to disk, so that it also survives a power failure
+   */
+  public static Store in(Path directory, String cluster, int segments, boolean force, Clock clock) {
+    Origin origin = new Origin(cluster, segments);
+    return new Store(
+        new JournalDirectory(
+            directory, origin, force, clock, new LenientDirectorySync(FileOperations.REAL)),
+        FailurePolicy.DEFAULT,
+        clock);
+  }
+
+  /**
+   * A store in a table of a database, which all nodes share.
+   *
+   * @param dataSource called for each connection
+   * @param segments the number of segments that names hash to
+   */
+  public static Store in(
+      Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
+    return new Store(
+        new DatabaseLocation(dataSource, new Origin(cluster, segments)), FailurePolicy.DEFAULT, clock);
+  }
+
+  /** An unopened store at the same location with another policy. */
+  public Store with(FailurePolicy other) {
+    return new Store(location, other, clock);
+  }
+
+  /** Evicts passivated children from the heap, from {@link #open} until {@link #close}. */
+  public HeapEvictor eviction() {
+    return eviction;
+  }
+
+  public FailurePolicy policy() {
+    return policy;
+  }
+
+  /** Whether all nodes write to the same place, so that one of them is enough for each entry. */
+  public boolean isShared() {
+    return location.isShared();
+  }
+
+  /**
+   * Returns the newest entry of each key that previous runs of the cluster have stored. The map may exceed the heap; clear it after use.
+   *
+   * @param node the name of the node, unique in the cluster
+   * @throws StartupException if the store is not writable, or has unreadable data that must not be lost
+   */
+  public Map<String, byte[]> open(String node) {
+    eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
+    StoreLocation.Opened opened = location.open(node, policy, eviction.file());
+    this.node = node;
+    backend = opened.backend();
+    StoreLog.LOG.opened(node, opened.backend(), policy.refuses() ? "refuse" : "continue");
+    return opened.entries();
+  }
+
+  /**
+   * Accepts writes from now on.
+   *
+   * @param present the entries that this node has; read again for compaction and after an outage
+   * @param registry distinguishes a newer row of this cluster from a row of a second cluster
+   */
+  public void start(Entries present, Lookup registry) {
+    StoreWriter created =
+        new StoreWriter(node, requireNonNull(backend, "not open"), policy, present, registry, clock);
+    writer = created;
+    created.start(eviction::catchUp);
+  }
+
+  /**
+   * Writes all entries that the store lacks, and removes the journals of previous incarnations.
+   *
+   * @throws StartupException if the store cannot be written
+   */
+  public void catchUp() {
+    requireNonNull(writer, "not started").catchUp();
+  }
+
+  /** Calls {@link #start} and {@link #catchUp}, for the only writer of a store. */
+  public void startAndCatchUp(Entries present) {
+    start(present, key -> null);
+    catchUp();
+  }
+
+  /** Writes an entry. Completes normally once it is stored, or once the store fails or times out; the entry is then written later. */
+  public CompletionStage<Void> write(String key, byte[] entry) {
+    return submit(EntryChange.write(key, entry));
+  }
+
+  /** Removes an entry unless a newer one has replaced it. Completes as {@link #write} does. */
+  public CompletionStage<Void> remove(String key, byte[] entry) {
+    return submit(new EntryChange(key, entry, true));
+  }
+
+  /** Reads the selected keys from a {@linkplain #isShared shared} store. Blocks. */
+  public Map<String, byte[]> read(Predicate<String> keys) throws Exception {
+    Map<String, byte[]> entries = new SpillMap(eviction.file(), StoreLocation.RESIDENT_BYTES);
+    location.read((key, entry) -> {
+      if (keys.test(key)) {
+        entries.put(key, entry);
+      }
+    });
+    return entries;
+  }
+
+  private CompletionStage<Void> submit(EntryChange change) {
+    StoreWriter open = writer;
+    return open == null ? CompletableFuture.completedFuture(null) : open.write(change);
+  }
+
+  /** Implements {@link io.supervised.engine.registry.ReplicatedMap#confirm}. Writes the entry unless this node has just done so. */
+  public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
+    StoreWriter open = writer;
+    if (!policy.refuses()) {
+      confirmed.run();
+    } else if (open == null) {
+      overdue.run();
+    } else {
+      open.confirm(new DirtyEntry.Waiter(EntryChange.write(key, entry), confirmed, overdue));
+    }
+  }
+
+  /** Whether work that needs the store must be refused now. Never blocks. */
+  public boolean isRefusing() {
+    StoreWriter open = writer;
+    return policy.refuses() && open != null && open.isFailing();
+  }
+
+  /** Writes, in the background, those of the entries that their previous writer has not stored in a shared store. */
+  public void inherit(Entries entries) {
+    StoreWriter open = writer;
+    if (open != null && isShared()) {
+      open.synchronize(entries);
+    }
+  }
+
+  /** Makes {@link #close} also write what other nodes have not stored in a shared store. Must be called while the data grid runs. */
+  public void prepareClose() {
+    StoreWriter open = writer;
+    if (open != null && isShared()) {
+      try {
+        open.synchronizeAtClose();
+      } catch (RuntimeException gridStopped) {
+        StoreLog.LOG.debug("entries not read before shutdown", gridStopped);
+      }
+    }
+  }
+
+  /** The database that all members must share; empty for a directory. */
+  public Optional<SharedDatabase> database() {
+    return location instanceof DatabaseLocation database ? Optional.of(database.shared()) : Optional.empty();
+  }
+
+  /** Direct access to the rows of a database store; empty for a directory. */
+  public Optional<TransactionalRows> transactionalRows() {
+    return location instanceof DatabaseLocation database
+        ? Optional.of(database.transactionalRows(policy))
+        : Optional.empty();
+  }
+
+  /** The policy, write latency and backlog of this node; empty unless the store is started. Never blocks. */
+  public Optional<StoreMetrics> metrics() {
+    return Optional.ofNullable(writer).map(StoreWriter::metrics);
+  }
+
+  /** The current problems of the store, as this node sees them. Never blocks. */
+  public List<Problem> problems() {
+    StoreWriter open = writer;
+    return open == null
+        ? List.of()
+        : Stream.concat(open.problems().stream(), eviction.file().problems().stream())
+            .toList();
+  }
+
+  /** Flushes the backlog, and logs an error with the number of entries that could not be written. */
+  public void close() {
+    StoreWriter open = writer;
+    writer = null;
+    backend = null;
+    if (open != null) {
+      open.close();
+    }
+    eviction.file().close();
+  }
+
+  /** Reads the cluster's current entry of a key. May block. */
+  @FunctionalInterface
+  public interface Lookup {
+    byte @Nullable [] get(String key);
+  }
+
+  /** All entries that a node has at some moment. */
+  @FunctionalInterface
+  public interface Entries {
+    void forEach(BiConsumer<String, byte[]> action);
+
+    /** The entry that {@link #forEach} would pass now; null if there is none, or that is not known. */
+    default byte @Nullable [] peek(String key) {
+      return null;
+    }
+
+    /** If this node knows that the cluster has purged a stored name: an entry that is newer than all entries of that name. */
+    default Optional<byte[]> purgedBy(String key, byte[] stored) {
+      return Optional.empty();
+    }
+
+    /** A copy that outlasts the data grid. */
+    default Entries snapshot() {
+      Map<String, byte[]> copy = new HashMap<>();
+      forEach(copy::put);
+      return copy::forEach;
+    }
+  }
+}

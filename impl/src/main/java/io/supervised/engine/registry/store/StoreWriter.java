@@ -1,0 +1,311 @@
+package io.supervised.engine.registry.store;
+
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.store.DirtyEntry.Waiter;
+import io.supervised.engine.registry.store.Store.Entries;
+import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.DaemonThreads;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the {@link Backlog} in batches (group commit) on a thread of its own, and retries until each batch is written. A watchdog releases the
+ * waiting writers when a batch times out. While the store is failing, no writer waits. Thread-safe.
+ */
+final class StoreWriter {
+
+  private static final long TICK_MILLIS = 100;
+  private static final int PERIODIC_TASKS = 5;
+  private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
+  private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
+  private static final int RECENT_KEYS = 4_096;
+  private static final int AVERAGED_BATCHES = 8;
+
+  private final StoreBackend backend;
+  private final FailurePolicy policy;
+  private final Entries all;
+  private final Store.Lookup registry;
+  private final Backlog backlog = new Backlog();
+  private final StoreStatus status;
+  private final IsolatedWrites isolated;
+  private final StoreSynchronizer synchronizer;
+  private final Thread thread;
+  private final ScheduledExecutorService maintenance;
+  private final StoreBackoff retries = new StoreBackoff(MAX_RETRY_DELAY);
+
+  /** Saves {@link #confirm} a second write of what the data grid has just written through. Holds the newness, since entries can be large. */
+  private final Map<String, String> recent = LruMap.withCapacity(RECENT_KEYS);
+
+  /** The age of the current batch, or -1 without one. Counted in ticks, so that a pause of the JVM is not taken for an outage. */
+  private int batchTicks = -1;
+
+  /** The progress of the last synchronization. */
+  private final AtomicLong compared = new AtomicLong();
+
+  private volatile long latencyNanos;
+  private volatile boolean failing;
+  private volatile boolean closing;
+  private volatile boolean abandoned;
+  private volatile @Nullable Entries lastEntries;
+
+  StoreWriter(
+      String node,
+      StoreBackend backend,
+      FailurePolicy policy,
+      Entries all,
+      Store.Lookup registry,
+      Clock clock) {
+    this.backend = backend;
+    this.policy = policy;
+    this.all = all;
+    this.registry = registry;
+    this.status = new StoreStatus(backend, policy.refuses(), clock);
+    this.isolated = new IsolatedWrites(backend, backlog, status, registry);
+    this.synchronizer = new StoreSynchronizer(backend, backlog, status, all);
+    String name = "supervised-" + node + "-store";
+    this.thread = DaemonThreads.create(this::work, name);
+    this.maintenance = Executors.newScheduledThreadPool(
+        PERIODIC_TASKS, task -> DaemonThreads.create(task, name + "-maintenance"));
+  }
+
+  /** Also runs a task of the caller periodically. */
+  void start(Runnable periodic) {
+    backend.attach(all);
+    everyTick(periodic);
+    thread.start();
+    everyTick(this::watch);
+    everyTick(() -> synchronizer.watch(registry));
+    everyTick(() -> isolated.retryDue(() -> !failing && !closing));
+  }
+
+  /** Writes all entries that the backend lacks, and keeps it synchronized from then on. */
+  void catchUp() {
+    synchronizer.runNow(all, backlog::awaitCatchUp).ifPresent(reason -> {
+      throw StoreLog.LOG.firstWriteFailed(backend, reason);
+    });
+    everyTick(synchronizer::runIfDue);
+    backlog.awaitCatchUp();
+  }
+
+  private void everyTick(Runnable task) {
+    Runnable guarded = () -> {
+      try {
+        task.run();
+      } catch (RuntimeException | Error failure) { // or the executor would never run it again
+        StoreLog.LOG.debug("maintenance of the store failed", failure);
+      }
+    };
+    var unused = maintenance.scheduleWithFixedDelay(
+        guarded, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Completes once the change is written or overdue. */
+  CompletableFuture<Void> write(EntryChange change) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Runnable complete = () -> done.complete(null);
+    if (status.isReported(change.key())) {
+      backlog.add(change);
+      complete.run();
+    } else {
+      backlog.add(new Waiter(change, complete, complete));
+    }
+    return done;
+  }
+
+  void confirm(Waiter waiter) {
+    String last = recent.get(waiter.change().key());
+    if (last != null && last.compareTo(EntryCodec.newness(waiter.change().entry())) >= 0) {
+      waiter.stored().run();
+    } else {
+      backlog.add(waiter);
+    }
+  }
+
+  void synchronize(Entries entries) {
+    synchronizer.request(entries);
+  }
+
+  /** Takes a snapshot of all entries, for a last synchronization after the data grid has stopped. */
+  void synchronizeAtClose() {
+    Entries snapshot = all.snapshot();
+    lastEntries =
+        action -> snapshot.forEach(action.andThen((key, entry) -> compared.incrementAndGet()));
+  }
+
+  boolean isFailing() {
+    return failing;
+  }
+
+  StoreMetrics metrics() {
+    return new StoreMetrics(
+        backend.toString(),
+        policy.refuses(),
+        failing,
+        Duration.ofNanos(latencyNanos),
+        backlog.size());
+  }
+
+  List<Problem> problems() {
+    return status.problems(backlog.size());
+  }
+
+  private void work() {
+    while (!closing) {
+      writeNextBatch();
+    }
+    retries.reset();
+    flush();
+    Entries last = lastEntries;
+    if (last != null && !abandoned) {
+      synchronizer.runNow(last, this::flush).ifPresent(status::synchronizationFailed);
+      flush();
+    }
+    if (!abandoned) {
+      isolated.retryAll();
+    }
+    backend.close();
+  }
+
+  private void flush() {
+    while (!abandoned && backlog.queued() > 0) {
+      writeNextBatch();
+    }
+    synchronized (this) {
+      var unused = Thread.interrupted(); // close() meant a batch that has ended meanwhile
+    }
+  }
+
+  private void writeNextBatch() {
+    List<EntryChange> batch = List.of();
+    try {
+      TimeUnit.NANOSECONDS.sleep(retries.nanosUntilDue());
+      batch = backlog.nextBatch(failing || retries.failures() > 0 ? Duration.ZERO : IDLE_CHECK);
+      if (!batch.isEmpty() || !closing) {
+        batchBegins();
+        written(batch, timedWrite(batch));
+      }
+    } catch (InterruptedException byClose) {
+      retries.reset();
+    } catch (LockedRowsException locked) {
+      batch.stream().filter(locked::isLocked).forEach(backlog::isolate);
+      batchEnds();
+    } catch (Exception | Error failure) {
+      retries.failed();
+      if ((failing || retries.failures() > 1) && backend.rejectsSingleEntries()) {
+        batch.forEach(backlog::isolate);
+        batchEnds();
+      } else if (retries.isPersistent()) {
+        fail(FailureText.of(failure));
+      }
+    }
+  }
+
+  private Set<String> timedWrite(List<EntryChange> batch) throws Exception {
+    long start = System.nanoTime();
+    Set<String> notReplaced = backend.write(batch).keySet();
+    if (!batch.isEmpty()) {
+      long took = System.nanoTime() - start;
+      long average = latencyNanos;
+      latencyNanos = average == 0 ? took : average + (took - average) / AVERAGED_BATCHES;
+    }
+    return notReplaced;
+  }
+
+  private void written(List<EntryChange> batch, Set<String> notReplaced) {
+    List<EntryChange> written = new ArrayList<>(batch.size());
+    for (EntryChange change : batch) {
+      if (notReplaced.contains(change.key())) {
+        backlog.isolate(change);
+      } else {
+        written.add(change);
+        if (change.removal()) {
+          recent.remove(change.key());
+        } else if (policy.refuses()) {
+          recent.put(change.key(), EntryCodec.newness(change.entry()));
+        }
+      }
+    }
+    batchEnds();
+    backlog.written(written);
+    if (!backlog.isBehind()) {
+      status.caughtUp();
+    }
+  }
+
+  private synchronized void batchBegins() {
+    batchTicks = Math.max(batchTicks, 0); // a retry does not restart the timeout
+  }
+
+  private synchronized void batchEnds() {
+    retries.reset();
+    batchTicks = -1;
+    if (failing && !abandoned) {
+      backlog.resume();
+      failing = false;
+    }
+  }
+
+  private synchronized void watch() {
+    int limit = (int) (policy.timeout().toMillis() / TICK_MILLIS);
+    String reason = "no write has succeeded within " + Durations.format(policy.timeout());
+    if (!failing && batchTicks >= 0 && ++batchTicks > limit) {
+      fail(backend.delay().orElse(reason));
+    }
+    isolated.releaseOverdue(limit, reason);
+  }
+
+  private synchronized void fail(String reason) {
+    failing = true;
+    status.failing(reason);
+    backlog.suspend();
+  }
+
+  /** Flushes for as long as the backlog shrinks, and logs how many entries remain unwritten. */
+  void close() {
+    maintenance.shutdownNow();
+    synchronized (this) {
+      closing = true;
+      backlog.wake();
+      if (failing) {
+        thread.interrupt(); // retry now, and not on the connection that hangs
+      }
+    }
+    boolean interrupted = Thread.interrupted();
+    try {
+      long before;
+      do {
+        before = backlog.size() - compared.get();
+        thread.join(policy.hardLimit().toMillis() * 3 / 2); // time to retry an aborted batch
+      } while (thread.isAlive() && backlog.size() - compared.get() != before);
+      abandon();
+      thread.join(TICK_MILLIS);
+      var unused = maintenance.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException again) {
+      abandon();
+      interrupted = true;
+    }
+    if (backlog.size() > 0) {
+      StoreLog.LOG.notFlushed(backlog.size(), backend);
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void abandon() {
+    abandoned = true;
+    thread.interrupt();
+    backlog.suspend();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Protects a partitioned registry against empty and stale replicas. {@link io.supervised.engine.replica.ReplicaManager} is the entry point; {@link
- * io.supervised.engine.core.ReplicaRound} makes the decisions.
- */
-@NullMarked
-package io.supervised.engine.replica;
-
-import org.jspecify.annotations.NullMarked;

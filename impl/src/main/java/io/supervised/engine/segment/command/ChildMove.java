@@ -1,0 +1,92 @@
+package io.supervised.engine.segment.command;
+
+import io.supervised.Constraint;
+import io.supervised.Constraint.OnNode;
+import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.RegistrarNames;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Moves a child: finds the segment for the constraint, checks that a node holds it, has the child's holder hand it off,
+ * and waits for the end of the move. The holders of the two segments complete the move even if this node fails.
+ *
+ * @param description describes the operation in messages
+ */
+record ChildMove(
+    ChildOperations operations, String description, String child, Constraint target, UUID operation) {
+
+  /**
+   * Moves the child.
+   *
+   * @param awaited whether to wait until it has arrived, rather than until all members know of the move
+   */
+  void run(boolean awaited) {
+    RegistrarClient client = operations.clientFor(child);
+    CompletableFuture<Reply> decided = decide(client);
+    CompletableFuture<Reply> moved =
+        awaited ? decided.thenCompose(reply -> arrival(client)) : decided;
+    var unused = awaited
+        ? ChildOperations.await(description, moved, client.deadline())
+        : ChildOperations.awaitUninterruptibly(moved);
+  }
+
+  /** Completes once all members know that the child will move. */
+  CompletableFuture<Reply> decide(RegistrarClient client) {
+    return operations
+        .placedStart()
+        .segment(description, child, target)
+        .thenCompose(segment -> isReady(client, segment)
+            .thenCompose(ready -> operations.follow(
+                client,
+                description,
+                child,
+                registrar -> registrar.move(child, operation, segment, ConstraintText.of(target)))))
+        .thenApply(this::accepted);
+  }
+
+  /** The child must not be stopped before the target segment can receive it. */
+  private CompletableFuture<Reply> isReady(RegistrarClient client, int segment) {
+    return client.send(
+        new RegistrarCommand<>(description, RegistrarNames.of(segment), Registrar::ready, ChildOperations::isUnsettled));
+  }
+
+  private Reply accepted(Reply reply) {
+    return switch (reply.kind()) {
+      case DONE -> reply;
+      case ABSENT -> throw EngineLog.LOG.noSuchChild(child);
+      case CONFLICT ->
+        throw reply.detail().isEmpty()
+            ? OperationLog.LOG.givenUpDoesNotMove(child)
+            : OperationLog.LOG.wouldLoseState(description, child, reply.detail());
+      case PRESENT, ELSEWHERE, UNSETTLED -> throw new IllegalStateException(reply + " to a move");
+    };
+  }
+
+  private CompletableFuture<Reply> arrival(RegistrarClient client) {
+    Duration limit = client.deadline();
+    return operations
+        .follow(client, description, child, registrar -> registrar.moved(child, operation))
+        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+            EngineLog.LOG.commandOutcomeUnknown(description, limit, ChildOperations.reason(failure))))
+        .thenCompose(this::start);
+  }
+
+  /**
+   * Right after a join, the target node may still be waiting for the segment, which another node holds. It will get the
+   * segment, so a delay does not fail the move.
+   */
+  private CompletableFuture<Reply> start(Reply arrived) {
+    return target instanceof OnNode there
+        ? operations
+            .arrival(description, child, there.node(), registrar -> registrar.moved(child, operation))
+            .exceptionally(late -> arrived)
+        : CompletableFuture.completedFuture(arrived);
+  }
+}

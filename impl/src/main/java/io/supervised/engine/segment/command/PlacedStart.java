@@ -1,0 +1,130 @@
+package io.supervised.engine.segment.command;
+
+import io.supervised.ChildSpec;
+import io.supervised.Constraint;
+import io.supervised.Constraint.NearTo;
+import io.supervised.Constraint.OnlyOn;
+import io.supervised.StartResult;
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.PlacementGroups;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.RegistrarNames;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a child with a placement constraint: finds the segment for the constraint, assigns the name to that segment
+ * unless it is its home segment, and starts the child there.
+ */
+record PlacedStart(ChildOperations operations, OperationContext context) {
+
+  CompletableFuture<StartResult> start(ChildSpec<?> spec, Constraint constraint) {
+    String description = ChildOperations.describeStart(spec);
+    return segment(description, spec.name(), constraint)
+        .thenCompose(segment -> placed(description, spec, segment))
+        .thenCompose(place -> place.refusal() == null
+            ? operations.startIn(
+                RegistrarNames.of(place.segment()), spec, stored(spec, place.segment()))
+            : CompletableFuture.completedFuture(place.refusal()));
+  }
+
+  /** A child near another one also inherits that one's constraint. */
+  private StoredSpec stored(ChildSpec<?> spec, int segment) {
+    return spec.constraint().orElseThrow() instanceof NearTo near
+        ? context.specifications().stored(spec, ConstraintText.near(near, inherited(segment)))
+        : context.specifications().stored(spec);
+  }
+
+  /** The constraint of all children in a segment, as text. */
+  String inherited(int segment) {
+    return segment < context.hashSegments()
+        ? StoredSpec.ANYWHERE
+        : context
+            .directory()
+            .constraintOf(PlacementGroups.group(context.hashSegments(), segment))
+            .orElseThrow(() -> new IllegalStateException("segment " + segment + " of no group"));
+  }
+
+  /** The segment in which a child is to start, or the reason why it does not. */
+  private record Place(int segment, @Nullable StartResult refusal) {}
+
+  /** The segment of a name for a constraint. */
+  CompletableFuture<Integer> segment(String description, String name, Constraint constraint) {
+    if (constraint instanceof NearTo near) {
+      return CompletableFuture.completedFuture(near(name, near.child()));
+    }
+    if (constraint instanceof OnlyOn only) {
+      context.membership().warnIfAbsent(name, only.node());
+    }
+    String text = ConstraintText.of(constraint);
+    OptionalInt known = context.placement().number(text);
+    if (known.isPresent()) {
+      return CompletableFuture.completedFuture(
+          PlacementGroups.segment(context.hashSegments(), known.getAsInt(), name));
+    }
+    return ask(
+            description,
+            context.names().homeRegistrarOf(RegistryKey.GROUPS),
+            registrar -> registrar.group(text, PlacementGroups.MAX_GROUPS))
+        .thenApply(reply -> {
+          if (reply.kind() != Kind.DONE) {
+            throw EngineLog.LOG.tooManyGroups(PlacementGroups.MAX_GROUPS, reply.detail());
+          }
+          context.placement().settled(text, reply.asNumber());
+          return PlacementGroups.segment(context.hashSegments(), reply.asNumber(), name);
+        });
+  }
+
+  private int near(String name, String other) {
+    int segment = context.directory().segmentOf(other);
+    if (segment == HeldSegments.LOCAL || other.equals(name)) {
+      throw EngineLog.LOG.notNear(name, other);
+    }
+    if (!context.directory().isPlaced(other)) {
+      throw OperationLog.LOG.nearUnknownChild(name, other);
+    }
+    return segment;
+  }
+
+  private CompletableFuture<Place> placed(String description, ChildSpec<?> spec, int segment) {
+    ChildNames names = context.names();
+    if (segment == names.homeOf(spec.name())) {
+      return CompletableFuture.completedFuture(new Place(segment, null));
+    }
+    return place(description, spec.name(), segment)
+        .thenApply(reply -> reply.kind() == Kind.DONE
+            ? new Place(segment, null)
+            : new Place(segment, operations.rejectPlacementChange(spec, reply)));
+  }
+
+  /** Assigns a name to a segment, unless it belongs elsewhere. */
+  CompletableFuture<Reply> place(String description, String child, int segment) {
+    ChildNames names = context.names();
+    return ask(description, names.homeRegistrarOf(child), registrar -> registrar.place(child, segment))
+        .thenApply(reply -> {
+          if (reply.kind() == Kind.DONE) {
+            names.placed().learn(child, segment);
+          }
+          return reply;
+        });
+  }
+
+  private CompletableFuture<Reply> ask(
+      String description, String registrar, Function<Registrar, CompletionStage<Reply>> request) {
+    return operations
+        .registrars()
+        .send(new RegistrarCommand<>(description, registrar, request, ChildOperations::isUnsettled));
+  }
+}

@@ -1,0 +1,178 @@
+package io.supervised.engine.segment.command;
+
+import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.OverloadedException;
+import io.supervised.QuorumLostException;
+import io.supervised.StateUnavailableException;
+import io.supervised.StoreOutcomeUnknownException;
+import io.supervised.StoreUnavailableException;
+import io.supervised.SupervisedException;
+import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.base.stub.StubClass;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Sends commands to registrars on any node. A command whose outcome is unknown is repeated until its deadline, which is
+ * safe because it carries the id of its operation.
+ */
+public final class RegistrarClient {
+
+  private static final long RETRY_MILLIS = 10;
+
+  private final StubClass<Registrar> registrar;
+  private final ChildReference.RouterProvider calls;
+  private final Duration deadline;
+  private final BiConsumer<Long, Runnable> timer;
+  private final LongSupplier clock;
+
+  /**
+   * Creates the client of a node.
+   *
+   * @param timer runs a task after a number of milliseconds
+   * @param clock monotonic, in nanoseconds
+   */
+  public RegistrarClient(
+      ChildReference.RouterProvider calls,
+      Duration deadline,
+      BiConsumer<Long, Runnable> timer,
+      LongSupplier clock) {
+    this(StubClass.of(Registrar.class), calls, deadline, timer, clock);
+  }
+
+  private RegistrarClient(
+      StubClass<Registrar> registrar,
+      ChildReference.RouterProvider calls,
+      Duration deadline,
+      BiConsumer<Long, Runnable> timer,
+      LongSupplier clock) {
+    this.registrar = registrar;
+    this.calls = calls;
+    this.deadline = deadline;
+    this.timer = timer;
+    this.clock = clock;
+  }
+
+  /** The same with another deadline. */
+  public RegistrarClient within(Duration other) {
+    return new RegistrarClient(registrar, calls, other, timer, clock);
+  }
+
+  /** The same with a deadline that is longer by the given time. */
+  RegistrarClient extendedBy(Duration longer) {
+    return within(deadline.plus(longer));
+  }
+
+  /**
+   * A command for a registrar.
+   *
+   * @param description describes it in messages, for example {@code the start of child 'x'}
+   * @param to the name of the registrar
+   * @param isUnsettled whether a reply leaves the outcome open, so that the command must be repeated
+   */
+  public record RegistrarCommand<R>(
+      String description,
+      String to,
+      Function<Registrar, CompletionStage<R>> request,
+      Predicate<R> isUnsettled) {}
+
+  /** The maximum duration of an operation. */
+  Duration deadline() {
+    return deadline;
+  }
+
+  /** Sends a command. Completes by its deadline, on a thread that must not block or run application code. */
+  public <R> CompletableFuture<R> send(RegistrarCommand<R> command) {
+    CompletableFuture<R> result = new CompletableFuture<>();
+    new Attempts<>(command, result, clock.getAsLong() + CallOptions.nanos(deadline)).next();
+    return result;
+  }
+
+  private final class Attempts<R> {
+
+    private final RegistrarCommand<R> command;
+    private final CompletableFuture<R> result;
+    private final long end;
+    private boolean inDoubt;
+
+    Attempts(RegistrarCommand<R> command, CompletableFuture<R> result, long end) {
+      this.command = command;
+      this.result = result;
+      this.end = end;
+    }
+
+    void next() {
+      Duration left = Duration.ofNanos(end - clock.getAsLong());
+      if (left.isNegative() || left.isZero()) {
+        result.completeExceptionally(EngineLog.LOG.commandOutcomeUnknown(command.description(), deadline, null));
+        return;
+      }
+      try {
+        new ChildReference<>(registrar, command.to(), calls)
+            .within(left)
+            .call(command.request()::apply)
+            .whenComplete(this::ended);
+      } catch (RuntimeException refused) {
+        failed(refused);
+      }
+    }
+
+    private void ended(R reply, Throwable failure) {
+      if (failure != null) {
+        failed(
+            failure instanceof CompletionException && failure.getCause() != null
+                ? failure.getCause()
+                : failure);
+      } else if (command.isUnsettled().test(reply)) {
+        retry();
+      } else {
+        result.complete(reply);
+      }
+    }
+
+    private void failed(Throwable failure) {
+      if (failure instanceof StoreOutcomeUnknownException
+          || (failure instanceof StoreUnavailableException && !inDoubt)
+          || (failure instanceof StateUnavailableException && !inDoubt)) {
+        result.completeExceptionally(failure);
+      } else if (failure instanceof OutcomeUnknownException) {
+        retry();
+      } else {
+        result.completeExceptionally(toUserException(failure));
+      }
+    }
+
+    private void retry() {
+      inDoubt = true;
+      timer.accept(RETRY_MILLIS, this::next);
+    }
+
+    private Throwable toUserException(Throwable failure) {
+      if (!(failure instanceof SupervisedException reason)) {
+        return failure;
+      }
+      if (inDoubt) {
+        return EngineLog.LOG.commandOutcomeUnknown(command.description(), deadline, reason);
+      }
+      if (reason instanceof QuorumLostException) {
+        return EngineLog.LOG.commandWithoutQuorum(command.description());
+      }
+      if (reason instanceof OverloadedException) {
+        return EngineLog.LOG.commandOverloaded(command.description());
+      }
+      return reason instanceof NotExecutedException
+          ? EngineLog.LOG.commandNotAccepted(command.description(), deadline, reason)
+          : reason;
+    }
+  }
+}

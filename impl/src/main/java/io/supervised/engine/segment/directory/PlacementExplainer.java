@@ -1,0 +1,150 @@
+package io.supervised.engine.segment.directory;
+
+import io.supervised.ChildInfo;
+import io.supervised.ClusterNode;
+import io.supervised.Constraint;
+import io.supervised.Constraint.OnlyOn;
+import io.supervised.Explanation;
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.core.State;
+import io.supervised.engine.segment.placement.BeanLabels;
+import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.PlacementGroups;
+import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.registry.StoredSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Explains the placement of a child. */
+public record PlacementExplainer(
+    Supplier<State> state,
+    ChildNames names,
+    Directory directory,
+    RouteHistory history,
+    PlacementOptions options) {
+
+  public Explanation explain(String name) {
+    State now = state.get();
+    Optional<ChildInfo> child = directory.find(name);
+    Optional<ClusterNode> holder = directory.nodeFor(name);
+    int segment = directory.segmentOf(name);
+    if (segment == HeldSegments.LOCAL) {
+      String node = String.valueOf(names.nodeIn(name));
+      List<ClusterNode> candidates = holder.map(List::of).orElse(List.of());
+      String why = "it is the everyNode child of node '" + node + "'"
+          + (holder.isEmpty() ? ", which is not a member" : "");
+      return new Explanation(name, segment, holder, candidates, List.of(), child, why);
+    }
+    Optional<String> stored = directory.specOf(name).map(StoredSpec::constraint);
+    Optional<Constraint> constraint = stored.flatMap(ConstraintText::read);
+    Optional<Constraint> effective = stored.flatMap(ConstraintText::effective);
+    List<ClusterNode> candidates = candidates(now, segment, effective);
+    return new Explanation(
+        name,
+        segment,
+        holder,
+        candidates,
+        history.of(segment),
+        child,
+        why(now, segment, holder.orElse(null), candidates, constraint, effective)
+            + moveCondition(now, holder, candidates, child)
+            + (directory.passivated().contains(name)
+                ? "; the child is passivated until its next call"
+                : ""));
+  }
+
+  /** A move for rebalancing interrupts no work, and some beans disable it. */
+  private String moveCondition(
+      State now,
+      Optional<ClusterNode> holder,
+      List<ClusterNode> candidates,
+      Optional<ChildInfo> child) {
+    boolean movePending = !candidates.isEmpty() && !candidates.get(0).equals(holder.orElse(null));
+    boolean forRebalancing = now.members().stream()
+        .filter(member -> holder.equals(Optional.of(member.asNode())))
+        .anyMatch(member -> !now.isDraining(member.id()) && !now.isLeaving(member.id()));
+    if (!movePending || !forRebalancing) {
+      return "";
+    }
+    return child.filter(this::disablesRebalancing).isPresent()
+        ? ", but its bean disables rebalancing"
+        : ", as soon as its segment is idle";
+  }
+
+  private boolean disablesRebalancing(ChildInfo child) {
+    return names.beans().stream()
+        .filter(bean -> bean.name().equals(child.bean()))
+        .anyMatch(bean -> !bean.policy().rebalance().allowed());
+  }
+
+  /** The node that the placement prefers, then the others that are eligible and satisfy the constraint. */
+  private List<ClusterNode> candidates(State now, int segment, Optional<Constraint> constraint) {
+    NodeId preferred = now.destinations().get(segment);
+    List<ClusterNode> candidates = new ArrayList<>();
+    for (Member member : now.members()) {
+      if (!options.isEligible(member) || !satisfies(constraint, member)) {
+        continue;
+      }
+      if (member.id().equals(preferred)) {
+        candidates.add(0, member.asNode());
+      } else {
+        candidates.add(member.asNode());
+      }
+    }
+    return candidates;
+  }
+
+  private static boolean satisfies(Optional<Constraint> constraint, Member member) {
+    return constraint
+        .map(where -> PlacementGroups.suits(where, member.name(), member.labels()))
+        .orElse(true);
+  }
+
+  private static String why(
+      State now,
+      int segment,
+      @Nullable ClusterNode holder,
+      List<ClusterNode> candidates,
+      Optional<Constraint> constraint,
+      Optional<Constraint> effective) {
+    StringBuilder why = new StringBuilder("the name belongs to segment ").append(segment);
+    constraint.ifPresent(
+        where -> why.append(", because it is constrained to run ").append(BeanLabels.text(where)));
+    effective
+        .filter(where -> !constraint.equals(effective))
+        .ifPresent(
+            where -> why.append(", which is constrained to run ").append(BeanLabels.text(where)));
+    if (holder == null) {
+      why.append("; the segment currently has no owner");
+    } else {
+      why.append("; node '").append(holder.name()).append("' owns the segment");
+    }
+    if (candidates.isEmpty()) {
+      why.append(", and no member may run it").append(missing(now, effective));
+    } else if (candidates.get(0).equals(holder)) {
+      why.append(", which matches the placement");
+    } else {
+      why.append("; the placement moves it to node '")
+          .append(candidates.get(0).name())
+          .append("'");
+    }
+    if (!now.hasQuorum()) {
+      why.append("; this node has no quorum, so this information may be stale");
+    }
+    return why.toString();
+  }
+
+  private static String missing(State now, Optional<Constraint> effective) {
+    return effective
+        .filter(where ->
+            where instanceof OnlyOn only && now.memberNamed(only.node()).isEmpty())
+        .map(
+            where -> "; it waits for node '" + ((OnlyOn) where).node() + "', which is not a member")
+        .orElse("");
+  }
+}

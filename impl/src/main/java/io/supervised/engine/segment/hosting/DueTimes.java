@@ -1,0 +1,66 @@
+package io.supervised.engine.segment.hosting;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The earliest due times of a segment's passivated children. Later ones are cut off, and read again from the registry before their time. A
+ * time may be outdated, so the caller checks the child's entry. Not thread-safe.
+ */
+final class DueTimes {
+
+  static final int CAPACITY = 256;
+
+  private static final Duration READ_AHEAD = Duration.ofSeconds(10);
+
+  record Due(Instant time, String child) implements Comparable<Due> {
+
+    static final Due FIRST = new Due(Instant.MIN, "");
+
+    @Override
+    public int compareTo(Due other) {
+      return time.equals(other.time) ? child.compareTo(other.child) : time.compareTo(other.time);
+    }
+  }
+
+  private final NavigableSet<Due> earliest = new TreeSet<>();
+
+  /** The first time that is missing; null if none is. */
+  private @Nullable Due cutoff;
+
+  void add(Due due) {
+    if ((cutoff == null || due.compareTo(cutoff) < 0)
+        && earliest.add(due)
+        && earliest.size() > CAPACITY) {
+      cutoff = earliest.pollLast();
+    }
+  }
+
+  /** Removes and returns a child that is due. */
+  Optional<String> poll(Instant now) {
+    return hasDue(now)
+        ? Optional.ofNullable(earliest.pollFirst()).map(Due::child)
+        : Optional.empty();
+  }
+
+  boolean hasDue(Instant now) {
+    return !earliest.isEmpty() && !earliest.first().time().isAfter(now);
+  }
+
+  boolean needsRefill(Instant now) {
+    return cutoff != null
+        && earliest.size() <= CAPACITY / 2
+        && cutoff.time().isBefore(now.plus(READ_AHEAD));
+  }
+
+  /** The caller must then {@link #add} all times from the returned one on, or start over. */
+  Due beginRefill(boolean startOver) {
+    Due from = startOver || cutoff == null ? Due.FIRST : cutoff;
+    cutoff = null;
+    return from;
+  }
+}

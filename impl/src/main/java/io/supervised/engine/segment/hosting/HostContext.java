@@ -1,0 +1,184 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.ClusterNode;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.StateFlush;
+import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.segment.group.GroupDependencies;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.SegmentContext;
+import io.supervised.engine.segment.SegmentEvents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides a segment's supervisor with this node's identity, resources and permissions, which it may query at any time.
+ * For the thread of the segments.
+ */
+abstract class HostContext implements SegmentContext {
+
+  final int number;
+  final SegmentHost host;
+  private @Nullable Member member; // this node at the last query
+  private ClusterNode self = new ClusterNode("", new UUID(0, 0));
+  private @Nullable StoredSpec last; // the specification of the last start
+
+  HostContext(int number, SegmentHost host) {
+    this.number = number;
+    this.host = host;
+  }
+
+  @Override
+  public ClusterNode self() {
+    Member now = host.state().self();
+    if (!now.equals(member)) {
+      member = now;
+      self = now.asNode(); // one object for all children
+    }
+    return self;
+  }
+
+  @Override
+  public Instant now() {
+    return Instant.now();
+  }
+
+  @Override
+  public double random() {
+    return ThreadLocalRandom.current().nextDouble();
+  }
+
+  @Override
+  public Backoff backoff() {
+    return host.plan().backoff();
+  }
+
+  @Override
+  public Duration tombstoneRetention() {
+    return host.plan().tombstoneRetention();
+  }
+
+  @Override
+  public void purge(List<String> children, TombstoneHorizon horizon) {
+    host.reader().purge(number, children, horizon);
+  }
+
+  @Override
+  public SegmentEvents events() {
+    return host.events();
+  }
+
+  @Override
+  public Optional<DeclaredChild> declared(String child) {
+    return host.reader().declared(child);
+  }
+
+  @Override
+  public Optional<SupervisedBean> bean(StoredSpec spec) {
+    return Optional.ofNullable(host.plan().beans().get(spec.bean()));
+  }
+
+  @Override
+  public CompletionStage<Optional<DesiredState.Passivated>> identify(
+      String child, Optional<StoredSpec> wanted) {
+    return host.threads().offload(() -> host.plan().identify().apply(child, wanted));
+  }
+
+  @Override
+  public boolean canRunHere(StoredSpec spec) {
+    return host.plan().beans().containsKey(spec.bean()) && host.plan().canRunHere().test(spec);
+  }
+
+  @Override
+  public StoredSpec intern(StoredSpec spec) {
+    if (last == null || !last.equals(spec)) {
+      last = spec;
+    }
+    return last;
+  }
+
+  @Override
+  public Optional<GroupDependencies> groupDependencies(String child) {
+    return host.groups().dependenciesOf(child, this::isMember);
+  }
+
+  private boolean isMember(ClusterNode node) {
+    return host.state().members().stream().map(Member::asNode).anyMatch(node::equals);
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> difference(StoredSpec existing, StoredSpec wanted) {
+    return host.threads().offload(() -> host.plan().difference().apply(existing, wanted));
+  }
+
+  @Override
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int segment, String child) {
+    CompletableFuture<Optional<DesiredState.SavedState>> state = new CompletableFuture<>();
+    host.threads()
+        .read(
+            () -> host.registry()
+                .state(host.reader().key(segment, child))
+                .map(new StoredPages(host, segment, child)::inline),
+            read -> host.threads().execute(() -> state.complete(read)),
+            failed -> host.threads().execute(() -> state.completeExceptionally(failed)));
+    return state;
+  }
+
+  @Override
+  public CompletionStage<CallReport> calls(List<String> named, int busiest) {
+    return CompletableFuture.supplyAsync(
+        () -> host.children().calls(named, busiest), host.threads().replying());
+  }
+
+  @Override
+  public CompletionStage<List<Problem>> nodeProblems() {
+    return CompletableFuture.supplyAsync(host.nodeProblems(), host.threads().replying());
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> whyUnsaved(String child) {
+    CompletableFuture<Optional<String>> reason = host.children()
+        .find(child)
+        .flatMap(LiveChild::state)
+        .map(StateOperations::whyUnsaved)
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    return reason.isDone() ? reason : reason.thenApplyAsync(same -> same, host.threads()::execute);
+  }
+
+  @Override
+  public boolean isShuttingDown() {
+    return host.state().heldSegments().leaving() || JvmShutdown.hasBegun();
+  }
+
+  @Override
+  public boolean mayWrite() {
+    return WriteRule.mayWrite(host.state(), number);
+  }
+
+  @Override
+  public boolean mayAcknowledge(GridView before, GridView after) {
+    return WriteRule.mayAcknowledge(host.state(), number, before, after);
+  }
+
+  @Override
+  public CompletionStage<List<String>> saveStates() {
+    return StateFlush.of(host.children());
+  }
+}

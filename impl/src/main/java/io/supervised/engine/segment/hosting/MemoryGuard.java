@@ -1,0 +1,159 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.segment.hosting.HeapGauge.Level;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.SharedSignal;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses new children while a node's heap is above its limit and the node cannot evict. The whole cluster refuses only if growing registry
+ * entries fill that heap, because those are replicated from other nodes. One thread calls {@link #check}; the other methods are thread-safe and never
+ * block.
+ */
+public final class MemoryGuard {
+
+  /** How often {@link #check} is to be called. */
+  public static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /** A child with its instance, checkpoint and bookkeeping takes about this multiple of its entries. */
+  private static final int HEAP_PER_ENTRY_BYTE = 4;
+
+  /** Entries count as growing once their increase exceeds one part in this many of the free heap. */
+  private static final int GROWTH_DIVISOR = 32;
+
+  private static final int PAUSES_BETWEEN_SCANS = 10;
+
+  /** Which nodes refuse new children for this one. */
+  enum Scope {
+    NONE,
+    NODE,
+    CLUSTER
+  }
+
+  private final String node;
+  private final HeapGauge gauge;
+  private final BooleanSupplier evicts;
+  private final LongSupplier entryBytes;
+  private final LongSupplier clock;
+  private @Nullable Shortage shortage;
+  private Scope scope = Scope.NONE;
+  private volatile Optional<Problem> local = Optional.empty();
+  private volatile Optional<String> announced = Optional.empty();
+
+  /**
+   * Creates a guard.
+   *
+   * @param limitPercent of the maximum heap
+   * @param evicts whether the node has a store that works
+   * @param entryBytes scans the size of this node's registry entries
+   * @param clock monotonic, in nanoseconds
+   */
+  public MemoryGuard(
+      String node,
+      int limitPercent,
+      BooleanSupplier evicts,
+      LongSupplier entryBytes,
+      LongSupplier clock) {
+    this.node = node;
+    this.gauge = new HeapGauge(limitPercent, () -> new SoftReference<>(new Object()));
+    this.evicts = evicts;
+    this.entryBytes = entryBytes;
+    this.clock = clock;
+  }
+
+  /** Whether the reason for a rejected start comes from a guard. */
+  public static boolean isRefusal(String reason) {
+    return reason.startsWith(MemoryLog.LOW_ID);
+  }
+
+  /** May block. */
+  public void check(SharedSignal cluster) {
+    HeapReading heap = HeapReading.take();
+    Level level = gauge.measure(heap, clock.getAsLong());
+    try {
+      report(scope(evicts.getAsBoolean() ? Level.NORMAL : level, heap), heap);
+      if (scope == Scope.CLUSTER) {
+        local.map(Problem::message).ifPresent(cluster::raise);
+      }
+      announced = cluster.poll();
+    } catch (RuntimeException gridBusy) {
+      MemoryLog.LOG.trace("memory not checked", gridBusy);
+    }
+  }
+
+  Scope scope(Level level, HeapReading heap) {
+    if (level == Level.NORMAL) {
+      shortage = null;
+      return Scope.NONE;
+    }
+    if (shortage == null) {
+      shortage = new Shortage();
+    }
+    if (shortage.isCausedByEntries(heap)) {
+      return Scope.CLUSTER;
+    }
+    return level == Level.FULL ? Scope.NODE : Scope.NONE;
+  }
+
+  /** Follows the entries for as long as collections leave the heap above the limit. */
+  private final class Shortage {
+
+    private long collections = -1;
+    private long free;
+    private long entries;
+    private long fewestEntries = Long.MAX_VALUE;
+    private long nextScan = clock.getAsLong();
+
+    /** True if the entries have grown and as many children again would not fit, which neither garbage nor a soft cache explains. */
+    boolean isCausedByEntries(HeapReading heap) {
+      if (heap.collections() != collections) { // between collections, garbage hides free space
+        collections = heap.collections();
+        free = heap.heapFree();
+      }
+      long begun = clock.getAsLong();
+      if (begun - nextScan >= 0) {
+        entries = entryBytes.getAsLong();
+        fewestEntries = Math.min(fewestEntries, entries);
+        long ended = clock.getAsLong();
+        nextScan = ended + PAUSES_BETWEEN_SCANS * (ended - begun);
+      }
+      return entries * HEAP_PER_ENTRY_BYTE > free
+          && entries - fewestEntries > free / GROWTH_DIVISOR;
+    }
+  }
+
+  private void report(Scope next, HeapReading heap) {
+    if (next == scope) {
+      return;
+    }
+    scope = next;
+    if (next == Scope.NONE) {
+      local = Optional.empty();
+      MemoryLog.LOG.recovered(node);
+      return;
+    }
+    String message = MemoryLog.LOG.low(
+        node,
+        (heap.heapMax() - heap.heapFree()) >> 20,
+        heap.heapMax() >> 20,
+        next == Scope.CLUSTER ? "the cluster" : "this node");
+    Instant since = local.map(Problem::since).orElseGet(Instant::now);
+    local = Optional.of(new Problem("memory-low", message, 1, since));
+    MemoryLog.LOG.warn(message);
+  }
+
+  /** Why new children are refused, if they are. */
+  public Optional<String> refusal() {
+    return local.map(Problem::message).or(() -> announced);
+  }
+
+  public Optional<Problem> problem() {
+    return local;
+  }
+}

@@ -1,0 +1,135 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.segment.hosting.DueTimes.Due;
+import io.supervised.engine.registry.ChildEntry;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The due times and parked deliveries of one segment's passivated children, in bounded memory. For the thread of the segments, except for {@link #parked}. */
+final class PassivatedIndex {
+
+  private static final int MAX_PARKED = 100;
+  private static final long RETRY_MILLIS = 500;
+  private static final long START_OVER_MILLIS = 5_000;
+
+  private final HostedSegment segment;
+  private final SegmentHost host;
+  private final DueTimes times = new DueTimes();
+  private final Map<String, Integer> parked = new ConcurrentHashMap<>();
+  private final Set<String> postponed = new HashSet<>();
+  private boolean moreParked;
+  private boolean outdated;
+  private boolean startsOver;
+
+  PassivatedIndex(HostedSegment segment) {
+    this.segment = segment;
+    this.host = segment.host;
+  }
+
+  DueTimes times() {
+    return times;
+  }
+
+  Map<String, Integer> parked() {
+    return parked;
+  }
+
+  void add(String child, ChildEntry entry) {
+    host.passivated().dueTime(child, entry).ifPresent(time -> times.add(new Due(time, child)));
+    countParked(child, entry);
+  }
+
+  void countParked(String child, ChildEntry entry) {
+    if (entry.parked() == 0) {
+      if (parked.remove(child) != null && moreParked) {
+        startOverLater();
+      }
+    } else if (parked.size() < MAX_PARKED || parked.containsKey(child)) {
+      parked.put(child, entry.parked());
+    } else {
+      moreParked = true;
+    }
+  }
+
+  /** The registry may have passivated children that were never added. */
+  void invalidate() {
+    outdated = true;
+  }
+
+  /** Offers a due child again that could not be activated. */
+  void postpone(String child) {
+    if (postponed.size() >= DueTimes.CAPACITY / 4) {
+      startOverLater();
+    } else if (postponed.add(child)) {
+      host.threads().after(RETRY_MILLIS, () -> {
+        postponed.remove(child);
+        times.add(new Due(Instant.MIN, child));
+      });
+    }
+  }
+
+  private void startOverLater() {
+    if (!startsOver) {
+      startsOver = true;
+      host.threads().after(START_OVER_MILLIS, () -> {
+        startsOver = false;
+        invalidate();
+      });
+    }
+  }
+
+  boolean needsScan(Instant now) {
+    return outdated || times.needsRefill(now);
+  }
+
+  /** Reads the segment in the background, without its states, and completes with whether that has succeeded. */
+  CompletionStage<Boolean> scan() {
+    Due from = times.beginRefill(outdated);
+    outdated = false;
+    Map<String, ChildEntry> unwritten = new HashMap<>();
+    segment.supervisor().forEachPassivated(unwritten::put);
+    return segment
+        .loader()
+        .scan(
+            entries -> {
+              entries.putAll(unwritten);
+              return select(entries, from);
+            },
+            found -> {
+              found.due().forEach(times::add);
+              moreParked = false;
+              found
+                  .parked()
+                  .forEach((child, entry) -> countParked(
+                      child, Objects.requireNonNullElse(segment.supervisor().known(child), entry)));
+            })
+        .thenApply(read -> {
+          outdated |= !read;
+          return read;
+        });
+  }
+
+  private record Found(List<Due> due, Map<String, ChildEntry> parked) {}
+
+  private Found select(Map<String, ChildEntry> entries, Due from) {
+    List<Due> due = entries.entrySet().stream()
+        .flatMap(each -> host
+            .passivated()
+            .dueTime(each.getKey(), each.getValue())
+            .map(time -> new Due(time, each.getKey()))
+            .stream())
+        .filter(each -> each.compareTo(from) >= 0)
+        .sorted()
+        .limit(DueTimes.CAPACITY + 1) // the last one becomes the cutoff
+        .toList();
+    entries.values().removeIf(entry -> entry.parked() == 0);
+    return new Found(due, entries);
+  }
+}

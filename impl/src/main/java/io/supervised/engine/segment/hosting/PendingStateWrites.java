@@ -1,0 +1,141 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.InFlightWrites;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Tracks the state writes of a segment's holder that may not have reached all members yet, and the callers that wait
+ * for them. Not thread-safe, except for {@link #inFlight}.
+ */
+public final class PendingStateWrites {
+
+  /** The services needed from the rest of the node. No method blocks. */
+  public interface WriteContext {
+
+    /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
+    void put(String child, ChildEntry state);
+
+    /** Answered by {@link PendingStateWrites#retryWrite}, after a short delay. */
+    void retryLater(String child);
+
+    boolean mayWrite();
+
+    /** Whether there is time to wait for replication; false if all local children must stop with the lease. */
+    boolean mayWait();
+
+    boolean mayAcknowledge(GridView before, GridView after);
+  }
+
+  private final WriteContext context;
+  private final InFlightWrites writes = new InFlightWrites();
+  private final Map<String, List<Waiter>> waiting = new HashMap<>();
+
+  private record Waiter(Version version, CompletableFuture<WriteOutcome> outcome) {}
+
+  public PendingStateWrites(WriteContext context) {
+    this.context = context;
+  }
+
+  /** The child's most recently written state, if it may not be in the data grid yet. For any thread. */
+  public Optional<ChildEntry> inFlight(String child) {
+    return writes.of(child);
+  }
+
+  public boolean areDone() {
+    return writes.isEmpty();
+  }
+
+  /**
+   * Starts to write a state. Completes with whether all members have it or a newer one of the same holder, or
+   * immediately if there is no time to wait for them.
+   */
+  public CompletionStage<WriteOutcome> write(String child, ChildEntry state) {
+    writes.add(child, state);
+    if (!context.mayWait()) {
+      context.put(child, state);
+      return WriteOutcome.LEASE_LOST.completed();
+    }
+    CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
+    waiting
+        .computeIfAbsent(child, none -> new ArrayList<>())
+        .add(new Waiter(state.written(), outcome));
+    context.put(child, state);
+    return outcome;
+  }
+
+  /** Called when a write has reached the members of the data grid. */
+  public void written(String child, Version version, GridView before, GridView after) {
+    replicated(child, version, context.mayAcknowledge(before, after), WriteOutcome.REPLICATED);
+  }
+
+  /** The same, but the store lacks it. The store catches up by itself, so a handoff need not wait. */
+  void notStored(String child, Version version, GridView before, GridView after) {
+    replicated(child, version, context.mayAcknowledge(before, after), WriteOutcome.NOT_STORED);
+  }
+
+  private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
+    if (toAll) {
+      answer(child, version, outcome);
+      writes.done(child, version);
+    } else if (!context.mayWrite()) {
+      answer(child, version, WriteOutcome.LEASE_LOST); // callers must not wait for a lease
+      writes.done(child, version);
+    } else if (writes.isSettledBy(child, version)) {
+      context.retryLater(child);
+    }
+  }
+
+  /** Retries an unacknowledged write after a delay. */
+  public void retryWrite(String child) {
+    writes.of(child).ifPresent(last -> context.put(child, last));
+  }
+
+  /** The data grid has a newer entry. The write is refused, unless that entry is this holder's and a later write in flight will answer. */
+  void superseded(String child, Version version, Version by) {
+    if (!by.grant().equals(version.grant()) || writes.isSettledBy(child, version)) {
+      superseded(child, version);
+    }
+  }
+
+  /** Refuses the writes up to this version, because another holder has taken over. */
+  void superseded(String child, Version version) {
+    answer(child, version, WriteOutcome.SUPERSEDED);
+    writes.done(child, version);
+  }
+
+  /** Fails all waiting callers because the lease has expired; writes in flight still continue. */
+  public void failWaiters() {
+    List<List<Waiter>> all = List.copyOf(waiting.values());
+    waiting.clear();
+    all.forEach(PendingStateWrites::refuse);
+  }
+
+  private static void refuse(List<Waiter> waiters) {
+    waiters.forEach(each -> each.outcome().complete(WriteOutcome.LEASE_LOST));
+  }
+
+  private void answer(String child, Version version, WriteOutcome outcome) {
+    List<Waiter> waiters = waiting.getOrDefault(child, new ArrayList<>());
+    for (Iterator<Waiter> each = waiters.iterator(); each.hasNext(); ) {
+      Waiter next = each.next();
+      if (next.version().compareTo(version) <= 0) {
+        each.remove();
+        next.outcome().complete(outcome);
+      }
+    }
+    if (waiters.isEmpty()) {
+      waiting.remove(child);
+    }
+  }
+}

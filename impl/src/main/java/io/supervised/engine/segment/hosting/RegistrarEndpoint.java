@@ -1,0 +1,124 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.Delivery;
+import io.supervised.engine.child.Refusal;
+import io.supervised.engine.segment.Registrar;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives the commands for a segment as calls. They run on the segment thread; replies are sent on another
+ * thread, because sending may block.
+ */
+final class RegistrarEndpoint implements Callee {
+
+  private static final SupervisedBean BEAN =
+      SupervisedBean.of("registrar", Registrar.class, context -> {
+        throw new IllegalStateException("a registrar comes with its segment");
+      });
+
+  /** The requests that begin an operation. Later steps are not refused, since their operation has run in part. */
+  private static final Set<String> NEED_STORE =
+      Set.of("start", "terminate", "restart", "place", "group", "move");
+
+  private final SegmentThreads threads;
+  private final CommandLimit limit;
+  private final Supplier<@Nullable Registrar> registrar;
+  private final BooleanSupplier permission;
+  private final BooleanSupplier storeRefusing;
+  private final PendingOperations pending;
+
+  /**
+   * Creates an endpoint.
+   *
+   * @param limit bounds the number of queued commands
+   * @param registrar supplies null while the segment is not open here
+   */
+  RegistrarEndpoint(
+      SegmentThreads threads,
+      CommandLimit limit,
+      Supplier<@Nullable Registrar> registrar,
+      BooleanSupplier permission,
+      BooleanSupplier storeRefusing,
+      PendingOperations pending) {
+    this.threads = threads;
+    this.limit = limit;
+    this.registrar = registrar;
+    this.permission = permission;
+    this.storeRefusing = storeRefusing;
+    this.pending = pending;
+  }
+
+  @Override
+  public SupervisedBean bean() {
+    return BEAN;
+  }
+
+  @Override
+  public void enqueue(Delivery command) {
+    if (!limit.enter()) {
+      command.refuse(Refusal.OVERLOADED);
+    } else if (!threads.execute(() -> dispatch(command))) {
+      limit.leave();
+      command.refuse(Refusal.NOT_HERE);
+    }
+  }
+
+  private void dispatch(Delivery command) {
+    limit.leave();
+    Registrar present = registrar.get();
+    if (present == null) {
+      command.refuse(Refusal.NOT_HERE);
+    } else if (!permission.getAsBoolean()) {
+      command.refuse(Refusal.NO_LEASE);
+    } else if (storeRefusing.getAsBoolean()
+        && command.method().map(Method::getName).filter(NEED_STORE::contains).isPresent()) {
+      command.refuse(Refusal.NO_STORE);
+    } else {
+      command.perform(new RegistrarInstance(present, pending, this::replyAfterDispatch));
+    }
+  }
+
+  /**
+   * Replies only after the current command has been dispatched, so that its sender has registered the handling of the
+   * reply.
+   */
+  private void replyAfterDispatch(Runnable reply) {
+    Executor replying = threads.replying();
+    if (!threads.execute(() -> replying.execute(reply))) {
+      replying.execute(reply);
+    }
+  }
+
+  @Override
+  public boolean performNow(Delivery command) {
+    return false; // commands never run on the caller's thread
+  }
+
+  private record RegistrarInstance(Registrar registrar, PendingOperations pending, Executor replying)
+      implements Instance {
+
+    @Override
+    public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
+        throws IllegalAccessException, InvocationTargetException {
+      Object reply = method.invoke(registrar, arguments);
+      return pending
+          .track((CompletionStage<?>) reply)
+          .whenCompleteAsync((value, failure) -> {}, replying);
+    }
+
+    @Override
+    public void destroy() {
+      throw new IllegalStateException("a registrar goes with its segment");
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.StartRequest;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the states of one activation to the data grid, with versions that its segment assigns. Thread-safe. */
+final class ReplicatingStateWriter implements StateWriter {
+  private final SegmentHost host;
+  private final int segment;
+  private final SegmentStates states;
+  private final StartRequest activation;
+
+  /**
+   * The version of the last change to the restored state, for as long as a newer one from a store may replace it;
+   * otherwise null.
+   */
+  private volatile @Nullable Version restoredVersion;
+
+  ReplicatingStateWriter(
+      SegmentHost host, int segment, SegmentStates states, StartRequest activation) {
+    this.host = host;
+    this.segment = segment;
+    this.states = states;
+    this.activation = activation;
+  }
+
+  @Override
+  public Snapshot open() {
+    Optional<ChildEntry> saved = states.read(activation.child());
+    Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
+    restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
+    Snapshot record =
+        saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
+    states.seen(activation.child(), record);
+    return record;
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
+    if (changed && restoredVersion != null) {
+      discardNewerState();
+      restoredVersion = null;
+    }
+    states.seen(activation.child(), state);
+    Version unchangedSince = restoredVersion;
+    return host.askDirectly(
+        segment,
+        WriteOutcome.LEASE_LOST,
+        holder -> holder.writeState(activation.child(), activation.token(), state, unchangedSince));
+  }
+
+  @Override
+  public boolean hasNewerState() {
+    return newerState().isPresent();
+  }
+
+  @Override
+  public void discardNewerState() {
+    String key = RegistryKey.stateOf(host.reader().key(segment, activation.child()));
+    try {
+      newerState().ifPresent(lost -> {
+        restoredVersion = null;
+        host.events().stateDiscarded(key, lost);
+      });
+    } catch (RuntimeException unreadable) { // must not fail the write
+      SegmentLog.LOG.debugf(unreadable, "state of '%s' not read", activation.child());
+    }
+  }
+
+  private Optional<ChildEntry> newerState() {
+    Version restored = restoredVersion;
+    return restored == null
+        ? Optional.empty()
+        : states
+            .readReplicated(activation.child())
+            .filter(entry -> entry.decided().compareTo(restored) > 0);
+  }
+
+  /** Assigns a state the next version without writing it; empty if the activation may no longer write. Blocks. */
+  Optional<ChildEntry> reserve(Snapshot state) {
+    return host.ask(
+            segment,
+            Optional.<ChildEntry>empty(),
+            holder -> CompletableFuture.completedStage(
+                holder.reserveState(activation.child(), activation.token(), state)))
+        .join();
+  }
+
+  @Override
+  public byte[] readPage(String page) {
+    return new StoredPages(host, segment, activation.child()).read(page);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
+    String name = RegistryLookup.pageName(segment, activation.child(), page);
+    return host.ask(
+        segment,
+        WriteOutcome.LEASE_LOST,
+        holder -> holder
+            .reserveState(
+                activation.child(), activation.token(), new Snapshot(0, content).withOldestLineage())
+            .map(entry -> states.pendingWrites().write(name, entry))
+            .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed));
+  }
+
+  @Override
+  public CompletionStage<Boolean> isTerminated() {
+    return host.ask(segment, false, holder -> {
+      ChildEntry entry = holder.known(activation.child());
+      return CompletableFuture.completedStage(entry != null
+          && entry.describesChild()
+          && !entry.isPassivated()
+          && !(entry.shouldRun() && entry.desired().startId().equals(activation.startId())));
+    });
+  }
+}

@@ -1,0 +1,51 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.TransactionalWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/** Writes the states of one activation to their {@link StateRow} in transactions, and to the data grid after them. Thread-safe. */
+record RowStateWriter(StateRow row, ReplicatingStateWriter grid, SegmentStates states, UUID startId)
+    implements TransactionalWriter {
+  @Override
+  public Snapshot open() {
+    Version version = reserve(Snapshot.NONE).written();
+    Snapshot record = states.recordFor(startId, row.claim(version, states.read(row.child())));
+    states.seen(row.child(), record);
+    return record;
+  }
+
+  @Override
+  public void writeInTransaction(Snapshot state) {
+    row.writeInTransaction(reserve(state));
+  }
+
+  private ChildEntry reserve(Snapshot state) {
+    return grid.reserve(state).orElseThrow(() -> SegmentLog.LOG.fenced(row.child()));
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> write(Snapshot state, boolean changed) {
+    return grid.write(state, changed);
+  }
+
+  @Override
+  public byte[] readPage(String page) {
+    return grid.readPage(page);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> writePage(String page, byte[] content) {
+    return grid.writePage(page, content);
+  }
+
+  @Override
+  public CompletionStage<Boolean> isTerminated() {
+    return grid.isTerminated();
+  }
+}

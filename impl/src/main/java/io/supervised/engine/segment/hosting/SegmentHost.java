@@ -1,0 +1,401 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.Token;
+import io.supervised.engine.child.Callee;
+import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.ActivationListener;
+import io.supervised.engine.core.Effect.AwaitIdle;
+import io.supervised.engine.core.State;
+import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.ReplicaGuard;
+import io.supervised.engine.registry.WriteListener;
+import io.supervised.engine.segment.PlacedNames;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.segment.SegmentRegistrar;
+import io.supervised.engine.segment.SegmentSupervisor;
+import io.supervised.engine.segment.WantedChild;
+import io.supervised.event.ChildEvent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hosts the segments that this node holds, each with its {@link SegmentSupervisor}, all on one thread that never
+ * blocks. Thread-safe.
+ */
+public final class SegmentHost implements AutoCloseable {
+
+  private volatile Supplier<List<Problem>> nodeProblems = List::of;
+  private final SegmentPlan plan;
+  private final Supplier<State> state;
+  private final ChildHost children;
+  private final ChildRegistry registry;
+  private final SegmentEvents events;
+  private final SegmentThreads threads;
+  private final HandoffSender handoffs;
+  private final CommandLimit limit;
+  private final GroupWatch groups;
+  private final SegmentReader reader;
+  private final PreReplicationLimit preReplicationLimit;
+  private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
+  private final RestoredStates restored;
+  private final PassivatedSegments passivated = new PassivatedSegments(this);
+  private final SegmentMaintenance maintenance = new SegmentMaintenance(this);
+  private volatile Optional<MemoryGuard> memory = Optional.empty();
+
+  /** Creates a host without segments; {@code state} supplies the protocol state as of the time of the call. */
+  public SegmentHost(
+      SegmentPlan plan,
+      Supplier<State> state,
+      ChildHost children,
+      ChildRegistry registry,
+      SegmentEvents events,
+      SegmentThreads threads,
+      PlacedNames names,
+      SegmentCommandSender commands) {
+    this.plan = plan;
+    this.state = state;
+    this.children = children;
+    this.registry = registry;
+    this.events = events;
+    this.threads = threads;
+    this.limit = new CommandLimit(plan.maxQueuedCommands());
+    this.groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
+    this.reader = new SegmentReader(plan, registry, threads, names, groups);
+    this.handoffs = new HandoffSender(commands, reader, threads);
+    this.preReplicationLimit = new PreReplicationLimit(children);
+    this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
+  }
+
+  private void reconcile(String child) {
+    on(reader.segmentOf(child), segment -> segment.reconcile(child));
+  }
+
+  SegmentPlan plan() {
+    return plan;
+  }
+
+  State state() {
+    return state.get();
+  }
+
+  ChildHost children() {
+    return children;
+  }
+
+  ChildRegistry registry() {
+    return registry;
+  }
+
+  SegmentEvents events() {
+    return events;
+  }
+
+  SegmentThreads threads() {
+    return threads;
+  }
+
+  /** Sets the source of the problems that registrars report to other nodes. */
+  public void setProblemSource(Supplier<List<Problem>> source) {
+    nodeProblems = source;
+  }
+
+  Supplier<List<Problem>> nodeProblems() {
+    return nodeProblems;
+  }
+
+  GroupWatch groups() {
+    return groups;
+  }
+
+  SegmentReader reader() {
+    return reader;
+  }
+
+  HandoffSender handoffs() {
+    return handoffs;
+  }
+
+  RestoredStates restored() {
+    return restored;
+  }
+
+  PreReplicationLimit preReplicationLimit() {
+    return preReplicationLimit;
+  }
+
+  public PassivatedSegments passivated() {
+    return passivated;
+  }
+
+  public SegmentMaintenance maintenance() {
+    return maintenance;
+  }
+
+  Collection<HostedSegment> held() {
+    return segments.values();
+  }
+
+  public void setMemoryGuard(MemoryGuard guard) {
+    memory = Optional.of(guard);
+  }
+
+  Optional<String> memoryShortage() {
+    return memory.flatMap(MemoryGuard::refusal);
+  }
+
+  // ---- from the core
+
+  /** Opens a segment and runs its children, in the current incarnation of this node. */
+  public void open(int number, Token token) {
+    restored.granted(token);
+    threads.execute(() -> {
+      HostedSegment present = segments.get(number);
+      if (present == null || !present.supervisor().isUnderGrant(token)) {
+        present = new HostedSegment(number, token, this);
+        segments.put(number, present);
+      }
+      present.open(token);
+    });
+  }
+
+  /** Reports when a segment can move for rebalancing, if that happens soon. */
+  public void awaitIdle(AwaitIdle request) {
+    onHosted(request.segment(), segment -> segment.awaitIdle(request));
+  }
+
+  /**
+   * Busy segments may all become idle at once, so the usual limit on concurrent moves also bounds how many are paused.
+   */
+  boolean isBelowMoveLimit() {
+    return segments.values().stream().filter(HostedSegment::isAboutToMove).count()
+        < state().maxConcurrentMoves();
+  }
+
+  /** Stops all children of a segment. */
+  public void close(int number) {
+    onHosted(number, HostedSegment::close);
+  }
+
+  /** Called when children of a segment also run on another node, so that a close stops them without delay. */
+  public void runsElsewhere(int number) {
+    onHosted(number, HostedSegment::runsElsewhere);
+  }
+
+  /** Called when the lease is about to expire, before the children are stopped. */
+  public void onLeaseExpiring() {
+    threads.execute(() -> segments.values().forEach(HostedSegment::onLeaseExpiring));
+  }
+
+  /** Called when the node has quorum again. */
+  public void onQuorumRegained() {
+    threads.execute(() -> segments.values().forEach(HostedSegment::onQuorumRegained));
+  }
+
+  /** Visits the active children of a segment. */
+  public void forEachActive(int number, Consumer<ChildEvent> consumer) {
+    on(number, segment -> segment.forEachActive(consumer));
+  }
+
+  /**
+   * Visits, on the thread of the segments, the children that should run here but cannot, because this node lacks their
+   * bean.
+   */
+  public void forEachWithoutBean(Consumer<WantedChild> consumer) {
+    threads.execute(() -> segments
+        .values()
+        .forEach(segment ->
+            segment.supervisor().forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
+  }
+
+  /** Visits the children that should run, whether or not they can, on the thread of the segments. */
+  void forEachWanted(BiConsumer<String, ChildEntry> consumer) {
+    threads.execute(
+        () -> segments.values().forEach(segment -> segment.supervisor().forEachWanted(consumer)));
+  }
+
+  /** The entry of a name in a segment that is open on this node; empty for an evicted child. */
+  public Optional<ChildEntry> entry(String child) {
+    return openFor(child).map(segment -> segment.known(child));
+  }
+
+  Optional<SegmentSupervisor> openFor(String child) {
+    return Optional.ofNullable(find(reader.segmentOf(child))).filter(SegmentSupervisor::isOpen);
+  }
+
+  /** The problems of the children in this node's segments. */
+  public List<Problem> problems() {
+    List<Problem> problems =
+        new ArrayList<>(children.problems().list(this::exists, children.runningStates()));
+    memory.flatMap(MemoryGuard::problem).ifPresent(problems::add);
+    return problems;
+  }
+
+  /** Never waits for the network, so a name whose replicas are elsewhere counts as that of an evicted child. */
+  private boolean exists(String child) {
+    return entry(child)
+        .map(known -> known.shouldRun() || known.isPassivated())
+        .orElseGet(() -> passivated.mayActivate(child)
+            && registry.mayContain(reader.key(reader.segmentOf(child), child)));
+  }
+
+  // ---- for calls
+
+  /** Whether a child or a registrar is in a segment of a partitioned registry that has no current replica. */
+  public boolean lacksReplica(String called) {
+    ReplicaGuard guard = registry.guard();
+    if (guard.lost().isEmpty()) {
+      return false;
+    } else if (RegistrarNames.isRegistrar(called)) {
+      return RegistrarNames.node(called) == null
+          && guard.lost().contains(RegistrarNames.segment(called) % plan.hashed());
+    }
+    return guard.isLost(reader.key(reader.segmentOf(called), called));
+  }
+
+  /** Whether there is definitely no child of that name, which this node knows only for its own segments. */
+  public boolean lacks(String child) {
+    SegmentSupervisor present = find(reader.segmentOf(child));
+    return present != null && present.lacks(child);
+  }
+
+  /** The reason why a child of this node's segments was given up; empty if it is not known to be. */
+  public Optional<String> givenUpReason(String child) {
+    SegmentSupervisor present = find(reader.segmentOf(child));
+    return present == null ? Optional.empty() : present.givenUpReason(child);
+  }
+
+  /** The registrar of a segment, or null while the segment is not open here. */
+  public @Nullable Callee registrar(int number) {
+    HostedSegment hosted = segments.get(number);
+    return hosted == null || opened(number) == null
+        ? null
+        : new RegistrarEndpoint(
+            threads,
+            limit,
+            () -> opened(number),
+            () -> mayWrite(number),
+            children::isStoreRefusing,
+            hosted.operations());
+  }
+
+  private @Nullable Registrar opened(int number) {
+    SegmentSupervisor present = find(number);
+    return present != null && present.isOpen() ? new SegmentRegistrar(present) : null;
+  }
+
+  private boolean mayWrite(int number) {
+    return WriteRule.mayWrite(state.get(), number);
+  }
+
+  // ---- events of children, writes and the data grid
+
+  /** The listener for the lifecycle of these segments' children. */
+  public ActivationListener reports() {
+    return new ChildReportForwarder(this);
+  }
+
+  /** The listener for the outcomes of these segments' writes. */
+  public WriteListener writes() {
+    return new SegmentWriteListener(this);
+  }
+
+  /** As {@link SegmentMaintenance#recovered}. */
+  public void recovered(Set<Integer> hashed) {
+    maintenance.recovered(hashed);
+  }
+
+  /** Reads the entry of a key in the background, if there is one; to be called periodically. */
+  public void poll(String key, Consumer<ChildEntry> known) {
+    threads.poll(key, () -> registry.entry(key).ifPresent(known));
+  }
+
+  /** Null if this node does not have the segment. */
+  @Nullable
+  SegmentSupervisor find(int number) {
+    HostedSegment present = segments.get(number);
+    return present == null ? null : present.supervisor();
+  }
+
+  private void on(int number, Consumer<SegmentSupervisor> change) {
+    onHosted(number, segment -> change.accept(segment.supervisor()));
+  }
+
+  /** Runs an action on a segment, if this node has it, on the thread of the segments. */
+  void onHosted(int number, Consumer<HostedSegment> change) {
+    threads.execute(() -> ifHosted(number, change));
+  }
+
+  /** As {@link #onHosted}, through {@link SegmentThreads#dispatch}. */
+  void onHostedDirectly(int number, Consumer<HostedSegment> change) {
+    threads.dispatch(() -> ifHosted(number, change));
+  }
+
+  private void ifHosted(int number, Consumer<HostedSegment> change) {
+    HostedSegment present = segments.get(number);
+    if (present != null) {
+      change.accept(present);
+    }
+  }
+
+  /** Asks a segment on the thread of the segments; completes with {@code absent} if this node does not have it, or the question fails. */
+  <T> CompletableFuture<T> ask(
+      int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
+    return ask(threads::execute, number, absent, question);
+  }
+
+  /** As {@link #ask}, through {@link SegmentThreads#dispatch}. */
+  <T> CompletableFuture<T> askDirectly(
+      int number, T absent, Function<SegmentSupervisor, CompletionStage<T>> question) {
+    return ask(threads::dispatch, number, absent, question);
+  }
+
+  private <T> CompletableFuture<T> ask(
+      Predicate<Runnable> submit,
+      int number,
+      T absent,
+      Function<SegmentSupervisor, CompletionStage<T>> question) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    boolean asked = submit.test(() -> {
+      try {
+        SegmentSupervisor present = find(number);
+        if (present == null) {
+          answer.complete(absent);
+        } else {
+          var unused = question.apply(present).thenAccept(answer::complete);
+        }
+      } catch (RuntimeException | Error failed) {
+        answer.complete(absent);
+        throw failed;
+      }
+    });
+    if (!asked) {
+      answer.complete(absent);
+    }
+    return answer;
+  }
+
+  /** Fails the callers that wait for replication, and accepts no further tasks. */
+  @Override
+  public void close() {
+    threads.execute(() -> segments.values().forEach(HostedSegment::onLeaseExpiring));
+    threads.close();
+  }
+}

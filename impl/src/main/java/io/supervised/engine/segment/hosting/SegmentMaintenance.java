@@ -1,0 +1,106 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.segment.EvictedNames;
+import io.supervised.engine.segment.SegmentLog;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Keeps the held segments in step with the registry: reads them again after changes of membership, purges tombstones and evicts. Thread-safe. */
+public final class SegmentMaintenance {
+
+  /** Compaction loads all names of a segment, so no further one begins while this many are loaded. */
+  private static final int MAX_LOADED = 10_000;
+
+  private final SegmentHost host;
+  private Set<UUID> gridMembers = Set.of();
+
+  SegmentMaintenance(SegmentHost host) {
+    this.host = host;
+  }
+
+  /** Starts to notify children of changes in their groups; the registry must be open. */
+  public void watchGroups() {
+    host.groups().begin();
+  }
+
+  /** To be called periodically. */
+  public void reconcileGroups() {
+    host.groups().reconcileAll();
+  }
+
+  /**
+   * Called when nodes have joined or left.
+   *
+   * @param mayHaveNewEntries whether a node may have brought entries that only its disk had
+   */
+  public void membersChanged(boolean mayHaveNewEntries) {
+    host.groups().membersChanged();
+    if (mayHaveNewEntries) {
+      host.threads().execute(this::readAgain);
+    }
+  }
+
+  /** The view of the data grid has changed. New members may come from another partition, with other entries. */
+  public void gridChanged(GridView grid) {
+    host.threads().execute(() -> {
+      host.held().removeIf(each -> each.supervisor().isClosed() && !each.isHeld());
+      boolean grown = !gridMembers.containsAll(grid.members());
+      gridMembers = grid.members();
+      if (grown) {
+        readAgain();
+      }
+    });
+  }
+
+  /** Rewrites what this node knows of segments that were lost: after an accepted loss, the data grid lacks the children that still run here. */
+  public void recovered(Set<Integer> hashed) {
+    host.threads()
+        .execute(() -> host.held().forEach(each -> {
+          if (each.number == HeldSegments.LOCAL
+              || hashed.contains(each.number % host.plan().hashed())) {
+            each.supervisor().rewriteEntries();
+          }
+        }));
+  }
+
+  private void readAgain() {
+    if (host.registry().isOpen()) {
+      host.restored().reloadOutdated();
+      host.held().forEach(each -> each.loader().refresh());
+    }
+  }
+
+  /** Purges tombstones where that is worth it; to be called periodically. */
+  public void compact() {
+    host.threads().execute(() -> {
+      long loaded = host.held().stream().mapToLong(SegmentMaintenance::loaded).sum();
+      for (HostedSegment each : host.held()) {
+        int evicted = each.supervisor().evicted().estimate();
+        if ((evicted == 0 || loaded < MAX_LOADED)
+            && !each.loader().isReading()
+            && each.supervisor().isCompactionDue()) {
+          loaded += evicted;
+          each.loader().readAll(each.supervisor()::compact, logFailure(each));
+        }
+      }
+    });
+  }
+
+  private static long loaded(HostedSegment segment) {
+    EvictedNames names = segment.supervisor().evicted();
+    return names.cached() + (segment.loader().isReading() ? names.estimate() : 0L);
+  }
+
+  /** Drops the passivated children that were not used since the previous call. */
+  public void evict() {
+    host.threads()
+        .execute(() -> host.held().forEach(each -> each.supervisor().evicted().sweep()));
+  }
+
+  private static Consumer<Throwable> logFailure(HostedSegment segment) {
+    return failed -> SegmentLog.LOG.debugf(failed, "segment %d not read again", segment.number);
+  }
+}

@@ -1,0 +1,210 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.child.ledger.DeliveryLog;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.StartRequest;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Reads and writes the states of one segment's children. For the thread of the segments, except for reads. */
+final class SegmentStates implements PendingStateWrites.WriteContext {
+
+  private static final long WRITE_RETRY_MILLIS = 20;
+
+  /** Owns what remains of a terminated child, so that no child takes it for its state. */
+  private static final UUID NO_START_ID = new UUID(0, 1);
+
+  private final int segment;
+  private final SegmentHost host;
+  private final PendingStateWrites pendingWrites = new PendingStateWrites(this);
+
+  /** The last record that each running activation has read or written. */
+  private final Map<String, Snapshot> running = new ConcurrentHashMap<>();
+
+  SegmentStates(int segment, SegmentHost host) {
+    this.segment = segment;
+    this.host = host;
+  }
+
+  PendingStateWrites pendingWrites() {
+    return pendingWrites;
+  }
+
+  /** The newest state of a child, including writes in flight; for any thread that may block. */
+  Optional<ChildEntry> read(String child) {
+    return pendingWrites.inFlight(child).or(() -> readReplicated(child));
+  }
+
+  Optional<ChildEntry> readReplicated(String child) {
+    return host.registry().stateEntry(host.reader().key(segment, child));
+  }
+
+  StateWriter writerFor(StartRequest activation) {
+    ReplicatingStateWriter grid = new ReplicatingStateWriter(host, segment, this, activation);
+    return row(activation.child(), activation.spec())
+        .<StateWriter>map(row -> new RowStateWriter(row, grid, this, activation.startId()))
+        .orElse(grid);
+  }
+
+  /** The row of a state that may be written in transactions, which includes that of a bean that this node lacks. */
+  Optional<StateRow> row(String child, StoredSpec spec) {
+    SupervisedBean bean = host.plan().beans().get(spec.bean());
+    return host.plan()
+        .rows()
+        .filter(rows -> bean == null || bean.hasTransactionalState())
+        .map(rows ->
+            new StateRow(rows, RegistryKey.stateOf(host.reader().key(segment, child)), child));
+  }
+
+  /** Claims a row and copies it to the data grid, which lacks the last commit if its node has died; completes with whether all members have it. */
+  CompletionStage<Boolean> replicate(StateRow row, Version version, BooleanSupplier stillNeeded) {
+    return host.threads()
+        .offload(() -> {
+          try {
+            return Optional.of(row.claim(version, read(row.child())));
+          } catch (RuntimeException failed) {
+            SegmentLog.LOG.debugf(failed, "the move of '%s' waits for its row", row.child());
+            return Optional.<ChildEntry>empty();
+          }
+        })
+        .thenCompose(claimed -> claimed.isPresent() && stillNeeded.getAsBoolean()
+            ? pendingWrites.write(row.child(), claimed.get()).thenApply(WriteOutcome::isSafe)
+            : CompletableFuture.completedStage(false));
+  }
+
+  /** Notes that an activation has read or written a record; for any thread. */
+  void seen(String child, Snapshot record) {
+    running.put(child, record);
+  }
+
+  /** Records that the child currently has no activation here. */
+  void onChildStopped(String child) {
+    running.remove(child);
+  }
+
+  private boolean isStateless(StoredSpec spec) {
+    SupervisedBean bean = host.plan().beans().get(spec.bean());
+    return bean != null && bean.state().isEmpty();
+  }
+
+  /** Deletes the record of a child that has arrived in another segment. */
+  void deleteMoved(String child, StoredSpec spec, Version version) {
+    if (isStateless(spec)) {
+      withRecordBefore(
+          version, child, record -> delete(child, spec, version, record, Ledger.EMPTY));
+    } else {
+      delete(child, spec, version, Snapshot.NONE, Ledger.EMPTY);
+    }
+  }
+
+  /** Deletes the record of a terminated child, and reports its outbox unless a running activation drains that. */
+  void deleteTerminated(String child, StoredSpec spec, Version version) {
+    Snapshot known = running.get(child);
+    if (known != null) {
+      delete(child, spec, version, known, remainderOf(known));
+      return;
+    }
+    withRecordBefore(version, child, record -> {
+      host.children().deliveries().dropped(child, PendingWork.of(record).messages());
+      if (Ledger.losesReminders(record)) {
+        DeliveryLog.LOG.remindersDeleted(child);
+      }
+      delete(child, spec, version, record, remainderOf(record));
+    });
+  }
+
+  private Ledger remainderOf(Snapshot record) {
+    return host.children().rollout().allows(Ledger.LEVEL)
+        ? Ledger.remainderOf(record)
+        : Ledger.EMPTY;
+  }
+
+  /** A later record is that of the next child of the name. */
+  private void withRecordBefore(Version version, String child, Consumer<Snapshot> action) {
+    host.threads()
+        .read(
+            () -> read(child)
+                .filter(entry -> entry.written().compareTo(version) < 0)
+                .map(entry -> entry.stateOf(entry.desired().startId()))
+                .orElse(Snapshot.NONE),
+            record -> host.threads().execute(() -> action.accept(record)),
+            failed -> {
+              DeliveryLog.LOG.outboxUnknown(child, failed);
+              host.threads().execute(() -> action.accept(Snapshot.NONE));
+            });
+  }
+
+  private void delete(
+      String child, StoredSpec spec, Version version, Snapshot record, Ledger remainder) {
+    boolean startedAgain = pendingWrites.inFlight(child)
+        .filter(entry -> entry.written().compareTo(version) > 0)
+        .isPresent();
+    if (startedAgain || (record.isNone() && isStateless(spec))) {
+      return;
+    }
+    DesiredState left = remainder.isEmpty()
+        ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
+        : new DesiredState.SavedState(NO_START_ID, remainder.replaceIn(Snapshot.DROPPED));
+    var unused = pendingWrites.write(child, new ChildEntry(left, version, version, null))
+        .thenAccept(outcome -> {
+          if (outcome.isSafe()) {
+            new StoredPages(host, segment, child).removeBefore(version);
+          }
+        });
+  }
+
+  /** The record that an activation starts with. A new child inherits the receipts that its predecessor has left. */
+  Snapshot recordFor(UUID startId, ChildEntry stored) {
+    Snapshot own = stored.stateOf(startId);
+    UUID writer = stored.desired().startId();
+    return writer.equals(startId) ? own : remainderOf(stored.stateOf(writer)).replaceIn(own);
+  }
+
+  void superseded(String child, Version version, ChildEntry by) {
+    pendingWrites.superseded(child, version, by.written());
+  }
+
+  @Override
+  public void put(String child, ChildEntry state) {
+    host.registry().put(RegistryKey.stateOf(host.reader().key(segment, child)), state);
+  }
+
+  @Override
+  public void retryLater(String child) {
+    host.threads().after(WRITE_RETRY_MILLIS, () -> pendingWrites.retryWrite(child));
+  }
+
+  @Override
+  public boolean mayWrite() {
+    return WriteRule.mayWrite(host.state(), segment);
+  }
+
+  @Override
+  public boolean mayWait() {
+    return host.state().hasQuorum();
+  }
+
+  @Override
+  public boolean mayAcknowledge(GridView before, GridView after) {
+    return WriteRule.mayAcknowledge(host.state(), segment, before, after);
+  }
+}

@@ -1,0 +1,142 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.SerialExecutor;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The threads of the segments: one that makes decisions about children, one for its blocking reads, one for polls, and
+ * those that send replies. The first three are started in advance, so that no decision fails for lack of a thread.
+ */
+public final class SegmentThreads implements AutoCloseable {
+
+  private final ThreadPoolExecutor deciding;
+  private final SerialExecutor decisions;
+  private final ThreadPoolExecutor reading;
+  private final ThreadPoolExecutor polling;
+  private final Set<Object> pendingPolls = ConcurrentHashMap.newKeySet();
+  private final Executor replying;
+  private final Executor comparing;
+  private final BiConsumer<Long, Runnable> timer;
+
+  /**
+   * Starts threads that run until they are closed.
+   *
+   * @param replying sends the replies to commands, which may block on the network; never rejects
+   * @param comparing runs application code, which may block on anything; never rejects
+   * @param timer runs a task after a number of milliseconds
+   */
+  public SegmentThreads(
+      String prefix, Executor replying, Executor comparing, BiConsumer<Long, Runnable> timer) {
+    this.deciding = single(prefix + "segments");
+    this.decisions = new SerialExecutor(deciding);
+    this.reading = single(prefix + "reader");
+    this.polling = single(prefix + "poller");
+    this.replying = replying;
+    this.comparing = comparing;
+    this.timer = timer;
+  }
+
+  private static ThreadPoolExecutor single(String name) {
+    ThreadPoolExecutor made = new ThreadPoolExecutor(
+        1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.factory(name));
+    made.prestartCoreThread();
+    return made;
+  }
+
+  Executor replying() {
+    return replying;
+  }
+
+  /** Runs work that may block, and continues with its result on the thread that decides. */
+  <T> CompletionStage<T> offload(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, comparing)
+        .thenApplyAsync(same -> same, this::execute);
+  }
+
+  /** Runs a task after those submitted before it; false if it will never run, because the node has stopped. */
+  boolean execute(Runnable task) {
+    return submit(decisions::execute, task);
+  }
+
+  /** As {@link #execute}, but the caller may run the task itself, under the conditions of {@link SerialExecutor#dispatch}. */
+  boolean dispatch(Runnable task) {
+    return submit(decisions::dispatch, task);
+  }
+
+  private static boolean submit(Executor executor, Runnable task) {
+    try {
+      executor.execute(() -> {
+        try {
+          task.run();
+        } catch (RuntimeException | Error failed) {
+          SegmentLog.LOG.failed(failed);
+        }
+      });
+      return true;
+    } catch (RejectedExecutionException ended) {
+      return false;
+    }
+  }
+
+  void after(long millis, Runnable task) {
+    timer.accept(millis, () -> execute(task));
+  }
+
+  /** Runs a read and passes on either its result or its failure: always one of the two. */
+  <T> void read(Callable<T> source, Consumer<T> result, Consumer<Throwable> failure) {
+    try {
+      reading.execute(() -> {
+        T read;
+        try {
+          read = source.call();
+        } catch (Exception | Error failed) {
+          failure.accept(failed);
+          return;
+        }
+        result.accept(read);
+      });
+    } catch (RejectedExecutionException ended) {
+      SegmentLog.LOG.trace("nothing is read after the end of the node", ended);
+    }
+  }
+
+  /**
+   * Runs a periodic read, unless the previous one of the same subject is unfinished. It has its own thread, because it may wait for an
+   * unreachable replica and must not delay the opening of segments. A failure is logged at debug level, and the next poll retries.
+   */
+  void poll(Object subject, Runnable read) {
+    if (pendingPolls.add(subject)) {
+      submit(polling, () -> {
+        try {
+          read.run();
+        } catch (RuntimeException unreachable) {
+          SegmentLog.LOG.debugf(unreachable, "poll of %s failed", subject);
+        } finally {
+          pendingPolls.remove(subject);
+        }
+      });
+    }
+  }
+
+  /** Stops the threads. Queued decisions still run, because callers may be waiting for them. */
+  @Override
+  public void close() {
+    reading.shutdownNow();
+    polling.shutdownNow();
+    deciding.shutdown();
+  }
+}

@@ -1,0 +1,81 @@
+package io.supervised.engine.segment.passivation;
+
+import io.supervised.ChildSpec;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.codec.Snapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reconstructs the identity of a child that release d8b219a has passivated. That release recorded neither bean nor specification, so the bean
+ * is the one that fits the stored state best. May block.
+ *
+ * @param candidates the on-demand beans that allow a name
+ */
+public record LegacyPassivation(
+    ChildRegistry registry,
+    List<SupervisedBean> beans,
+    Function<String, Stream<SupervisedBean>> candidates,
+    ChildOperations operations,
+    Codec codec) {
+  /** The state of a passivated child, in either format. */
+  Optional<DesiredState.SavedState> state(String child) {
+    return registry.of(child).filter(ChildEntry::isPassivated).flatMap(entry -> {
+      OptionalInt placed = registry.segmentOf(child);
+      return registry
+          .state(placed.isPresent() ? RegistryKey.placed(placed.getAsInt(), child) : child)
+          .filter(kept -> belongsTo(entry.desired(), kept.startId()));
+    });
+  }
+
+  private static boolean belongsTo(DesiredState passivated, UUID startId) {
+    return passivated instanceof DesiredState.Ended ended
+        ? ended.operation().equals(DesiredState.Passivated.marker(startId))
+        : passivated.startId().equals(startId);
+  }
+
+  /** As {@link io.supervised.engine.segment.SegmentContext#identify}. */
+  public Optional<DesiredState.Passivated> identify(String child, Optional<StoredSpec> wanted) {
+    return state(child)
+        .flatMap(kept -> spec(child, kept.state(), wanted)
+            .map(spec -> new DesiredState.Passivated(kept.startId(), spec)));
+  }
+
+  private Optional<StoredSpec> spec(String child, Snapshot state, Optional<StoredSpec> wanted) {
+    Optional<SupervisedBean> asked = wanted.flatMap(
+        spec -> beans.stream().filter(bean -> bean.name().equals(spec.bean())).findFirst());
+    TreeMap<Double, List<SupervisedBean>> byFit = Stream.concat(
+            candidates.apply(child), asked.stream())
+        .distinct()
+        .filter(bean -> bean.state().isPresent())
+        .collect(Collectors.groupingBy(
+            bean -> bean.state().orElseThrow().matchScore(state, codec),
+            TreeMap::new,
+            Collectors.toList()));
+    if (wanted.isPresent() && asked.isEmpty() && !byFit.containsKey(1.0)) {
+      return wanted; // only other nodes have that bean
+    }
+    List<SupervisedBean> best =
+        byFit.isEmpty() || byFit.lastKey() == 0 ? List.of() : byFit.lastEntry().getValue();
+    if (asked.filter(best::contains).isPresent()) {
+      return wanted;
+    }
+    return best.size() == 1
+        ? Optional.of(operations.storedForCurrentSegment(
+            ChildSpec.of(best.get(0).type()).named(child).build()))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,261 @@
+package io.supervised.engine.segment.passivation;
+
+import io.supervised.ChildSpec;
+import io.supervised.OverloadedException;
+import io.supervised.StartResult;
+import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.StartCause;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Starts an absent child when it is called, if its bean allows that, and ends children that have been idle for too
+ * long. The holder of the name starts it, because calls go there first anyway: so the start is transparent to callers
+ * and happens once. Thread-safe.
+ */
+public final class OnDemandChildren {
+
+  private final List<SupervisedBean> beans;
+  private final ChildOperations operations;
+  private final ChildHost host;
+  private final SegmentHost segments;
+  private final LegacyPassivation legacy;
+  private final UnaryOperator<String> localName;
+  private final Executor blockingExecutor;
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+  private final Set<String> loading = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Creates the instance for the beans of a node.
+   *
+   * @param localName maps a child's name to the one that users of its supervisor use
+   * @param blockingExecutor runs tasks that may block
+   */
+  public OnDemandChildren(
+      List<SupervisedBean> beans,
+      ChildOperations operations,
+      ChildHost host,
+      SegmentHost segments,
+      ChildRegistry registry,
+      Codec states,
+      UnaryOperator<String> localName,
+      Executor blockingExecutor) {
+    this.beans = beans;
+    this.operations = operations;
+    this.host = host;
+    this.segments = segments;
+    this.legacy = new LegacyPassivation(registry, beans, this::candidates, operations, states);
+    this.localName = localName;
+    this.blockingExecutor = blockingExecutor;
+  }
+
+  /**
+   * Starts a child on demand without blocking; returns whether it is starting or already was.
+   *
+   * @param called whether a bean of that class has the called method
+   */
+  public boolean begin(String child, Predicate<Class<?>> called) {
+    if (segments.passivated().isUnresolved(child)) {
+      lookUp(child, called);
+      return true;
+    } else if (passivatedSpec(child).isPresent()) {
+      if (mayTry(child)) {
+        var unused = segments
+            .passivated()
+            .change(child, segment -> segment.wake(child))
+            .thenRun(() -> inFlight.remove(child));
+      }
+      return true;
+    }
+    List<SupervisedBean> fitting =
+        candidates(child).filter(bean -> called.test(bean.type())).toList();
+    if (fitting.size() == 1 && mayTry(child)) {
+      blockingExecutor.execute(() -> start(child, fitting.get(0)));
+    }
+    return fitting.size() == 1
+        || segments.passivated().mayActivate(child); // another call may have activated it
+  }
+
+  /** Loads a name that may be evicted, and continues without waiting for the caller's retry. */
+  private void lookUp(String child, Predicate<Class<?>> called) {
+    if (loading.add(child)) {
+      var unused = segments
+          .passivated()
+          .load(child)
+          .thenRun(() -> {
+            if (segments.lacks(child)
+                && passivatedBean(child).map(bean -> called.test(bean.type())).orElse(true)) {
+              begin(child, called);
+            }
+          })
+          .whenComplete((done, failure) -> loading.remove(child));
+    }
+  }
+
+  private boolean mayTry(String child) {
+    return !host.isStoreRefusing() && !host.problems().hasJustFailed(child) && inFlight.add(child);
+  }
+
+  private Optional<StoredSpec> passivatedSpec(String child) {
+    return segments.entry(child).filter(ChildEntry::isPassivated).flatMap(ChildEntry::storedSpec);
+  }
+
+  /** The bean of a passivated child of this node's segments. */
+  public Optional<SupervisedBean> passivatedBean(String child) {
+    return passivatedSpec(child).flatMap(this::bean);
+  }
+
+  private Optional<SupervisedBean> bean(StoredSpec spec) {
+    return beans.stream()
+        .filter(bean -> BeanNames.all(bean).contains(spec.bean()))
+        .findFirst();
+  }
+
+  private Stream<SupervisedBean> candidates(String child) {
+    String name = localName.apply(child);
+    return beans.stream().filter(bean -> allowsName(name, bean));
+  }
+
+  public LegacyPassivation legacy() {
+    return legacy;
+  }
+
+  /** The beans that a passivated child may have; several only if release d8b219a has passivated it. */
+  Stream<SupervisedBean> beansOf(String child, ChildEntry entry) {
+    return entry.isLegacyPassivation()
+        ? candidates(child)
+        : entry.storedSpec().flatMap(this::bean).stream();
+  }
+
+  private void start(String child, SupervisedBean bean) {
+    try {
+      // A holder of release d8b219a finds the state only if the request names its start operation.
+      UUID startId = legacy
+          .state(child)
+          .map(DesiredState.SavedState::startId)
+          .orElseGet(() -> StartCause.firstCall(UUID.randomUUID()));
+      var unused = operations
+          .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), startId)
+          .whenComplete((result, failure) -> {
+            if (failure != null) {
+              OperationLog.LOG.notStartedOnDemand(
+                  child, String.valueOf(ChildOperations.reason(failure).getMessage()));
+            } else if (result instanceof StartResult.Rejected rejected
+                && (rejected.why() instanceof OverloadedException
+                    || segments
+                        .entry(child)
+                        .filter(ChildEntry::isLegacyPassivation)
+                        .isPresent())) {
+              host.problems().startFailed(child, bean, rejected.why());
+            }
+            inFlight.remove(child);
+          });
+    } catch (RuntimeException refused) {
+      inFlight.remove(child);
+      OperationLog.LOG.notStartedOnDemand(child, String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private static boolean allowsName(String name, SupervisedBean bean) {
+    return bean.policy()
+        .onDemand()
+        .filter(demand -> demand.names().matcher(name).matches())
+        .isPresent();
+  }
+
+  /** Whether a child of this node may be unused for too long. */
+  public boolean mayEnd() {
+    return beans.stream()
+        .flatMap(bean -> bean.policy().onDemand().stream())
+        .anyMatch(demand -> demand.idleTimeout().isPresent() || demand.isLimited());
+  }
+
+  /** Ends children that have been idle for too long or exceed their bean's limit; to be called periodically. */
+  public void endUnused() {
+    host.idleChildren().forEach(child -> endIf(child, LiveChild::isIdleTimeoutReached));
+    for (SupervisedBean bean : beans) {
+      bean.policy()
+          .onDemand()
+          .filter(OnDemand::isLimited)
+          .ifPresent(demand -> endSurplus(host.running(bean), demand.maxActive()));
+    }
+  }
+
+  private void endSurplus(List<LiveChild> active, int max) {
+    if (active.size() <= max) {
+      return;
+    }
+    long now = System.nanoTime();
+    active.stream()
+        .flatMap(Unused::of)
+        .sorted(Comparator.comparingLong(unused -> unused.since() - now))
+        .limit((long) active.size() - max)
+        .forEach(unused -> endIf(unused.child(), unused::isStill));
+  }
+
+  /** A child that has been idle since the given time. */
+  private record Unused(LiveChild child, long since) {
+
+    static Stream<Unused> of(LiveChild child) {
+      return child.idleSince().stream().mapToObj(since -> new Unused(child, since));
+    }
+
+    boolean isStill(LiveChild same) {
+      return same.idleSince().equals(OptionalLong.of(since));
+    }
+  }
+
+  /** Asynchronous, because many children may end at once. */
+  private void endIf(LiveChild child, Predicate<LiveChild> unused) {
+    String name = child.plan().name();
+    if (inFlight.add(name)) {
+      // later calls wait, and go to the next activation
+      var unusedStage = child
+          .holdForStop()
+          .thenComposeAsync(saved -> end(child, unused, saved), blockingExecutor)
+          .whenCompleteAsync(
+              (ended, failure) -> {
+                if (failure != null) {
+                  OperationLog.LOG.debugf(failure, "child '%s' is unused, and ends later", name);
+                }
+                inFlight.remove(name);
+                child.cancelStop();
+              },
+              blockingExecutor);
+    }
+  }
+
+  private CompletionStage<?> end(LiveChild child, Predicate<LiveChild> unused, boolean saved) {
+    String name = child.plan().name();
+    boolean passivate =
+        child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent();
+    return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
+        ? segments
+            .passivated()
+            .change(name, segment -> segment.stopUnused(name, child.token(), passivate))
+        : CompletableFuture.completedStage(null);
+  }
+}

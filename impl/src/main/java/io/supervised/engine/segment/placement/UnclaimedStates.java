@@ -1,0 +1,142 @@
+package io.supervised.engine.segment.placement;
+
+import io.supervised.ChildInfo;
+import io.supervised.engine.core.FormatLevels;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.State;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.codec.LedgerSection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/** Finds stored states whose bean no member has, or has without state. One member scans for the whole cluster. Thread-safe. */
+public final class UnclaimedStates {
+  /** The interval at which {@link #check} is to be called. */
+  public static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  private static final int CHECKS_WITH_FINDINGS = 15;
+
+  /** Without a change of membership, only the restore of a backup can add such states. */
+  private static final int CHECKS_WITHOUT_FINDINGS = 300;
+
+  private final Supplier<State> state;
+  private final RegistryLookup lookup;
+  private final AtomicBoolean scanning = new AtomicBoolean();
+  private volatile Map<String, Problem> problems = Map.of();
+  private volatile List<Member> scannedFor = List.of();
+  private int checks;
+
+  private record Unclaimed(String example, long count) {}
+
+  public UnclaimedStates(
+      Supplier<State> state, ChildRegistry registry, ToIntFunction<String> homeOf) {
+    this.state = state;
+    this.lookup = new RegistryLookup(registry, homeOf);
+  }
+
+  public Collection<Problem> problems() {
+    return problems.values();
+  }
+
+  /** Scans after a change of membership, and periodically. Called by one thread. */
+  public void check(Executor blocking) {
+    State now = state.get();
+    boolean due = !scannedFor.equals(now.members())
+        || ++checks % (problems.isEmpty() ? CHECKS_WITHOUT_FINDINGS : CHECKS_WITH_FINDINGS) == 0;
+    if (due
+        && now.hasQuorum()
+        && lookup.registry().isOpen()
+        && scanning.compareAndSet(false, true)) {
+      blocking.execute(() -> update(now));
+    }
+  }
+
+  private void update(State now) {
+    try {
+      report(now.members().get(0).id().equals(now.self().id()) ? scan(now.members()) : Map.of());
+      scannedFor = now.members();
+    } catch (RuntimeException unavailable) {
+      RolloutLog.LOG.debug("The scan for unclaimed states failed, and is repeated", unavailable);
+    } finally {
+      scanning.set(false);
+    }
+  }
+
+  /** The bean of a child that is active or passivated; empty if release d8b219a has not recorded it. */
+  public static Optional<String> beanOf(ChildEntry entry) {
+    return entry
+        .storedSpec()
+        .map(StoredSpec::bean)
+        .or(() -> entry.child().filter(child -> entry.shouldRun()).map(ChildInfo::bean));
+  }
+
+  private Map<String, Unclaimed> scan(List<Member> members) {
+    Map<String, Boolean> claimed = new HashMap<>();
+    Map<String, Unclaimed> found = new HashMap<>();
+    lookup
+        .registry()
+        .forEach((key, entry) -> beanOf(entry)
+            .filter(bean -> !claimed.computeIfAbsent(
+                bean, name -> members.stream().anyMatch(member -> claims(member, name))))
+            .filter(bean -> hasState(
+                key, entry, members.stream().allMatch(member -> BeanLabels.lacks(member, bean))))
+            .ifPresent(bean -> found.merge(
+                bean,
+                new Unclaimed(RegistryKey.name(key), 1),
+                (first, next) -> new Unclaimed(first.example(), first.count() + 1))));
+    return found;
+  }
+
+  /** A bean without state can use its reminders, messages and keys, so these count only if no member has the bean. */
+  private boolean hasState(String key, ChildEntry entry, boolean withLedger) {
+    return lookup
+            .registry()
+            .stateEntry(key)
+            .map(stored -> stored.stateOf(entry.desired().startId()))
+            .filter(record -> !(withLedger ? record : LedgerSection.strip(record)).isNone())
+            .isPresent()
+        && !lookup.horizon(lookup.segmentOf(RegistryKey.name(key))).hides(entry);
+  }
+
+  /** A member at level 1 may be of release d8b219a, which announces its beans but not their states. */
+  private static boolean claims(Member member, String bean) {
+    return FormatLevels.of(member) == FormatGate.BASELINE
+        ? !BeanLabels.lacks(member, bean)
+        : StateLabel.of(member, bean).isPresent();
+  }
+
+  private void report(Map<String, Unclaimed> found) {
+    Map<String, Problem> current = new TreeMap<>();
+    found.forEach((bean, states) -> {
+      String message = RolloutLog.LOG.unclaimed(bean, states.count(), states.example());
+      Problem before = problems.get(bean);
+      if (before == null) {
+        RolloutLog.LOG.warn(message);
+      }
+      current.put(
+          bean,
+          new Problem(
+              "state-unclaimed",
+              message,
+              states.count(),
+              before == null ? Instant.now() : before.since()));
+    });
+    problems = current;
+  }
+}

@@ -1,5 +1,0 @@
-/** Converts between the application's objects, the tree of a state, and JSON. */
-@NullMarked
-package io.supervised.engine.state.mapping;
-
-import org.jspecify.annotations.NullMarked;

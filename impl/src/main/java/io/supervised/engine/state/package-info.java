@@ -1,5 +1,0 @@
-/** Reads the state of a child from its instance, serializes it, and restores it into the next instance. */
-@NullMarked
-package io.supervised.engine.state;
-
-import org.jspecify.annotations.NullMarked;

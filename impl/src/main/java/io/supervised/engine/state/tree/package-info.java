@@ -1,5 +1,0 @@
-/** State formats 2 and 3: a self-describing tree and its CBOR encoding. Needs no class of the application. */
-@NullMarked
-package io.supervised.engine.state.tree;
-
-import org.jspecify.annotations.NullMarked;

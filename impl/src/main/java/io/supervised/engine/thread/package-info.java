@@ -1,5 +1,0 @@
-/** Creates the platform threads of a node, and serializes tasks on one of them. */
-@NullMarked
-package io.supervised.engine.thread;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Encrypted and mutually authenticated connections between nodes. */
-@NullMarked
-package io.supervised.engine.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.supervised.engine;
-
-/** A bean with a child on each node. */
-public class Guard {
-
-  public String post() {
-    return "here";
-  }
-}

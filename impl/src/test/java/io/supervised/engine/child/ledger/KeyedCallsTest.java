@@ -1,0 +1,166 @@
+package io.supervised.engine.child.ledger;
+
+import static io.supervised.engine.child.ledger.Requests.CODEC;
+import static io.supervised.engine.child.ledger.Requests.SUBMIT;
+import static io.supervised.engine.child.ledger.Requests.VALUES;
+import static io.supervised.engine.child.ledger.Requests.method;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.supervised.ChildFailedException;
+import io.supervised.engine.child.ledger.Requests.Declined;
+import io.supervised.engine.child.ledger.Requests.Deposit;
+import io.supervised.engine.child.ledger.Requests.Iban;
+import io.supervised.engine.child.ledger.Requests.Withdrawal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Which calls count as duplicates, and what they get. */
+@Tag("proves:reliability")
+@SuppressWarnings("SameNameButDifferent") // as in two releases
+class KeyedCallsTest {
+  private static final StoredOutcomes VERSION_1 = new StoredOutcomes(VALUES, CODEC, false);
+  private static final StoredOutcomes VERSION_2 = new StoredOutcomes(VALUES, CODEC, true);
+
+  static class Till {
+    record Payment(int cents) {}
+
+    public void pay(Payment payment) {}
+  }
+
+  /** Moves the argument's class, widens a number, adds two components and overloads the method. */
+  static class NextTill {
+    record Payment(long cents, boolean urgent, String note) {}
+
+    public void pay(Payment payment) {}
+
+    public void pay(String voucher) {}
+  }
+
+  private static Receipt receipt(StoredOutcomes outcomes, Method method, Object argument) {
+    return new Receipt(
+        UUID.randomUUID(),
+        0,
+        outcomes.fingerprint(method, new Object[] {argument}),
+        outcomes.write(null, null));
+  }
+
+  private static boolean repeats(Receipt receipt, Method method, Object argument) {
+    return VERSION_2.repeats(receipt, method, new Object[] {argument});
+  }
+
+  private static List<String> fingerprints(StoredOutcomes outcomes) {
+    return Requests.different().stream()
+        .map(request -> Long.toHexString(receipt(outcomes, SUBMIT, request).check()))
+        .toList();
+  }
+
+  private byte[] sample(String name) throws IOException {
+    try (InputStream in = getClass().getResourceAsStream(name)) {
+      return in.readAllBytes();
+    }
+  }
+
+  @Test
+  void different_requests_never_match() {
+    assertThat(fingerprints(VERSION_2)).doesNotHaveDuplicates();
+    Method deposit = method(Requests.class, "book", Deposit.Request.class);
+    Method withdrawal = method(Requests.class, "book", Withdrawal.Request.class);
+    assertThat(repeats(receipt(VERSION_2, deposit, null), deposit, null)).isTrue();
+    assertThat(repeats(receipt(VERSION_2, deposit, null), withdrawal, null)).isFalse();
+  }
+
+  @Test
+  void equal_requests_match() {
+    Iban hashed = new Iban("a");
+    int hash = hashed.hashCode();
+    Receipt first = receipt(
+        VERSION_2, SUBMIT, List.of(new Iban("a"), Set.of(2, 1), Set.of(), Map.of(3, 4, 1, 2)));
+    List<Object> retry = new ArrayList<>(List.of(
+        hashed, new TreeSet<>(Set.of(1, 2)), new TreeSet<>(), new TreeMap<>(Map.of(1, 2, 3, 4))));
+    assertThat(repeats(first, SUBMIT, retry)).isTrue();
+    assertThat(hashed).hasFieldOrPropertyWithValue("hash", hash);
+  }
+
+  @Test
+  void a_retry_matches_after_a_compatible_release_and_after_its_rollback() {
+    StoredOutcomes before = outcomesOf(Till.class);
+    StoredOutcomes after = outcomesOf(NextTill.class);
+    Method pay = method(Till.class, "pay", Till.Payment.class);
+    Method nextPay = method(NextTill.class, "pay", NextTill.Payment.class);
+    Object[] payment = {new Till.Payment(5)};
+    Object[] nextPayment = {new NextTill.Payment(5, false, null)};
+    assertThat(after.repeats(receipt(before, pay, payment[0]), nextPay, nextPayment))
+        .isTrue();
+    assertThat(before.repeats(receipt(after, nextPay, nextPayment[0]), pay, payment))
+        .isTrue();
+  }
+
+  private static StoredOutcomes outcomesOf(Class<?> bean) {
+    return new StoredOutcomes(
+        new StoredValues(bean, Requests.codec(bean)), Requests.codec(bean), true);
+  }
+
+  @Test
+  void version_1_has_the_fingerprints_of_release_95a146de_and_matches_their_retries()
+      throws IOException {
+    assertThat(fingerprints(VERSION_1))
+        .isEqualTo(new String(sample("fingerprints-1.txt"), UTF_8).lines().toList());
+    assertThat(Requests.different())
+        .allMatch(request -> repeats(receipt(VERSION_1, SUBMIT, request), SUBMIT, request));
+  }
+
+  @Test
+  void version_2_has_the_stored_fingerprints_and_reads_a_stored_exception() throws IOException {
+    assertThat(fingerprints(VERSION_2))
+        .isEqualTo(new String(sample("fingerprints-2.txt"), UTF_8).lines().toList());
+    Receipt receipt =
+        new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(sample("declined-2.outcome")));
+    assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
+        .cause()
+        .hasFieldOrPropertyWithValue("missing", 42L);
+  }
+
+  @Test
+  void an_exception_is_not_replayed_with_a_default_in_place_of_a_renamed_field() {
+    byte[] renamed = new String(VERSION_1.write(null, new Declined(42)).array(), ISO_8859_1)
+        .replace("missing", "lacking")
+        .getBytes(ISO_8859_1);
+    Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, ByteBuffer.wrap(renamed));
+    assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
+        .cause()
+        .isInstanceOf(ChildFailedException.class)
+        .hasMessageContaining("no funds");
+  }
+
+  @Test
+  void a_declined_call_takes_little_space_and_is_replayed_with_its_fields_and_cause() {
+    Declined declined = new Declined(42);
+    Receipt stored = new Receipt(UUID.randomUUID(), 0, 0, VERSION_2.write(null, declined));
+    assertThat(DeliveryRules.DEFAULT.maxKeyBytes() / stored.size()).isGreaterThan(12_000);
+
+    declined.initCause(new IOException("offline"));
+    for (StoredOutcomes writer : List.of(VERSION_1, VERSION_2)) {
+      Receipt receipt = new Receipt(UUID.randomUUID(), 0, 0, writer.write(null, declined));
+      assertThat(receipt.size()).isLessThan(1_100);
+      assertThatThrownBy(() -> VERSION_2.replay("till", "a", SUBMIT, receipt))
+          .hasRootCauseMessage("offline")
+          .cause()
+          .hasMessage("no funds")
+          .hasFieldOrPropertyWithValue("missing", 42L);
+    }
+  }
+}

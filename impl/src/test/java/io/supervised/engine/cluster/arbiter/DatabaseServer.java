@@ -1,0 +1,231 @@
+package io.supervised.engine.cluster.arbiter;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.engine.testing.TestPorts;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+
+/** A database server that is installed on this machine, run on loopback with a folder of its own below {@code target}. */
+public final class DatabaseServer implements AutoCloseable {
+
+  /** The supported servers. */
+  public enum Kind {
+    POSTGRESQL("jdbc:postgresql://127.0.0.1:%d/postgres?user=test") {
+      @Override
+      List<String> prepare(Path folder) {
+        return asOrdinaryUser(
+            folder, program("initdb"), "-D", folder, "-U", "test", "-A", "trust", "--no-sync");
+      }
+
+      @Override
+      List<String> run(Path folder, int port) {
+        return asOrdinaryUser(
+            folder,
+            program("postgres"),
+            "-D",
+            folder,
+            "-h",
+            "127.0.0.1",
+            "-p",
+            port,
+            "-k",
+            "",
+            "-F");
+      }
+
+      /** The server refuses to run as root. */
+      private List<String> asOrdinaryUser(Path folder, Object... command) {
+        List<String> words = words(command);
+        if (isRoot()) {
+          DatabaseServer.run(folder, words("chown", "postgres", folder));
+          words.addAll(
+              0, List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"));
+        }
+        return words;
+      }
+    },
+
+    MARIADB("jdbc:mariadb://127.0.0.1:%d/test?user=root&createDatabaseIfNotExist=true") {
+      @Override
+      List<String> prepare(Path folder) {
+        return asThisUser(
+            program("mariadb-install-db"),
+            "--no-defaults",
+            "--datadir=" + folder,
+            "--auth-root-authentication-method=normal",
+            "--skip-test-db");
+      }
+
+      @Override
+      List<String> run(Path folder, int port) {
+        return asThisUser(
+            program("mariadbd"),
+            "--no-defaults",
+            "--datadir=" + folder,
+            "--bind-address=127.0.0.1",
+            "--port=" + port,
+            "--socket=s");
+      }
+
+      private List<String> asThisUser(Object... command) {
+        List<String> words = words(command);
+        if (isRoot()) {
+          words.add("--user=root");
+        }
+        return words;
+      }
+    };
+
+    private final String url;
+
+    Kind(String url) {
+      this.url = url;
+    }
+
+    abstract List<String> prepare(Path folder);
+
+    abstract List<String> run(Path folder, int port);
+  }
+
+  private final Path folder;
+  private final String url;
+  private final Kind kind;
+  private final int port = TestPorts.draw();
+  private Process process;
+
+  /** Skips the test if this machine has no such server, or the build no driver for it. */
+  public DatabaseServer(Kind kind) throws IOException {
+    this.kind = kind;
+    url = String.format(kind.url, port);
+    assumeTrue(
+        DriverManager.drivers().anyMatch(driver -> {
+          try {
+            return driver.acceptsURL(url);
+          } catch (SQLException no) {
+            return false;
+          }
+        }),
+        "no driver for " + kind);
+    Files.createDirectories(Path.of("target"));
+    folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "database");
+    run(folder, kind.prepare(folder));
+    startAgain();
+  }
+
+  public String url() {
+    return url;
+  }
+
+  /** Stops the server without waiting for its clients; after a crash it has to recover from its log. */
+  public void stop(boolean crash) throws InterruptedException {
+    String crashing = kind == Kind.POSTGRESQL ? "-QUIT" : "-KILL";
+    String graceful = kind == Kind.POSTGRESQL ? "-INT" : "-TERM";
+    run(folder, words("kill", crash ? crashing : graceful, process.pid()));
+    process.waitFor();
+  }
+
+  /** Returns once the server accepts connections. */
+  public void startAgain() {
+    process = start(folder, kind.run(folder, port));
+    Awaitility.await().atMost(TestTimeouts.START).ignoreExceptions().until(() -> {
+      connect().close();
+      return true;
+    });
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(url);
+  }
+
+  /** A data source that opens a new connection for each request. */
+  public DataSource source() {
+    return TestDatabase.sourceOf(this::connect);
+  }
+
+  /** Suspends the server, as if the network had failed, or resumes it. */
+  void hang(boolean hang) {
+    run(folder, words("kill", hang ? "-STOP" : "-CONT", process.pid()));
+  }
+
+  @Override
+  public void close() throws IOException {
+    process.destroy();
+    try {
+      if (!process.waitFor(30, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+      }
+    } catch (InterruptedException stop) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+    }
+  }
+
+  private static boolean isRoot() {
+    return System.getProperty("user.name").equals("root");
+  }
+
+  private static List<String> words(Object... command) {
+    return new ArrayList<>(Stream.of(command).map(String::valueOf).toList());
+  }
+
+  /** Debian keeps the programs of servers out of the path of users. */
+  private static Path program(String name) {
+    Stream<Path> directories = Stream.concat(
+        Stream.of(System.getenv("PATH").split(File.pathSeparator, -1)).map(Path::of),
+        Stream.concat(Stream.of(Path.of("/usr/sbin")), postgresqls()));
+    List<Path> found =
+        directories.map(directory -> directory.resolve(name)).filter(Files::isExecutable).toList();
+    assumeTrue(!found.isEmpty(), name + " is not installed");
+    return found.get(0);
+  }
+
+  private static Stream<Path> postgresqls() {
+    File[] versions = new File("/usr/lib/postgresql").listFiles();
+    return versions == null
+        ? Stream.empty()
+        : Stream.of(versions).map(version -> version.toPath().resolve("bin"));
+  }
+
+  private static Process start(Path folder, List<String> command) {
+    try {
+      return new ProcessBuilder(command)
+          .directory(folder.toFile())
+          .redirectErrorStream(true)
+          .redirectOutput(folder.resolveSibling(folder.getFileName() + ".log").toFile())
+          .start();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private static void run(Path folder, List<String> command) {
+    Process process = start(folder, command);
+    try {
+      if (process.waitFor() != 0) {
+        throw new IllegalStateException(
+            command + " ended with " + process.exitValue() + ", see " + folder + ".log");
+      }
+    } catch (InterruptedException stop) {
+      process.destroyForcibly();
+      throw new IllegalStateException(stop);
+    }
+  }
+}

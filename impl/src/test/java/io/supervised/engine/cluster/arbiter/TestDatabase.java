@@ -1,0 +1,82 @@
+package io.supervised.engine.cluster.arbiter;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+
+/** A private in-memory database. */
+public final class TestDatabase implements AutoCloseable {
+
+  private final JdbcDataSource source = new JdbcDataSource();
+
+  public TestDatabase() {
+    source.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=20000");
+  }
+
+  /** A data source that opens a new connection for each request. */
+  public DataSource source() {
+    return source;
+  }
+
+  Connection connect() throws SQLException {
+    return source.getConnection();
+  }
+
+  /** Runs a statement. */
+  public void execute(String sql) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** Supplies connections in a test. */
+  public interface ConnectionSupplier {
+    Connection connection() throws SQLException;
+  }
+
+  public static DataSource sourceOf(ConnectionSupplier supplier) {
+    return (DataSource) Proxy.newProxyInstance(
+        TestDatabase.class.getClassLoader(),
+        new Class<?>[] {DataSource.class},
+        (self, method, arguments) -> {
+          if (method.getName().equals("getConnection")) {
+            return supplier.connection();
+          }
+          throw new UnsupportedOperationException(method.getName());
+        });
+  }
+
+  /** The action that replaces a method of a connection. */
+  interface Replacement {
+    void on(Connection connection) throws SQLException;
+  }
+
+  /** Wraps a connection, and replaces one method. */
+  static Connection overriding(Connection real, String name, Replacement replacement) {
+    return (Connection) Proxy.newProxyInstance(
+        TestDatabase.class.getClassLoader(),
+        new Class<?>[] {Connection.class},
+        (self, method, arguments) -> {
+          if (method.getName().equals(name)) {
+            replacement.on(real);
+            return null;
+          }
+          try {
+            return method.invoke(real, arguments);
+          } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+          }
+        });
+  }
+
+  @Override
+  public void close() throws SQLException {
+    execute("SHUTDOWN");
+  }
+}

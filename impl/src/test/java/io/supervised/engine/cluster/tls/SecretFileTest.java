@@ -1,0 +1,41 @@
+package io.supervised.engine.cluster.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretFileTest {
+
+  private static final String SECRET = "made-up-secret-0123456789";
+  private static final Clock CLOCK = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+
+  @TempDir
+  Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void a_byte_order_mark_is_not_part_of_the_secret(Charset charset) throws IOException {
+    Path file = Files.writeString(folder.resolve("secret"), "\uFEFF" + SECRET + "\r\n", charset);
+    assertThat(SharedSecret.in(file, "shop", CLOCK).read())
+        .isEqualTo(SharedSecret.of(SECRET, "shop", CLOCK).read());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-32", "ISO-8859-1"})
+  void an_unknown_encoding_is_refused(Charset charset) throws IOException {
+    Path file = Files.writeString(folder.resolve("secret"), SECRET + "é", charset);
+    assertThatThrownBy(SharedSecret.in(file, "shop", CLOCK)::read)
+        .hasMessageContainingAll(file.toString(), "UTF-8")
+        .hasMessageNotContaining(SECRET);
+  }
+}

@@ -1,0 +1,140 @@
+package io.supervised.engine.cluster.tls;
+
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.Durability;
+import io.supervised.Stateful;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.child.state.StateRules;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The traffic between three nodes as tcpdump sees it, including call arguments and states. */
+@Tag("proves:trust")
+@Tag("nodes")
+@EnabledIf("isTcpdumpHere")
+class TrafficEncryptionTest {
+
+  private static final String MARKER = "what-nobody-else-may-read";
+  private static final int CALLS = 300;
+
+  /** Keeps its last argument as state. */
+  static class Vault implements Stateful<String> {
+
+    private String content = "";
+
+    String keep(String next) {
+      String before = content;
+      content = next;
+      return before;
+    }
+
+    @Override
+    public String snapshot() {
+      return content;
+    }
+
+    @Override
+    public void restore(String kept) {
+      content = kept;
+    }
+  }
+
+  @TempDir
+  Path folder;
+
+  private final TestNodes nodes = new TestNodes("traffic-test");
+
+  @AfterEach
+  void stop() {
+    nodes.close();
+  }
+
+  /** Whether tcpdump is installed and permitted to capture. */
+  static boolean isTcpdumpHere() {
+    try {
+      Process trial = start(ProcessBuilder.Redirect.DISCARD, "tcp port 1");
+      trial.destroy();
+      return true;
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  @Test
+  void with_a_secret_the_traffic_is_encrypted() throws Exception {
+    ClusterOptions options = nodes
+        .options()
+        .with(SharedSecret.of("known-to-the-nodes-alone", "traffic-test", Clock.systemUTC()));
+    assertThat(traffic(options)).hasSizeGreaterThan(CALLS * MARKER.length()).doesNotContain(MARKER);
+  }
+
+  @Test
+  void without_a_secret_the_traffic_is_readable() throws Exception {
+    assertThat(traffic(nodes.options())).contains(MARKER);
+  }
+
+  private String traffic(ClusterOptions options) throws Exception {
+    Path captured = folder.resolve("captured");
+    Process tcpdump = capture(captured);
+    try {
+      generateTraffic(options);
+    } finally {
+      tcpdump.destroy();
+      tcpdump.waitFor(SOON.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    return Files.readString(captured, StandardCharsets.ISO_8859_1);
+  }
+
+  private Process capture(Path file) throws IOException {
+    int first = nodes.options().discovery().endpoints().get(0).port();
+    int last = first + NodePorts.LIFE_OFFSET + TestPorts.NODES;
+    return start(ProcessBuilder.Redirect.to(file.toFile()), "tcp portrange " + first + "-" + last);
+  }
+
+  /** Returns once tcpdump is capturing. */
+  private static Process start(ProcessBuilder.Redirect output, String filter) throws IOException {
+    Process tcpdump = new ProcessBuilder("tcpdump", "-i", "lo", "-U", "-w", "-", filter)
+        .redirectOutput(output)
+        .start();
+    if (tcpdump.errorReader().lines().noneMatch(line -> line.contains("listening on"))) {
+      throw new IOException("tcpdump does not start");
+    }
+    return tcpdump;
+  }
+
+  private void generateTraffic(ClusterOptions options) {
+    SupervisedBean vault = SupervisedBean.of("vault", Vault.class, InstanceFactory.of(Vault::new))
+        .withState(StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+            .orElseThrow());
+    List<ClusterSupervisor> started = Stream.of("a", "b", "c")
+        .map(name -> nodes.start(name, options, SupervisorListener.NONE, vault))
+        .toList();
+    await().atMost(SOON).until(() -> started.get(0).nodes().size() == started.size());
+    for (int call = 0; call < CALLS; call++) {
+      String text = MARKER + call;
+      started.forEach(node -> node.child(Vault.class, "vault").call(child -> child.keep(text)));
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.supervised.engine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestNodes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+@ResourceLock(value = ForkLock.LOCK, mode = ResourceAccessMode.READ)
+@Tag("processes")
+class ShutdownLogTest {
+
+  @Test
+  void a_node_that_stops_in_a_shutdown_hook_logs_its_departure() throws IOException {
+    Process node = new ProcessBuilder(
+            ProcessHandle.current().info().command().orElse("java"),
+            "-Xmx128m",
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            ShutdownLogTest.class.getName())
+        .redirectErrorStream(true)
+        .start();
+    assertThat(new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .containsOnlyOnce("SUPV00002");
+  }
+
+  /** Stops a node after the shutdown hook of {@code java.util.logging} has removed the handlers. */
+  public static void main(String[] arguments) {
+    ClusterSupervisor node = new TestNodes("shutdown-log-test").start("north");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      await()
+          .dontCatchUncaughtExceptions()
+          .until(() -> Logger.getLogger("").getHandlers().length == 0);
+      node.close();
+    }));
+    System.exit(0);
+  }
+}

@@ -1,0 +1,79 @@
+package io.supervised.engine.registry.store;
+
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static io.supervised.engine.testing.StoredCounter.add;
+import static io.supervised.engine.testing.StoredCounter.read;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.Durability;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.event.StateEvent;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The host that stopped last, and alone has the newest states in its directory, starts after the cluster. */
+@Tag("proves:store")
+@Tag("nodes")
+class LateHostTest implements SupervisorListener {
+
+  @TempDir
+  private Path disks;
+
+  private final TestNodes nodes = new TestNodes("late-host-test");
+  private final List<StateEvent> discarded = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void stop_all() {
+    nodes.close();
+  }
+
+  @Override
+  public void stateDiscarded(StateEvent event) {
+    discarded.add(event);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EACH_CALL", "HANDOFF"})
+  void the_states_of_a_late_host_replace_unchanged_ones_and_exactly_the_lost_ones_are_reported(
+      Durability durability) {
+    ClusterSupervisor first = start("early", durability);
+    ClusterSupervisor last = start("late", durability);
+    List.of("c-read", "c-conflict").forEach(child -> add(first, child, 1));
+    List.of("c-read", "c-conflict").forEach(first::restartChild); // saves the state
+    first.close();
+    add(last, "c-read", 10);
+    add(last, "c-conflict", 10);
+    last.close();
+
+    ClusterSupervisor early = start("early", durability);
+    assertThat(read(early, "c-read")).isEqualTo(1);
+    add(early, "c-conflict", 100);
+
+    start("late", durability);
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .until(() -> read(early, "c-read") == 11 && !discarded.isEmpty());
+    assertThat(read(early, "c-conflict")).isEqualTo(101);
+    assertThat(discarded).containsExactly(new StateEvent("c-conflict", "counter", 11, 0));
+  }
+
+  private ClusterSupervisor start(String name, Durability durability) {
+    ClusterOptions options = nodes.options();
+    Store store =
+        Store.in(disks.resolve(name), options.name(), options.segments(), false, Clock.systemUTC());
+    return nodes.start(name, options.with(store), this, StoredCounter.bean(durability));
+  }
+}

@@ -1,0 +1,238 @@
+package io.supervised.engine.registry.store;
+
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.StartupException;
+import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.store.JournalFormat.Origin;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Fails each file or JDBC operation of a seeded workload in turn. A confirmed entry must be in the store at that moment, as after kill -9, and all
+ * entries must be there after a graceful stop. {@code -Dstore.seed} and {@code -Dstore.writes} vary the workload.
+ */
+@Tag("proves:store")
+class StoreFaultsTest {
+
+  private static final long SEED = Long.getLong("store.seed", 7);
+  private static final int WRITES = Integer.getInteger("store.writes", 4);
+  private static final int PARALLEL_RUNS = 16;
+  private static final Origin ORIGIN = new Origin("shop", 64);
+  private static final FailurePolicy POLICY = new FailurePolicy(true, Duration.ofMillis(100), SOON);
+
+  /** JDBC methods that do no I/O. */
+  private static final Pattern LOCAL = Pattern.compile(
+      "[sg]et(String|Bytes|FetchSize)|addBatch|get(MetaData|DatabaseProductName|AutoCommit)");
+
+  enum Fault {
+    /** The operation fails without effect. */
+    ERROR,
+    /** The operation blocks until the store has reported a timeout. */
+    HANG,
+    /** A file write stores half of its bytes, any other operation takes effect, and then it fails. */
+    SHORT_WRITE,
+    /** As a short write, and all further operations fail until the store has reported it. */
+    NO_SPACE
+  }
+
+  @TempDir
+  private Path folder;
+
+  @ParameterizedTest
+  @EnumSource
+  void a_directory_loses_nothing(Fault fault) throws Exception {
+    forEachOperation(fault, run -> {
+      Path directory = Files.createTempDirectory(folder, "store");
+      run.execute(
+          directory(directory, FileOperations.REAL),
+          directory(directory, Intercepted.of(FileOperations.class, FileOperations.REAL, run)));
+    });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_database_loses_nothing(Fault fault) throws Exception {
+    forEachOperation(fault, run -> {
+      try (TestDatabase database = new TestDatabase()) {
+        DataSource faulty = Intercepted.of(DataSource.class, database.source(), run);
+        run.execute(new DatabaseLocation(database::source, ORIGIN), new DatabaseLocation(() -> faulty, ORIGIN));
+      }
+    });
+  }
+
+  private static StoreLocation directory(Path directory, FileOperations disk) {
+    return new JournalDirectory(directory, ORIGIN, true, Clock.systemUTC(), disk);
+  }
+
+  private interface Scenario {
+    void play(Run run) throws Exception;
+  }
+
+  private static void forEachOperation(Fault fault, Scenario scenario) throws Exception {
+    Run faultless = new Run(fault, -1);
+    scenario.play(faultless);
+    assertThat(faultless.operations).hasValueGreaterThan(3 * WRITES);
+    List<Callable<Void>> runs = new ArrayList<>();
+    for (int operation = 0; operation < faultless.operations.get(); operation++) {
+      Run run = new Run(fault, operation);
+      runs.add(() -> {
+        try {
+          scenario.play(run);
+          return null;
+        } catch (Exception | AssertionError failed) {
+          throw new AssertionError(
+              fault + " at operation " + run.target + ", seed " + SEED, failed);
+        }
+      });
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_RUNS);
+    try {
+      for (Future<Void> run : threads.invokeAll(runs)) {
+        run.get();
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  /** One execution of the workload, with a fault at one operation. */
+  private static final class Run implements Intercepted.Interceptor {
+
+    private final Fault fault;
+    private final int target;
+    private final AtomicInteger operations = new AtomicInteger();
+    private final Map<String, byte[]> memory = new ConcurrentHashMap<>();
+    private volatile boolean full;
+
+    /** Completes when the current write is overdue. At startup and shutdown no caller waits, so a fault ends at once. */
+    private volatile CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
+
+    Run(Fault fault, int target) {
+      this.fault = fault;
+      this.target = target;
+    }
+
+    void execute(StoreLocation healthy, StoreLocation faulty) throws Exception {
+      memory.put("child-0", TestFrames.running(1));
+      start(healthy).close();
+      Map<String, byte[]> confirmed = new HashMap<>(memory);
+      memory.put("joined", TestFrames.running(1));
+      Store store;
+      try {
+        store = start(faulty);
+      } catch (StartupException refused) {
+        assertThat(read(healthy)).containsKey("child-0");
+        store = start(faulty);
+      }
+      try {
+        Random random = new Random(SEED);
+        for (int write = 0; write < WRITES; write++) {
+          byte[] entry =
+              Arrays.copyOf(TestFrames.running(2 + write), random.nextBoolean() ? 300 : 70_000);
+          String key = "child-" + random.nextInt(3);
+          confirm(store, key, entry);
+          confirmed.put(key, entry);
+          Map<String, byte[]> found = read(healthy);
+          confirmed.forEach(
+              (name, value) -> assertThat(found.get(name)).as(name).isEqualTo(value));
+        }
+        memory.put("last", TestFrames.running(1));
+        var unused = store.write("last", memory.get("last"));
+      } finally {
+        store.close();
+      }
+      StoreLocation.Opened after = healthy.open("reader", POLICY, new SpillFile(Path.of("unused")));
+      assertThat(after.entries()).containsExactlyInAnyOrderEntriesOf(memory);
+      assertThat(after.backend().problems()).isEmpty();
+    }
+
+    private Store start(StoreLocation location) {
+      Store store = new Store(location, POLICY, Clock.systemUTC());
+      try {
+        store.open("a");
+        store.start(memory::forEach, memory::get);
+        store.catchUp();
+        return store;
+      } catch (StartupException refused) {
+        store.close();
+        throw refused;
+      }
+    }
+
+    private void confirm(Store store, String key, byte[] entry) throws Exception {
+      CompletableFuture<Void> stored = new CompletableFuture<>();
+      CompletableFuture<Void> overdue = new CompletableFuture<>();
+      full = false;
+      reported = overdue;
+      store.confirm(key, entry, () -> stored.complete(null), () -> overdue.complete(null));
+      stored.get(SOON.toSeconds(), TimeUnit.SECONDS);
+      overdue.complete(null);
+      memory.put(key, entry); // as the data grid does, after the store
+    }
+
+    private static Map<String, byte[]> read(StoreLocation location) {
+      return location.open("reader", POLICY, new SpillFile(Path.of("unused"))).entries();
+    }
+
+    @Override
+    public Object around(Method operation, Object[] arguments, Intercepted.Operation real)
+        throws Throwable {
+      if (LOCAL.matcher(operation.getName()).matches()) {
+        return real.proceed();
+      }
+      boolean hit = operations.getAndIncrement() == target;
+      if (!hit && (!full || reported.isDone())) {
+        return real.proceed();
+      }
+      if (fault == Fault.HANG) {
+        reported.join();
+        return real.proceed();
+      }
+      full = fault == Fault.NO_SPACE;
+      // a database releases the locks of a connection that breaks
+      if ((hit && fault != Fault.ERROR) || operation.getName().equals("close")) {
+        if (operation.getName().equals("write")
+            && arguments[1] instanceof ByteBuffer bytes
+            && (long) arguments[2] > 0) {
+          bytes.limit(bytes.position() + bytes.remaining() / 2);
+        }
+        if (real.proceed() instanceof AutoCloseable opened) {
+          opened.close();
+        }
+      }
+      throw operation.getDeclaringClass() == FileOperations.class
+          ? new IOException("injected")
+          : new SQLException("injected", "08006");
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.supervised.engine.registry.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.spill.SpillFile;
+import io.supervised.engine.registry.store.JournalFormat.Origin;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Journals of earlier versions must stay readable. Files are added here, and never changed or removed. */
+class StoredFormatsTest {
+
+  @TempDir
+  private Path directory;
+
+  @Test
+  void the_first_format_is_read_with_all_kinds_of_entries() throws Exception {
+    copy("written-by-0.1.0.journal");
+    Map<String, byte[]> entries =
+        Store.in(directory, "shop", 64, false, Clock.systemUTC()).open("a");
+    assertThat(entries).hasSize(6);
+    assertThat(entry(entries, "greeter").child())
+        .hasValueSatisfying(child -> assertThat(child.node().name()).isEqualTo("a"));
+    assertThat(entry(entries, "cart-7").desired())
+        .isInstanceOfSatisfying(
+            DesiredState.Started.class,
+            started -> assertThat(started.spec().bean()).isEqualTo("cart"));
+    assertThat(entry(entries, "cart-8").desired()).isInstanceOf(DesiredState.Ended.class);
+    assertThat(entry(entries, "cart-9").desired()).isEqualTo(new DesiredState.Placed(13));
+    assertThat(entry(entries, RegistryKey.placed(13, "cart-9")).shouldRun()).isTrue();
+    assertThat(entry(entries, RegistryKey.stateOf("cart-7")).desired())
+        .isInstanceOfSatisfying(DesiredState.SavedState.class, kept -> {
+          assertThat(kept.state().version()).isEqualTo(2);
+          assertThat(kept.state().bytes()).isEqualTo("five".getBytes(UTF_8));
+        });
+  }
+
+  @Test
+  void a_journal_with_its_committed_length_is_read_as_intact() throws Exception {
+    copy("with-committed-length.journal");
+    StoreLocation.Opened opened = new JournalDirectory(
+            directory, new Origin("shop", 64), false, Clock.systemUTC(), FileOperations.REAL)
+        .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
+    assertThat(opened.entries()).hasSize(6);
+    assertThat(opened.backend().problems()).isEmpty();
+  }
+
+  private static ChildEntry entry(Map<String, byte[]> entries, String key) {
+    return EntryCodec.read(key, requireNonNull(entries.get(key))).orElseThrow();
+  }
+
+  private void copy(String file) throws Exception {
+    try (InputStream written =
+        requireNonNull(StoredFormatsTest.class.getResourceAsStream("/store/" + file))) {
+      Files.copy(written, directory.resolve("a-1-1.journal"));
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.supervised.engine.segment.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.engine.segment.hosting.DueTimes.Due;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DueTimesTest {
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 500})
+  void more_children_than_fit_are_each_returned_once_and_on_time(int seconds) {
+    Random random = new Random(1);
+    Map<String, Due> passivated = new HashMap<>();
+    IntStream.range(0, 5 * DueTimes.CAPACITY)
+        .forEach(number -> passivated.put(
+            "c" + number, new Due(Instant.ofEpochSecond(random.nextInt(seconds)), "c" + number)));
+    DueTimes times = new DueTimes();
+    passivated.values().forEach(times::add);
+
+    List<String> returned = new ArrayList<>();
+    for (int second = 0; second < seconds; second++) {
+      Instant now = Instant.ofEpochSecond(second);
+      while (times.hasDue(now) || times.needsRefill(now)) {
+        if (times.needsRefill(now)) {
+          Due from = times.beginRefill(false);
+          passivated.values().stream().filter(due -> due.compareTo(from) >= 0).forEach(times::add);
+        }
+        times.poll(now).ifPresent(child -> {
+          assertThat(passivated.get(child).time()).isEqualTo(now);
+          returned.add(child);
+        });
+      }
+    }
+    assertThat(returned).hasSize(passivated.size()).doesNotHaveDuplicates();
+  }
+}

@@ -1,0 +1,90 @@
+package io.supervised.engine.segment.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.Token;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.InFlightWrites;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.SegmentFixture;
+import io.supervised.engine.codec.Snapshot;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** All children of a segment have stopped, and a last state write is in flight; no timer fires. */
+class SegmentClosingTest {
+
+  private static final Version LAST = new Version(new Token(1, "", 1, 0), 1);
+
+  private final SegmentThreads threads =
+      new SegmentThreads("closing-test-", Runnable::run, Runnable::run, (millis, never) -> {});
+  private final PendingStateWrites states = new PendingStateWrites(new StubContext());
+  private boolean staysHere;
+  private int releases;
+  private final SegmentClosing closing = new SegmentClosing(
+      threads,
+      Duration.ofSeconds(10),
+      new InFlightWrites(),
+      states,
+      () -> staysHere,
+      () -> releases++);
+
+  @BeforeEach
+  void stopWithStateInFlight() {
+    DesiredState state = new DesiredState.SavedState(UUID.randomUUID(), new Snapshot(0, new byte[1]));
+    assertThat(states.write("x", new ChildEntry(state, LAST, LAST, null))).isNotNull();
+    closing.stopped(true);
+    assertThat(releases).isZero();
+  }
+
+  @AfterEach
+  void end() {
+    threads.close();
+  }
+
+  @Test
+  void the_segment_is_released_once_the_state_is_replicated() {
+    closing.releaseIfWritten();
+    assertThat(releases).isZero();
+    states.written("x", LAST, SegmentFixture.GRID, SegmentFixture.GRID);
+    closing.releaseIfWritten();
+    assertThat(releases).isEqualTo(1);
+  }
+
+  @Test
+  void a_node_that_regains_quorum_does_not_wait_for_its_own_writes() {
+    staysHere = true;
+    closing.releaseIfWritten();
+    assertThat(releases).isEqualTo(1);
+    assertThat(states.inFlight("x")).isPresent();
+  }
+
+  private static final class StubContext implements PendingStateWrites.WriteContext {
+
+    @Override
+    public void put(String child, ChildEntry state) {}
+
+    @Override
+    public void retryLater(String child) {}
+
+    @Override
+    public boolean mayWrite() {
+      return true;
+    }
+
+    @Override
+    public boolean mayWait() {
+      return true;
+    }
+
+    @Override
+    public boolean mayAcknowledge(GridView before, GridView after) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package io.supervised.engine.testing;
+
+import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
+import static io.supervised.engine.testing.TestTimeouts.START;
+
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.ClusterNode;
+import io.supervised.RestartLimit;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.RebalanceOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.event.ChildEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Several nodes of one cluster in this JVM, on ports of their own. */
+public final class TestNodes implements AutoCloseable {
+
+  /** A policy that gives up after three restarts, even if they take long on a slow machine. */
+  public static final BeanPolicy THREE_RESTARTS = new BeanPolicy(
+      BeanPolicy.DEFAULT.restart(),
+      new RestartLimit(3, Duration.ofMinutes(5)),
+      Optional.empty(),
+      Set.of());
+
+  /** A policy that treats every exception as an application exception. */
+  public static final BeanPolicy NEVER_CRASHES = new BeanPolicy(
+      BeanPolicy.DEFAULT.restart(),
+      BeanPolicy.DEFAULT.limit(),
+      Optional.empty(),
+      Set.of(Throwable.class));
+
+  private static final int NAMES_IN_ALL_SEGMENTS = 1_000;
+
+  /** The first port of each cluster. */
+  private static final Map<String, Integer> PORTS = new ConcurrentHashMap<>();
+
+  private final ClusterOptions options;
+  private final List<ClusterSupervisor> started = new CopyOnWriteArrayList<>();
+
+  public TestNodes(String cluster) {
+    int port = PORTS.computeIfAbsent(cluster, drawn -> TestPorts.draw());
+    this.options =
+        new ClusterOptions(cluster, new LocalDiscovery(port, TestPorts.NODES), 64, false, START);
+  }
+
+  /** A configuration for that cluster, with a deadline that calls and operations meet on any machine. */
+  private static Configuration configuration(ClusterOptions cluster) {
+    return Configuration.defaults().in(cluster).with(LONG_DEADLINE);
+  }
+
+  /** The configuration of a node of this cluster. */
+  public Configuration configuration() {
+    return configuration(options);
+  }
+
+  public ClusterOptions options() {
+    return options;
+  }
+
+  /** Registers a node to be closed with the others. */
+  public void register(ClusterSupervisor node) {
+    started.add(node);
+  }
+
+  public ClusterSupervisor start(String name, SupervisedBean... beans) {
+    return start(name, options, SupervisorListener.NONE, beans);
+  }
+
+  /** Starts a node with an admin endpoint. */
+  public ClusterSupervisor start(AdminOptions admin, String name, SupervisedBean... beans) {
+    return start(configuration(options).with(admin).named(name), beans);
+  }
+
+  /** Creates an unstarted node, which is closed with the others. */
+  public ClusterSupervisor create(String name, CallOptions calls, SupervisedBean... beans) {
+    ClusterSupervisor node = new ClusterSupervisor(
+        configuration(options).with(calls).named(name),
+        List.of(beans),
+        SupervisorListener.NONE,
+        TestNodes.class.getClassLoader());
+    started.add(node);
+    return node;
+  }
+
+  public ClusterSupervisor start(String name, PlacementOptions placement, SupervisedBean... beans) {
+    return start(configuration(options).with(placement).named(name), beans);
+  }
+
+  public ClusterSupervisor start(String name, RebalanceOptions rebalance, SupervisedBean... beans) {
+    return start(configuration(options).with(rebalance).named(name), beans);
+  }
+
+  /** Starts a node with named supervisors, each with its own deadline or the default. */
+  public ClusterSupervisor start(
+      String name, Map<String, Optional<Duration>> supervisors, SupervisedBean... beans) {
+    return start(configuration(options).with(supervisors).named(name), beans);
+  }
+
+  public ClusterSupervisor start(Configuration configuration, SupervisedBean... beans) {
+    ClusterSupervisor node = new ClusterSupervisor(
+        configuration, List.of(beans), SupervisorListener.NONE, TestNodes.class.getClassLoader());
+    started.add(node);
+    node.start();
+    return node;
+  }
+
+  public ClusterSupervisor start(
+      String name, ClusterOptions with, SupervisorListener listener, SupervisedBean... beans) {
+    Configuration configuration = configuration(with).named(name);
+    ClusterSupervisor node = new ClusterSupervisor(
+        configuration, List.of(beans), listener, TestNodes.class.getClassLoader());
+    started.add(node);
+    node.start();
+    return node;
+  }
+
+  /** Whether each of these nodes finds each child on its preferred node, so that none is about to move. */
+  public static boolean areSettled(Collection<ClusterSupervisor> nodes, Collection<String> children) {
+    return nodes.stream()
+        .allMatch(node -> children.stream().allMatch(child -> isOnPreferredNode(node, child)));
+  }
+
+  /** Whether each of these nodes knows all of them and sees each with its share, so that nothing is about to move. */
+  public static boolean areBalanced(Collection<ClusterSupervisor> nodes) {
+    return nodes.stream()
+        .allMatch(node -> node.nodes().size() == nodes.size() && seesAllShares(node, nodes.size()));
+  }
+
+  private static boolean seesAllShares(ClusterSupervisor node, int nodes) {
+    Set<ClusterNode> owners = new HashSet<>();
+    for (int number = 0; number < NAMES_IN_ALL_SEGMENTS; number++) {
+      String name = "any-" + number;
+      Optional<ClusterNode> owner = node.nodeFor(name);
+      if (!owner.equals(node.explain(name).candidates().stream().findFirst())) {
+        return false;
+      }
+      owner.ifPresent(owners::add);
+    }
+    return owners.size() == nodes;
+  }
+
+  private static boolean isOnPreferredNode(ClusterSupervisor node, String child) {
+    Optional<ClusterNode> where = node.whereIs(child);
+    return where.isPresent()
+        && where.equals(node.explain(child).candidates().stream().findFirst());
+  }
+
+  @Override
+  public void close() {
+    started.forEach(ClusterSupervisor::close);
+  }
+
+  /** Records events as strings. */
+  public static final class RecordingListener implements SupervisorListener {
+
+    private final List<String> entries = Collections.synchronizedList(new ArrayList<>());
+
+    /** The events so far. */
+    public List<String> entries() {
+      return List.of(entries.toArray(String[]::new));
+    }
+
+    @Override
+    public void nodeUp(ClusterNode node) {
+      entries.add("up " + node);
+    }
+
+    @Override
+    public void nodeDown(ClusterNode node) {
+      entries.add("down " + node);
+    }
+
+    @Override
+    public void childStarted(ChildEvent event) {
+      entries.add("started " + event.name());
+    }
+
+    @Override
+    public void childStopped(ChildEvent event) {
+      entries.add("stopped " + event.name());
+    }
+  }
+}
