@@ -5,9 +5,9 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -34,8 +34,8 @@ final class EchoNode implements AutoCloseable {
         cluster, new LocalDiscovery(PORT, 6), 256, false, Duration.ofSeconds(30));
     supervisor = new ClusterSupervisor(
         Configuration.defaults().in(options.apply(usual)).named(name),
-        List.of(
-            SupervisedBean.of("echo", Echo.class, InstanceFactory.of(Echo::new)).withInstances(ECHOES)),
+        List.of(SupervisedBean.of("echo", Echo.class, InstanceFactory.of(Echo::new))
+            .withInstances(ECHOES)),
         SupervisorListener.NONE,
         EchoNode.class.getClassLoader());
     supervisor.start();

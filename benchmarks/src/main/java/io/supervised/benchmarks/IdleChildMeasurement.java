@@ -4,9 +4,9 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.time.Duration;
@@ -45,8 +45,8 @@ public final class IdleChildMeasurement {
         Duration.ofSeconds(30));
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).named("alone"),
-        List.of(
-            SupervisedBean.of("idle", Idle.class, InstanceFactory.of(Idle::new)).withInstances(children)),
+        List.of(SupervisedBean.of("idle", Idle.class, InstanceFactory.of(Idle::new))
+            .withInstances(children)),
         SupervisorListener.NONE,
         IdleChildMeasurement.class.getClassLoader());
     node.start();

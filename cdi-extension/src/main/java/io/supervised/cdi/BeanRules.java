@@ -1,8 +1,8 @@
 package io.supervised.cdi;
 
 import io.supervised.Run;
-import io.supervised.engine.call.CallRules;
 import io.supervised.engine.base.stub.StubRules;
+import io.supervised.engine.call.CallRules;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;

@@ -2,10 +2,10 @@ package io.supervised.cdi;
 
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.base.stub.StubHandler;
+import io.supervised.engine.child.bean.SupervisedBean;
 import java.io.NotSerializableException;
 import java.lang.reflect.Method;
 import java.util.function.Supplier;

@@ -60,9 +60,9 @@ class ArchitectureTest {
       .dependOnClassesThat()
       .resideInAnyPackage(
           "io.supervised.engine.node",
-          "io.supervised.engine.operation",
-          "io.supervised.engine.directory",
-          "io.supervised.engine.hosting",
+          "io.supervised.engine.segment.command",
+          "io.supervised.engine.segment.directory",
+          "io.supervised.engine.segment.hosting",
           "io.supervised.engine.registry",
           "io.supervised.engine.core");
 

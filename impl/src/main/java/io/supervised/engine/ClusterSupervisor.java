@@ -6,24 +6,23 @@ import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminEndpoint;
 import io.supervised.engine.admin.EventRecorder;
 import io.supervised.engine.admin.RecentEvents;
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallRules;
 import io.supervised.engine.call.ChildReferences;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.LateDataException;
-import io.supervised.engine.segment.directory.SupervisorScope;
-import io.supervised.engine.node.event.NodeHealth;
-import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.segment.group.GroupRules;
-import io.supervised.engine.node.event.FlightRecorder;
 import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.node.JoinLog;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
+import io.supervised.engine.node.event.FlightRecorder;
+import io.supervised.engine.node.event.NodeHealth;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.engine.segment.group.GroupRules;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -129,7 +128,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
         throw failed;
       }
       ClusterOptions cluster = plan.configuration().cluster();
-      JoinLog.LOG.reconnecting(cluster.name(), cluster.startTimeout());
+      EngineLog.LOG.reconnecting(cluster.name(), cluster.startTimeout());
       join(startNanos);
     }
   }

@@ -1,12 +1,12 @@
 package io.supervised.engine;
 
 import io.supervised.Child;
+import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.Node;
-import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.segment.directory.SupervisorScope;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -9,14 +9,14 @@ import io.supervised.PassivatedPage;
 import io.supervised.PlannedMove;
 import io.supervised.Responsibility;
 import io.supervised.Supervisor;
+import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.base.stub.StubHandler;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.node.Node;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.RebalancePlanner;
 import io.supervised.engine.segment.directory.SupervisorScope;
-import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.node.Node;
-import io.supervised.engine.base.stub.StubClass;
-import io.supervised.engine.base.stub.StubHandler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of a supervisor, answered from its node's memory with the names of its {@link SupervisorScope}. Thread-safe. */
-public abstract class ScopedQueries implements Supervisor {
+abstract class ScopedQueries implements Supervisor {
 
   private final SupervisorScope scope;
   private final NodeSlot slot;
@@ -103,7 +103,9 @@ public abstract class ScopedQueries implements Supervisor {
       return Optional.of(reference.fullName()).filter(name -> reference.isFrom(slot));
     }
     StubHandler handler = StubClass.handlerOf(instance);
-    return handler == null ? running.nameOfInstance(instance) : Optional.ofNullable(handler.child());
+    return handler == null
+        ? running.nameOfInstance(instance)
+        : Optional.ofNullable(handler.child());
   }
 
   @Override

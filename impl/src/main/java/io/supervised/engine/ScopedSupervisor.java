@@ -10,11 +10,11 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.engine.call.BlockingGuard;
-import io.supervised.engine.segment.directory.SupervisorScope;
-import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.CurrentActivation;
+import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.spi.ChildActivation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,8 +164,8 @@ public class ScopedSupervisor extends ScopedQueries {
   public CompletionStage<Void> drain() {
     return slot.node()
         .map(running -> running.drain().request())
-        .orElseGet(() ->
-            CompletableFuture.failedFuture(EngineLog.LOG.commandWithoutNode("The drain of the node")))
+        .orElseGet(() -> CompletableFuture.failedFuture(
+            EngineLog.LOG.commandWithoutNode("The drain of the node")))
         .minimalCompletionStage();
   }
 

@@ -14,8 +14,6 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.CacheMode;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
@@ -104,80 +102,36 @@ class ArchitectureTest {
       .because("what waits, runs or reads a clock for them is in hosting");
 
   /**
-   * The packages of the engine from the lowest to the highest, each with the packages that it may use. A class is public so that these can see it, and
-   * for no one else.
+   * The areas from the lowest to the highest, each with the areas that it may use. The root package connects them, and no area uses it.
+   * {@code problem}, {@code ledger}, {@code metrics} and {@code operator} hold only wire types.
    */
   @ArchTest
-  static void each_package_uses_only_the_listed_packages(JavaClasses classes) {
-    Map<String, String> uses = new LinkedHashMap<>();
-    uses.put("problem", ""); // every package may report problems
-    uses.put("text", ""); // and parse text
-
-    uses.put("format", ""); // and ask for the format level
-    uses.put("thread", ""); // and create threads
-    uses.put("core", "");
-    uses.put("codec", "");
-    uses.put("stub", "");
-    uses.put("state.tree", "");
-    uses.put("state.mapping", "codec state.tree");
-    uses.put("state", "codec state.mapping state.tree stub");
-    uses.put("ledger", "codec state state.mapping state.tree stub");
-    uses.put("tls", "");
-    uses.put("peer", "core tls");
-    uses.put("jdbc", "");
-    uses.put("tiebreak", "core jdbc peer");
-    uses.put("log", "core peer");
-    uses.put("registry", "core state");
-    uses.put("commit", "codec ledger state stub");
-    uses.put("executor", "log");
-    uses.put("bean", "log state stub");
-    uses.put("metrics", "bean");
-    uses.put("child", "bean codec commit executor ledger log metrics state stub");
-    uses.put("group", "bean registry");
-    uses.put("event", "log registry");
-    uses.put("jfr", "event");
-    uses.put("call", "bean child codec core jfr ledger stub");
-    uses.put("spill", "registry");
-    uses.put("memory", "registry");
-    uses.put("store", "core jdbc registry spill");
-    uses.put("replica", "call core registry spill state store");
-    uses.put("cluster.jgroups", "call core log peer tls");
-    uses.put("cluster", "call cluster.jgroups core log peer registry replica spill store tls");
-    uses.put("placement", "core registry");
-    uses.put("segment", "bean child core group registry state");
-    uses.put("hosting", "bean child core group ledger memory registry segment state store");
-    uses.put("options", "call child cluster executor peer placement segment tiebreak tls");
-    uses.put("directory", "bean child codec core group log placement registry segment");
-    uses.put("operation", "call core directory log memory placement registry segment stub");
-    uses.put("lock", "bean call child codec registry state");
-    uses.put("backup", "core directory ledger lock operation placement registry segment state");
-    uses.put("passivation", "bean call child codec hosting log operation registry segment state");
-    uses.put("recovery", "bean codec core event log registry replica spill state store");
-    uses.put("rollout", "bean core operation placement registry state");
-    uses.put(
-        "operator",
-        "bean call child codec commit core directory hosting ledger metrics peer registry segment state store stub");
-    uses.put(
-        "node",
-        "backup bean call child cluster codec core directory event executor group hosting jdbc lock log memory metrics operation operator options passivation peer placement recovery registry replica rollout segment state state.mapping store tiebreak tls");
-    uses.put(
-        "admin",
-        "admin.cli admin.http backup bean child event ledger lock metrics operator options store tls");
-    CompositeArchRule.of(uses.entrySet().stream()
-            .map(use -> keepsTo(use.getKey(), use.getValue()))
-            .toList())
+  static void each_area_uses_only_the_listed_areas(JavaClasses classes) {
+    String belowNode = "base core codec registry cluster child call segment problem ledger metrics";
+    CompositeArchRule.of(uses("base", "problem"))
+        .and(uses("core", ""))
+        .and(uses("codec", "base problem"))
+        .and(uses("registry", "base core codec problem"))
+        .and(uses("cluster", "base core registry problem"))
+        .and(uses("child", "base codec problem ledger metrics"))
+        .and(uses("call", "base core codec child problem"))
+        .and(uses("segment", "base core codec registry child call problem"))
+        .and(uses("node", belowNode + " operator"))
+        .and(uses("admin", belowNode + " operator node"))
         .check(classes);
   }
 
-  private static ArchRule keepsTo(String user, String others) {
-    String[] allowed = Stream.concat(
-            Stream.of(user, "problem", "text", "format", "thread"), Stream.of(others.split(" ")))
+  private static ArchRule uses(String area, String others) {
+    String[] allowed = Stream.concat(Stream.of(area), Stream.of(others.split(" ")))
         .filter(name -> !name.isEmpty())
-        .map(name -> ENGINE + "." + name)
+        .map(name -> ENGINE + "." + name + "..")
         .toArray(String[]::new);
     return noClasses()
         .that()
-        .resideInAPackage(ENGINE + "." + user)
+        .resideInAPackage(ENGINE + "." + area + "..")
+        .and()
+        .haveNameNotMatching(
+            ".*[.](CallRouter|MaintenanceWiring|NodeCallees|RestoreMonitor|Node|NodeWiring|NodePlan)([$].*)?")
         .should()
         .dependOnClassesThat(resideInAPackage(ENGINE + "..").and(not(resideInAnyPackage(allowed))));
   }

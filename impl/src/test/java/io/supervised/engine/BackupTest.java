@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.BackupCluster;
 import io.supervised.ChildState;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.QuorumLostException;
@@ -19,6 +18,7 @@ import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.testing.BackupCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,15 +4,15 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildInfo;
 import io.supervised.ClusterNode;
 import io.supervised.Run;
-import io.supervised.engine.testing.TestNodes.RecordingListener;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestNodes.RecordingListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,8 @@ class ClusterTest {
 
   @Test
   void nodes_that_start_at_the_same_time_form_one_cluster_from_the_beginning() throws Exception {
-    List<RecordingListener> recorders = Stream.generate(RecordingListener::new).limit(4).toList();
+    List<RecordingListener> recorders =
+        Stream.generate(RecordingListener::new).limit(4).toList();
     List<Thread> starters = new ArrayList<>();
     for (int i = 0; i < recorders.size(); i++) {
       String name = "n" + i;

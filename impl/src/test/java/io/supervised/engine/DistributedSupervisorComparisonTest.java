@@ -5,9 +5,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.Desk;
-import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildInfo;
 import io.supervised.ChildSpec;
@@ -20,6 +17,9 @@ import io.supervised.Supervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.ChildEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -257,7 +257,8 @@ class DistributedSupervisorComparisonTest {
   }
 
   @Test
-  void any_string_is_a_usable_name() { // there: atoms only, and others never resolve after a partition
+  void any_string_is_a_usable_name() { // there: atoms only, and others never resolve after a
+    // partition
     List<String> names = List.of("ä ö", "urn:cart:42", "42", "jane@b", "a/b c");
     List<Child<Desk>> started = new ArrayList<>();
     names.forEach(name -> started.add(a.startChild(desk(name))));

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.Desk;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildInfo;
@@ -16,6 +14,8 @@ import io.supervised.StartResult;
 import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Started;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.TestNodes;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.Desk;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildInfo;
 import io.supervised.ChildSpec;
 import io.supervised.NotExecutedException;
@@ -18,18 +16,20 @@ import io.supervised.StartResult;
 import io.supervised.Supervisor;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.codec.References;
-import io.supervised.engine.segment.directory.SupervisorScope;
-import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.Node;
-import io.supervised.engine.node.NodeFaults;
-import io.supervised.engine.node.NodePlan;
-import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.codec.References;
+import io.supervised.engine.node.Node;
+import io.supervised.engine.node.NodeFaults;
+import io.supervised.engine.node.NodePlan;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,10 +94,12 @@ class FailedOperationsTest {
 
   @Test
   void operations_beyond_the_queue_limit_are_refused() {
-    ClusterSupervisor a = nodes.create("a", new CallOptions(SOON, 1, 4 << 20, List.of()), Desk.BEAN);
+    ClusterSupervisor a =
+        nodes.create("a", new CallOptions(SOON, 1, 4 << 20, List.of()), Desk.BEAN);
     a.start();
-    List<CompletableFuture<Object>> starts =
-        IntStream.range(0, 1_000).mapToObj(number -> startOutcome(a, "desk-" + number)).toList();
+    List<CompletableFuture<Object>> starts = IntStream.range(0, 1_000)
+        .mapToObj(number -> startOutcome(a, "desk-" + number))
+        .toList();
     List<Object> outcomes = starts.stream().map(CompletableFuture::join).toList();
     assertThat(outcomes)
         .anyMatch(end -> end.equals("started"))

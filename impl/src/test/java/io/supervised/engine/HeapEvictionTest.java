@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
@@ -16,11 +14,13 @@ import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.registry.store.Intercepted;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -125,8 +125,8 @@ class HeapEvictionTest {
         .forEach(name -> assertThat(a.terminateChild(name)).isTrue());
     await()
         .atMost(SOON)
-        .until(
-            () -> RegistryInspector.names(a.slot.current().orElseThrow()).equals(Set.copyOf(remaining)));
+        .until(() ->
+            RegistryInspector.names(a.slot.current().orElseThrow()).equals(Set.copyOf(remaining)));
     awaitEviction(a, remaining);
 
     NAMES.forEach(name ->

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.Desk;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildInfo;
 import io.supervised.ChildPage;
@@ -17,6 +15,8 @@ import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,13 @@ class NamedSupervisorsTest {
   private ClusterSupervisor start(String name) {
     return nodes.start(
         name,
-        Map.of("orders", Optional.empty(), "bills", Optional.empty(), "hasty", Optional.of(SHORT_DEADLINE)),
+        Map.of(
+            "orders",
+            Optional.empty(),
+            "bills",
+            Optional.empty(),
+            "hasty",
+            Optional.of(SHORT_DEADLINE)),
         Desk.BEAN);
   }
 
@@ -169,7 +175,8 @@ class NamedSupervisorsTest {
     });
     Supervisor responsible =
         hasty.stream().filter(each -> each.isMine("waiting")).findFirst().orElseThrow();
-    Child<Desk> child = responsible.child(Desk.class, "waiting"); // so the call is not sent to another node
+    Child<Desk> child =
+        responsible.child(Desk.class, "waiting"); // so the call is not sent to another node
     assertThatThrownBy(() -> child.call(Desk::name))
         .isInstanceOf(NotExecutedException.class)
         .hasMessageContaining("300ms");

@@ -1,16 +1,15 @@
 package io.supervised.engine;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.ReleasedBank.ACCOUNTS;
 import static io.supervised.engine.ReleasedBank.KEYS;
 import static io.supervised.engine.ReleasedBank.WRITTEN;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.BackupCluster;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.Reminder;
 import io.supervised.engine.ReleasedBank.Account;
@@ -21,6 +20,7 @@ import io.supervised.engine.ReleasedBank.Notice;
 import io.supervised.engine.ReleasedBank.Office;
 import io.supervised.engine.ReleasedBank.Payment;
 import io.supervised.engine.ReleasedBank.Savings;
+import io.supervised.engine.testing.BackupCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;

@@ -4,17 +4,17 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.RegistryInspector;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -111,7 +111,8 @@ class TombstonePurgeTest {
     SupervisionOptions shortRetention = SupervisionOptions.defaults().withRememberEnded(RETENTION);
     SupervisedBean bean = new SupervisedBean(
             "visit", Visit.class, 0, false, false, InstanceFactory.of(Visit::new))
-        .withState(StateRules.of(Visit.class, Durability.EACH_CALL, RETENTION, 0).orElseThrow());
+        .withState(
+            StateRules.of(Visit.class, Durability.EACH_CALL, RETENTION, 0).orElseThrow());
     return nodes.start(
         nodes.configuration().in(options.with(store)).with(shortRetention).named(name), bean);
   }

@@ -2,9 +2,9 @@ package io.supervised.junit;
 
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeDeliveryProbe.Progress;
-import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

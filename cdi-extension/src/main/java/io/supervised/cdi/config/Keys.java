@@ -1,7 +1,7 @@
 package io.supervised.cdi.config;
 
-import io.supervised.engine.node.options.Setting;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.node.options.Setting;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;

@@ -3,15 +3,15 @@ package io.supervised.cdi.config;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Supervised;
+import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.RebalanceRule;
-import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.executor.ServerExecutor;
 import io.supervised.engine.child.executor.ThreadKind;
-import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
-import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -108,8 +108,8 @@ final class SupervisionReader {
   private Backoff backoff(Backoff usual) {
     String key = "supervised.restart.backoff-min";
     Duration first = keys.duration(key, SHORTEST, DAY, UP_TO_A_DAY, usual.initial());
-    Duration longest = keys.duration(
-        "supervised.restart.backoff-max", SHORTEST, DAY, UP_TO_A_DAY, usual.max());
+    Duration longest =
+        keys.duration("supervised.restart.backoff-max", SHORTEST, DAY, UP_TO_A_DAY, usual.max());
     if (first.compareTo(longest) > 0) {
       keys.problem(
           key,

@@ -1,8 +1,8 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Cron;
-import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.base.stub.AnnotatedMethods;
+import io.supervised.engine.child.bean.TickSchedule;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;
 import java.time.Instant;

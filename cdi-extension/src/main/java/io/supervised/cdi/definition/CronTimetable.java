@@ -20,7 +20,8 @@ import java.util.Optional;
  * The times of a cron expression in a time zone; the only class that needs cron-utils. A time of day that daylight saving time skips is due
  * at the end of the gap, unless the expression selects every hour.
  */
-public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone) implements TickSchedule {
+public record CronTimetable(ExecutionTime times, boolean hourly, ZoneId zone)
+    implements TickSchedule {
 
   /**
    * Parses an expression in crontab syntax.

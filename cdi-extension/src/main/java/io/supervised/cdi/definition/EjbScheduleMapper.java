@@ -1,8 +1,8 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Cron.Missed;
-import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.base.stub.AnnotatedMethods;
+import io.supervised.engine.child.bean.TickSchedule;
 import jakarta.ejb.Schedule;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;

@@ -1,8 +1,8 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Every;
-import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.base.stub.AnnotatedMethods;
+import io.supervised.engine.child.bean.TimerRules;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;

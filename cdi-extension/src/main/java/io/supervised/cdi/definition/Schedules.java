@@ -1,12 +1,12 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Cron;
+import io.supervised.engine.base.stub.AnnotatedMethods;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
-import io.supervised.engine.child.bean.TickSchedule;
-import io.supervised.engine.base.stub.AnnotatedMethods;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,13 +3,13 @@ package io.supervised.cdi.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.OwnershipOptions;
-import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.cluster.peer.DnsDiscovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import java.time.Duration;
 import java.util.ArrayList;

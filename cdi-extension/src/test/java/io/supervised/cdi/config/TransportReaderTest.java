@@ -2,9 +2,9 @@ package io.supervised.cdi.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.node.options.Configuration;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;

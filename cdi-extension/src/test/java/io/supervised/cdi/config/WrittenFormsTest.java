@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Durability;
 import io.supervised.engine.child.bean.BeanPolicy;
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.node.options.Configuration;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -8,9 +8,9 @@ import io.supervised.Every;
 import io.supervised.cdi.LogBook;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.bean.TickSchedule;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
-import io.supervised.engine.child.bean.TickSchedule;
 import jakarta.ejb.Schedule;
 import jakarta.ejb.Timer;
 import java.time.Duration;
@@ -149,7 +149,8 @@ class SchedulesTest {
       """)
   void calendar_expressions_have_their_ejb_meaning(
       String fields, OffsetDateTime after, OffsetDateTime next) {
-    TickSchedule times = new CalendarTimetable(List.of(fields.split(";")), ZoneId.of("Europe/Berlin"));
+    TickSchedule times =
+        new CalendarTimetable(List.of(fields.split(";")), ZoneId.of("Europe/Berlin"));
     assertThat(times.next(after.toInstant())).contains(next.toInstant());
   }
 

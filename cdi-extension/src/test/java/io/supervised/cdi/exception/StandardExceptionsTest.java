@@ -2,12 +2,12 @@ package io.supervised.cdi.exception;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.WithoutLibrary;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.ExceptionAdapter;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.testing.WithoutLibrary;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.ElementKind;

@@ -2,8 +2,8 @@ package io.supervised.tck.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.testing.TestPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ record AdminActions(Supervisor supervisor) {
     String child = request.required("name");
     return supervisor.terminateChild(child)
         ? DONE
-        : Response.error(404, AdminLog.LOG.noChild(child));
+        : Response.error(404, AdminLog.LOG.unknownChild(child));
   }
 
   Response move(Request request) {

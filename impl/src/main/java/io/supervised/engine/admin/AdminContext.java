@@ -1,11 +1,11 @@
 package io.supervised.engine.admin;
 
 import io.supervised.Supervisor;
-import io.supervised.engine.node.event.NodeHealth;
-import io.supervised.engine.operator.NodeActivity;
-import io.supervised.engine.node.options.Setting;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.cluster.tls.CertificateMonitor;
+import io.supervised.engine.node.event.NodeHealth;
+import io.supervised.engine.node.options.Setting;
+import io.supervised.engine.operator.NodeActivity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

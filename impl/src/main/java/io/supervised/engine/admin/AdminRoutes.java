@@ -4,9 +4,9 @@ import static io.supervised.engine.admin.http.Permission.PUBLIC;
 import static io.supervised.engine.admin.http.Permission.READ;
 import static io.supervised.engine.admin.http.Permission.TOKEN;
 
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.admin.http.AdminRouteTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,8 @@ public final class AdminRoutes {
   }
 
   /** The same, with further fields in the explanation of a child. */
-  public static AdminRouteTable of(AdminContext node, Function<String, Map<String, Object>> details) {
+  public static AdminRouteTable of(
+      AdminContext node, Function<String, Map<String, Object>> details) {
     AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));

@@ -1,12 +1,12 @@
 package io.supervised.engine.admin;
 
-import io.supervised.engine.admin.http.Permission;
-import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterBackup;
 import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.admin.backup.RestoreResult;
+import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.http.Permission;
+import io.supervised.engine.admin.http.Response;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -25,7 +25,8 @@ public final class BackupRoutes {
             Response.stream("application/octet-stream", ClusterBackup.prepare(node)::writeTo));
     routes.post(
         "/api/restore",
-        request -> result(restores.restore(request.body(), BooleanParameters.isSet(request, "replace"))),
+        request ->
+            result(restores.restore(request.body(), BooleanParameters.isSet(request, "replace"))),
         "replace");
     routes.get("/api/restore", Permission.READ, request -> progress(restores.progress()));
   }

@@ -11,7 +11,7 @@ final class BooleanParameters {
   static boolean isSet(Request request, String name) {
     String value = request.optional(name).orElse("false");
     if (!value.matches("true|false")) {
-      throw MaintenanceMessages.MESSAGES.invalidParameter(name, value, "true or false");
+      throw AdminLog.LOG.invalidParameter(name, value, "true or false");
     }
     return Boolean.parseBoolean(value);
   }

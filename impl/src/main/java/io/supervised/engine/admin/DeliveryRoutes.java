@@ -1,14 +1,14 @@
 package io.supervised.engine.admin;
 
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.admin.operator.ClusterOperator;
-import io.supervised.engine.operator.DeliveryList;
 import io.supervised.engine.admin.operator.ParkedSweep;
+import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.engine.operator.DeliveryList;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
   private Response sweep(Request request, boolean discard) {
     boolean all = BooleanParameters.isSet(request, "all");
     if (request.parameters().size() != 1 || (!all && request.optional("all").isPresent())) {
-      throw RepairMessages.MESSAGES.noSelection();
+      throw AdminLog.LOG.noSelection();
     }
     ParkedSweep sweep = new ParkedSweep(cluster, segments, discard);
     ParkedSweep.Result result = request.optional("child").isPresent()

@@ -53,10 +53,7 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   @Override
   public void resumedAfterPause(ClusterNode self, Duration time) {
     events.add(
-        PAUSED,
-        self,
-        String.format(Locale.ROOT, "for %.1f s", time.toMillis() / MILLIS),
-        time);
+        PAUSED, self, String.format(Locale.ROOT, "for %.1f s", time.toMillis() / MILLIS), time);
     events.add(RESUMED, self, "");
     next.resumedAfterPause(self, time);
   }

@@ -1,12 +1,12 @@
 package io.supervised.engine.admin;
 
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
-import io.supervised.engine.admin.operator.ClusterOperator;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.supervised.engine.admin;
 
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.LockTable.HeldLock;
 import java.time.Duration;
@@ -44,8 +44,7 @@ public final class LockRoutes {
   private static OptionalLong fence(Request request) {
     Optional<String> given = request.optional("fence");
     if (given.isPresent() && !given.get().matches("[1-9]\\d{0,17}")) {
-      throw MaintenanceMessages.MESSAGES.invalidParameter(
-          "fence", given.get(), "a positive number");
+      throw AdminLog.LOG.invalidParameter("fence", given.get(), "a positive number");
     }
     return given.stream().mapToLong(Long::parseLong).findFirst();
   }

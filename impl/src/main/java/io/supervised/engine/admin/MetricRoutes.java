@@ -1,17 +1,17 @@
 package io.supervised.engine.admin;
 
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.metrics.CallSample;
+import io.supervised.engine.admin.operator.ClusterOperator;
+import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.child.metrics.ClusterHistory;
+import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.LatencyHistogram;
 import io.supervised.engine.metrics.MethodCalls;
-import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
-import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.registry.store.StoreMetrics;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -40,7 +40,8 @@ record PassivatedReport(Supervisor supervisor) {
   private static boolean matches(PassivatedChild child, Map<String, String> query) {
     String bean = child.bean().orElse("");
     return bean.equalsIgnoreCase(query.getOrDefault("bean", bean))
-        && AdminReports.lowerCase(child.name()).contains(AdminReports.lowerCase(query.getOrDefault("name", "")));
+        && AdminReports.lowerCase(child.name())
+            .contains(AdminReports.lowerCase(query.getOrDefault("name", "")));
   }
 
   private static Map<String, Object> answer(List<PassivatedChild> children, boolean more) {

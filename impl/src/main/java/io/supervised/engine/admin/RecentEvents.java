@@ -127,7 +127,8 @@ public final class RecentEvents implements EventHistory {
   synchronized void runFailed(ClusterNode node, String child, String method, String cause) {
     String run = method + " " + now().truncatedTo(ChronoUnit.HOURS);
     Optional<String> name = Optional.of(child);
-    if (local.stream().noneMatch(known -> known.child().equals(name) && run.equals(known.subjectId()))) {
+    if (local.stream()
+        .noneMatch(known -> known.child().equals(name) && run.equals(known.subjectId()))) {
       addLocal(
           new RecordedEvent(0, now(), "run failed", name, node.name(), method + ": " + cause, run));
     }

@@ -3,10 +3,10 @@ package io.supervised.engine.admin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
-import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
@@ -49,7 +49,7 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
               answer.put(
                   "changes", changes.first().stream().map(StateRoutes::row).toList());
             },
-            () -> answer.put("warning", RepairMessages.MESSAGES.changesUnknown(child)));
+            () -> answer.put("warning", AdminLog.LOG.changesUnknown(child)));
     return Response.of(answer);
   }
 

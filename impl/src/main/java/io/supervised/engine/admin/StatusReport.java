@@ -2,9 +2,9 @@ package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.cluster.tls.CertificateMonitor;
+import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.supervised.engine.call;
 
 import io.supervised.Concurrent;
-import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.child.ledger.Route;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;

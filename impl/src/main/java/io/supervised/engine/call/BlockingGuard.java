@@ -26,7 +26,7 @@ public final class BlockingGuard {
    */
   public static void check(String method) {
     if (!mayBlock()) {
-      throw BlockingMessages.MESSAGES.onEventLoop(method, Thread.currentThread().getName());
+      throw CallLog.LOG.onEventLoop(method, Thread.currentThread().getName());
     }
   }
 

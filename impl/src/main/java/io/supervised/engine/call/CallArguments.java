@@ -12,7 +12,8 @@ final class CallArguments {
   private final @Nullable Object @Nullable [] values;
   private byte @Nullable [] bytes;
 
-  private CallArguments(Codec codec, @Nullable Object @Nullable [] values, byte @Nullable [] bytes) {
+  private CallArguments(
+      Codec codec, @Nullable Object @Nullable [] values, byte @Nullable [] bytes) {
     this.codec = codec;
     this.values = values;
     this.bytes = bytes;

@@ -74,7 +74,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     this.cluster = cluster;
     this.codec = codec;
     this.outcomes = new CallOutcomes(codec, cluster);
-    this.sessions = new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
+    this.sessions =
+        new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
     this.leaveNotice = new LeaveNotice(cluster, sessions);
     this.methods = new BeanMethods();
     LocalCallContext local =
@@ -136,7 +137,8 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
    * @param complete whether the events are the complete history
    * @param replyRequested whether to request the member's complete history in return
    */
-  public void sendHistory(NodeId to, boolean complete, boolean replyRequested, List<String> events) {
+  public void sendHistory(
+      NodeId to, boolean complete, boolean replyRequested, List<String> events) {
     PeerSession session = sessions.sessionTo(to);
     if (session != null) {
       sessions.send(session, new Past(complete, replyRequested, events));

@@ -9,6 +9,7 @@ import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
+import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.base.text.DurationText;
@@ -22,9 +23,9 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 170 to 199, and 1050, 1750 to 1799. */
+/** Messages about calls. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
-interface CallLog extends BasicLogger {
+public interface CallLog extends BasicLogger {
 
   CallLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), CallLog.class, "io.supervised.call");
@@ -189,4 +190,24 @@ interface CallLog extends BasicLogger {
           "The request did not run, because node '%s' cannot write to its store (supervised.store.on-failure=refuse)."
               + " See SUPV00424 in the log of that node, and retry when the store is available")
   StoreUnavailableException storeUnavailable(String node);
+
+  @Message(
+      id = 2850,
+      value =
+          "%s is not a supervised bean on this node, because the container did not discover it."
+              + " Add META-INF/beans.xml to its archive or, in a test, list it in @SupervisedCluster(beans)")
+  String undiscovered(String type);
+
+  @Message(
+      id = 2450,
+      value =
+          "Node '%s' did not run the call, because all replicas of the child's state are missing. Bring back one of the nodes that the problem list names, or run the command accept-loss")
+  StateUnavailableException noReplica(String node);
+
+  @Message(
+      id = 2700,
+      value =
+          "%s() was not run, because it would block the event loop '%s'. Annotate the caller with @Blocking or"
+              + " @RunOnVirtualThread, or use a method that returns a CompletionStage, such as Child.callAsync")
+  IllegalStateException onEventLoop(String method, String thread);
 }

@@ -36,7 +36,8 @@ final class CallOutcomes {
       Object copy = codec.isolate(value, RESULT);
       return () -> copy;
     } catch (SerializationException failure) {
-      return unsendable(child, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
+      return unsendable(
+          child, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
     }
   }
 
@@ -92,7 +93,7 @@ final class CallOutcomes {
         case OVERLOADED -> CallLog.LOG.mailboxFull(child, node);
         case EXPIRED -> CallLog.LOG.notStarted(child, node, timeout(call));
         case NO_STORE -> CallLog.LOG.storeUnavailable(node);
-        case NO_REPLICA -> ReplicaMessages.MESSAGES.noReplica(node);
+        case NO_REPLICA -> CallLog.LOG.noReplica(node);
         case NO_SUCH_CHILD -> CallLog.LOG.noSuchChild(child);
         case GIVEN_UP -> CallLog.LOG.givenUp(child, detail);
         case CYCLE -> CallLog.LOG.cycle(child, detail);

@@ -67,7 +67,7 @@ record CallPlan(
 
   private static Duration parsed(Deadline given, Class<?> type, Method method) {
     return CallRules.duration(given)
-        .orElseThrow(() ->
-            CallLog.LOG.invalidDeadline(type.getTypeName() + "." + method.getName(), given.value()));
+        .orElseThrow(() -> CallLog.LOG.invalidDeadline(
+            type.getTypeName() + "." + method.getName(), given.value()));
   }
 }

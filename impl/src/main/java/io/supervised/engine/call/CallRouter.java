@@ -4,10 +4,10 @@ import io.supervised.NoSuchChildException;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
-import io.supervised.engine.core.NodeId;
-import io.supervised.engine.node.event.CallTimer;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.Route;
+import io.supervised.engine.core.NodeId;
+import io.supervised.engine.node.event.CallTimer;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -154,7 +154,7 @@ public final class CallRouter {
       failure = thrown;
       if (thrown instanceof NoSuchChildException && plans.isUndiscovered(type)) {
         throw new NoSuchChildException(
-            thrown.getMessage() + ". " + DiscoveryMessages.MESSAGES.undiscovered(type.getName()));
+            thrown.getMessage() + ". " + CallLog.LOG.undiscovered(type.getName()));
       }
       throw thrown;
     } finally {
@@ -178,7 +178,8 @@ public final class CallRouter {
     return counts;
   }
 
-  private void recordCompletion(CallTimer timer, String child, Method method, @Nullable Throwable failure) {
+  private void recordCompletion(
+      CallTimer timer, String child, Method method, @Nullable Throwable failure) {
     counts.recordOutcome(child, failure);
     if (timer.isSlow()) {
       NodeId host = cluster.hostOf(child);
@@ -219,7 +220,11 @@ public final class CallRouter {
    */
   @SuppressWarnings("ThreadPriorityCheck") // yielding affects only throughput
   private @Nullable Outcome tryDirect(
-      Callee callee, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
+      Callee callee,
+      String child,
+      CallPlan plan,
+      @Nullable Object[] arguments,
+      List<String> chain) {
     DirectCall direct = null;
     for (int retry = 0; ; retry++) {
       if (!outgoing.has(child)) {
@@ -236,7 +241,11 @@ public final class CallRouter {
   }
 
   private DirectCall direct(
-      Callee callee, String child, CallPlan plan, @Nullable Object[] arguments, List<String> chain) {
+      Callee callee,
+      String child,
+      CallPlan plan,
+      @Nullable Object[] arguments,
+      List<String> chain) {
     Class<?> type = callee.bean().type();
     Target target = local.methods().find(type, plan.type(), plan.key());
     if (target == null) {
@@ -375,7 +384,8 @@ public final class CallRouter {
       return call.outcome().get(remaining, TimeUnit.NANOSECONDS);
     } catch (TimeoutException timeout) {
       outgoing.expire(call.child());
-      call.complete(outcomes.timedOut(call, cluster.self())); // no effect: the call has already ended
+      call.complete(
+          outcomes.timedOut(call, cluster.self())); // no effect: the call has already ended
       return call.outcome().join();
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible);

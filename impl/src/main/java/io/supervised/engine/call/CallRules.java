@@ -4,11 +4,11 @@ import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
 import io.supervised.Undeliverable;
+import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.TimerRules;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Receivers;
-import io.supervised.engine.base.stub.Declarations;
-import io.supervised.engine.base.text.Durations;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -81,15 +81,18 @@ public final class CallRules {
             || method.getReturnType() != void.class
             || method.getParameterCount() != 2
             || method.getParameterTypes()[1] != Throwable.class)) {
-      definitionErrors.add(name + " has @Undeliverable: it must be a non-private instance method of the"
-          + " form void method(M message, Throwable cause)");
+      definitionErrors.add(
+          name + " has @Undeliverable: it must be a non-private instance method of the"
+              + " form void method(M message, Throwable cause)");
     }
     if (method.isAnnotationPresent(OneWay.class) && method.getReturnType() != void.class) {
-      definitionErrors.add(name + " has @OneWay and returns a result: return void, or remove @OneWay");
+      definitionErrors.add(
+          name + " has @OneWay and returns a result: return void, or remove @OneWay");
     }
   }
 
-  private static void checkDeadline(AnnotatedElement element, String name, List<String> definitionErrors) {
+  private static void checkDeadline(
+      AnnotatedElement element, String name, List<String> definitionErrors) {
     Deadline deadline = element.getAnnotation(Deadline.class);
     if (deadline != null && duration(deadline).isEmpty()) {
       definitionErrors.add(name + " has the deadline '" + deadline.value()

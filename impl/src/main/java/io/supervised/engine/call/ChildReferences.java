@@ -1,10 +1,10 @@
 package io.supervised.engine.call;
 
 import io.supervised.Child;
-import io.supervised.engine.call.SerializedChild.Form;
-import io.supervised.engine.codec.References;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.base.stub.StubHandler;
+import io.supervised.engine.call.SerializedChild.Form;
+import io.supervised.engine.codec.References;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;

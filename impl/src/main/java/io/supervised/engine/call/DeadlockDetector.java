@@ -103,7 +103,8 @@ final class DeadlockDetector {
     }
     List<String> extendedPath = new ArrayList<>(path);
     extendedPath.add(call.child());
-    Probe probe = new Probe(origin, number, extendedPath, transmission == null ? CallId.NONE : transmission.id());
+    Probe probe = new Probe(
+        origin, number, extendedPath, transmission == null ? CallId.NONE : transmission.id());
     if (host.equals(cluster.self())) {
       onProbe(cluster.self(), probe);
     } else {
@@ -123,8 +124,9 @@ final class DeadlockDetector {
     List<String> path = probe.path();
     String child = path.get(path.size() - 1);
     Blocker blocker = incoming.blockerOf(caller, probe.call(), child);
-    Wait next =
-        blocker == null || isResolvedByAnotherProbe(blocker, path) ? null : waits.get(blocker.run());
+    Wait next = blocker == null || isResolvedByAnotherProbe(blocker, path)
+        ? null
+        : waits.get(blocker.run());
     if (next == null) {
       return;
     }

@@ -35,6 +35,7 @@ final class DeliveryLimit {
     if (!sent && !accepted && !streamBroken) {
       undelivered += elapsed;
     }
-    return undelivered >= timeoutNanos || stopping >= Math.max(timeoutNanos, MAX_BROKEN_STREAM_NANOS);
+    return undelivered >= timeoutNanos
+        || stopping >= Math.max(timeoutNanos, MAX_BROKEN_STREAM_NANOS);
   }
 }

@@ -2,11 +2,11 @@ package io.supervised.engine.call;
 
 import io.supervised.Caller;
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.Refusal;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;

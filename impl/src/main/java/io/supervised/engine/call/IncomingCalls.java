@@ -6,9 +6,9 @@ import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
 import io.supervised.engine.child.StartFailure;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.StoredValues;
+import io.supervised.engine.core.NodeId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +134,8 @@ final class IncomingCalls {
     } else {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
-      boolean noSuchChild = cluster.isKnownAbsent(absent) && !cluster.startsOnDemand(absent, called);
+      boolean noSuchChild =
+          cluster.isKnownAbsent(absent) && !cluster.startsOnDemand(absent, called);
       RefusalReason retryReason =
           local.children().awaitsStore(absent) ? RefusalReason.NO_STORE : RefusalReason.NOT_HERE;
       reply.refused(noSuchChild ? RefusalReason.NO_SUCH_CHILD : retryReason, failure);

@@ -1,10 +1,10 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.NodeDeliveries;
-import io.supervised.engine.codec.Codec;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.codec.Codec;
 import java.util.function.LongSupplier;
 
 /**

@@ -3,8 +3,8 @@ package io.supervised.engine.call;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.child.ledger.CallIdentity;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
+import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Route;
 import java.time.Duration;
@@ -52,7 +52,7 @@ record MessageTransport(
         throw call.isRepeated()
                 && !DeliveryRules.isRejection(failed)
                 && !(failed instanceof OutcomeUnknownException)
-            ? DeliveryLog.LOG.mayBeApplied(failed)
+            ? LedgerLog.LOG.mayBeApplied(failed)
             : failed;
       }
     };

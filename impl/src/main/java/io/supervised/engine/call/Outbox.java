@@ -188,9 +188,12 @@ final class Outbox {
     Optional<StartFailure> failure = startFailure;
     startFailure = Optional.empty();
     List<PendingCall> failed = new ArrayList<>();
-    waiting.values().removeIf(call -> call.failsAfterRefusal(refusing, failure) && failed.add(call));
+    waiting
+        .values()
+        .removeIf(call -> call.failsAfterRefusal(refusing, failure) && failed.add(call));
     if (!failed.isEmpty()) { // not under the lock
-      transport.schedule(0, () -> failed.forEach(call -> call.complete(transport.timeoutOutcome(call, null))));
+      transport.schedule(
+          0, () -> failed.forEach(call -> call.complete(transport.timeoutOutcome(call, null))));
     }
   }
 

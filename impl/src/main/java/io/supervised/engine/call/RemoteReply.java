@@ -23,7 +23,8 @@ record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, Call
     try {
       return new Returned(id, Bytes.of(codec.encode(new Object[] {value}, "result")));
     } catch (SerializationException failure) {
-      return new Unsendable(id, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
+      return new Unsendable(
+          id, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
     }
   }
 

@@ -91,9 +91,10 @@ final class ActivationEnd {
     worker = null;
     phase = phase == Phase.ENDED ? Phase.ENDED : Phase.ENDING;
     cause = failure;
-    exit = failure instanceof UnreadableStateException || failure instanceof StateUnavailableException
-        ? ExitReason.NOT_TRIED
-        : ExitReason.CRASHED;
+    exit =
+        failure instanceof UnreadableStateException || failure instanceof StateUnavailableException
+            ? ExitReason.NOT_TRIED
+            : ExitReason.CRASHED;
   }
 
   /**
@@ -143,7 +144,8 @@ final class ActivationEnd {
     crashByCall(
         thrown,
         plan().stopTimeout(),
-        printable -> ChildLog.LOG.callCrashed(plan().name(), child.node(), child.token(), printable));
+        printable ->
+            ChildLog.LOG.callCrashed(plan().name(), child.node(), child.token(), printable));
   }
 
   /** Ends a child that a call has crashed, within the given time. Queued calls wait for the next activation. */
@@ -185,7 +187,8 @@ final class ActivationEnd {
             .report(
                 plan().name(),
                 thrown,
-                printable -> ChildLog.LOG.crashed(plan().name(), child.node(), child.token(), printable));
+                printable ->
+                    ChildLog.LOG.crashed(plan().name(), child.node(), child.token(), printable));
       }
       finish();
     }
@@ -199,7 +202,8 @@ final class ActivationEnd {
   }
 
   /** Begins to end the activation for this reason; false if it is not active. */
-  private synchronized boolean beginEnd(ExitReason reason, @Nullable Throwable failure, Duration timeout) {
+  private synchronized boolean beginEnd(
+      ExitReason reason, @Nullable Throwable failure, Duration timeout) {
     if (phase != Phase.ACTIVE) {
       return false;
     }
@@ -332,7 +336,8 @@ final class ActivationEnd {
     long activeMillis = wasActive
         ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activeSince)
         : ActivationOutcome.NEVER_ACTIVE;
-    boolean stopped = stopRequested && !selfInitiated; // a crash before the stop request remains a crash
+    boolean stopped =
+        stopRequested && !selfInitiated; // a crash before the stop request remains a crash
     host.listener()
         .ended(
             child,

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param cause why it crashed; null if it did not, or if a stop had already been requested
  * @param work the reminders and messages that wait for a child whose start has failed
  */
-public record ActivationOutcome(ExitReason exit, long activeMillis, @Nullable Throwable cause, PendingWork work) {
+public record ActivationOutcome(
+    ExitReason exit, long activeMillis, @Nullable Throwable cause, PendingWork work) {
   public ActivationOutcome(ExitReason exit, long activeMillis, @Nullable Throwable cause) {
     this(exit, activeMillis, cause, PendingWork.NONE);
   }

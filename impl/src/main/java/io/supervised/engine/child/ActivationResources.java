@@ -37,9 +37,9 @@ public final class ActivationResources {
     for (Runnable release : end()) {
       try {
         release.run();
-        ResourceLog.LOG.released(child, release);
+        ChildLog.LOG.released(child, release);
       } catch (RuntimeException | Error failed) {
-        ResourceLog.LOG.notReleased(child, release, failed);
+        ChildLog.LOG.notReleased(child, release, failed);
       }
     }
   }

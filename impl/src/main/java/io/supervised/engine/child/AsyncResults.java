@@ -90,7 +90,8 @@ final class AsyncResults {
         && pending.values().stream().anyMatch(since -> System.nanoTime() - since >= nanos);
   }
 
-  private record TrackingInstance(Instance instance, AsyncResults results) implements ForwardingInstance {
+  private record TrackingInstance(Instance instance, AsyncResults results)
+      implements ForwardingInstance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)

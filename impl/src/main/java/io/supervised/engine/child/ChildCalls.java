@@ -1,12 +1,12 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.child.RunningCalls.Running;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
-import io.supervised.engine.child.RunningCalls.Running;
 import io.supervised.engine.child.ledger.CallIdentity;
-import io.supervised.engine.metrics.LatencyHistogram;
 import io.supervised.engine.child.metrics.RecentCalls;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.metrics.LatencyHistogram;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -310,7 +310,8 @@ final class ChildCalls {
 
   /** Whether a call or a scheduled task has been running for at least the given time. */
   boolean isBusyFor(long nanos) {
-    return results.hasPendingFor(nanos) || (nanos == 0 ? mailbox.isBusy() : running.hasRunningFor(nanos));
+    return results.hasPendingFor(nanos)
+        || (nanos == 0 ? mailbox.isBusy() : running.hasRunningFor(nanos));
   }
 
   void hold() {

@@ -1,7 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.ScheduledWorkRunner.Work;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,7 +33,8 @@ final class ChildEventQueue {
     }
   }
 
-  private void deliverFirst(Instance instance) throws InvocationTargetException, IllegalAccessException {
+  private void deliverFirst(Instance instance)
+      throws InvocationTargetException, IllegalAccessException {
     try {
       next().runOn(instance);
     } finally {

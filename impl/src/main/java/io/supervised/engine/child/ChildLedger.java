@@ -7,7 +7,6 @@ import io.supervised.engine.child.commit.CallTransactions;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -15,8 +14,8 @@ import io.supervised.engine.child.ledger.MessageId;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Route;
 import io.supervised.engine.child.ledger.StoredValues;
-import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.LedgerSection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -170,7 +169,7 @@ final class ChildLedger {
       }
       Route.ToChild route = target.routeFor(message);
       if (!host.deliveries().directory().isPossible(route.child(), target.type())) {
-        throw DeliveryLog.LOG.impossibleReceiver(route.child());
+        throw LedgerLog.LOG.impossibleReceiver(route.child());
       }
       byte[] payload = values().write(message);
       // Below that level, the next activation may be of a release that does not track doubts.

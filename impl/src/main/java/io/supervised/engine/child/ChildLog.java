@@ -1,11 +1,15 @@
 package io.supervised.engine.child;
 
 import io.supervised.ClusterNode;
+import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.StoreOutcomeUnknownException;
+import io.supervised.SupervisedException;
 import io.supervised.Token;
 import io.supervised.engine.base.text.DurationText;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
+import java.time.Instant;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -15,7 +19,7 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 150 to 169 and 1650 to 1699. */
+/** Messages about activations, their commits and their timers. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface ChildLog extends BasicLogger {
 
@@ -177,4 +181,81 @@ public interface ChildLog extends BasicLogger {
       value =
           "The last scheduled run of %s failed in %d children, such as '%s' (%s). The log of the node has the stack trace")
   String runsFailed(String method, int count, String child, String cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 128,
+      value = "The last @Cron tick of method %s of child '%s' is recorded at %s, more than an hour"
+          + " after the current time %s. A clock was wrong; the schedule resumes from now."
+          + " Synchronize the clocks of all nodes")
+  void clockWasAhead(String method, String child, Instant recorded, Instant now);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1400,
+      value =
+          "An instance of child '%s' ended while it held %s, which is now released. The next instance must acquire it again")
+  void released(String child, Object resource);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 1401,
+      value = "An instance of child '%s' ended, but %s could not be released. Release it manually")
+  void notReleased(String child, Object resource, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 1600,
+      value =
+          "The state of child '%s' cannot be saved. Until it can, the child is not passivated, moved or restarted, and a crash or"
+              + " a shutdown can lose its changes since the last good snapshot. Correct the cause below")
+  void unsaved(String child, @Cause Throwable cause);
+
+  @Message(
+      id = 1601,
+      value =
+          "The call to child '%s' did not run: it is @Atomic, keyed or a delivery, and the present state cannot be saved for a rollback (%s). Correct the state")
+  NotExecutedException noSavepoint(String child, String cause);
+
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 1602,
+      value =
+          "A transaction of child '%s' rolled back, but its state keeps the changes, because it could not be saved before the"
+              + " transaction. See SUPV01600 for the cause")
+  void notRolledBack(String child);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1603,
+      value =
+          "A @BeforeLastSnapshot method of child '%s' failed. The state from before the method is saved. Correct the cause below")
+  void callbackFailed(String child, @Cause Throwable cause);
+
+  @Message(
+      id = 1604,
+      value =
+          "A transaction of child '%s' rolled back, and the method cannot continue, because Stateful.restore did not reset the"
+              + " state of the running instance. Make restore replace the state instead of adding to it")
+  IllegalStateException notRestoredInPlace(String child);
+
+  @Message(
+      id = 1605,
+      value =
+          "The call to child '%s' was rolled back, because the state that it left cannot be saved (%s). Correct the state")
+  SupervisedException rolledBack(String child, String cause, @Cause Throwable failure);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1606,
+      value =
+          "The outcome of a transaction of child '%s' cannot be read from its state row. The child restarts from that row. Check the database")
+  void inDoubt(String child, @Cause Throwable cause);
+
+  @Message(
+      id = 1051,
+      value =
+          "The call to child '%s' ran, but the store has not confirmed its state (supervised.store.on-failure=refuse)."
+              + " The change may be lost if all nodes stop before the store recovers. Repeat the call only if it is idempotent")
+  StoreOutcomeUnknownException notStored(String child);
 }

@@ -1,11 +1,11 @@
 package io.supervised.engine.child;
 
 import io.supervised.Scheduled;
+import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.TimedMethod;
 import io.supervised.engine.child.bean.TimerRules;
-import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.commit.StateKeeper;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -51,7 +51,8 @@ final class ChildTimers {
     for (TimedMethod each : methods) {
       byName.put(
           each.method().getName(),
-          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN).scheduleAfter(each.period()));
+          new TimerEntry(runner().job(each.method()), each.period(), Source.BEAN)
+              .scheduleAfter(each.period()));
     }
     periodic = Map.copyOf(byName);
     cronTimers = crons.stream()
@@ -94,7 +95,8 @@ final class ChildTimers {
 
   private synchronized ChildEventQueue eventQueue() {
     if (eventQueue == null) {
-      eventQueue = new ChildEventQueue(work -> new TimerEntry(work, null, Source.BEAN).scheduleAfter(Duration.ZERO));
+      eventQueue = new ChildEventQueue(
+          work -> new TimerEntry(work, null, Source.BEAN).scheduleAfter(Duration.ZERO));
     }
     return eventQueue;
   }

@@ -12,8 +12,8 @@ import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.CommitContext;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -82,7 +82,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   Object commit(Method method, @Nullable Object[] arguments, @Nullable CallReceipt receipt)
       throws IllegalAccessException, InvocationTargetException {
     if (child.isTerminating()) {
-      throw DeliveryLog.LOG.terminating(
+      throw LedgerLog.LOG.terminating(
           childName(), child.ledger().current().backlog().outgoing());
     }
     return commitEvenIfTerminating(method, arguments, receipt);

@@ -30,7 +30,12 @@ final class CronTimer implements Delivery {
   private @Nullable ScheduledFuture<?> next;
   private boolean stopped;
 
-  CronTimer(CronMethod method, LiveChild child, ScheduledWorkRunner runner, ChildThreads threads, Clock clock) {
+  CronTimer(
+      CronMethod method,
+      LiveChild child,
+      ScheduledWorkRunner runner,
+      ChildThreads threads,
+      Clock clock) {
     this.method = method;
     this.child = child;
     this.runner = runner;
@@ -79,7 +84,7 @@ final class CronTimer implements Delivery {
   private synchronized Instant lastTick() {
     Instant now = clock.instant();
     if (!TickTime.isPlausible(lastTick, now)) {
-      TimerLog.LOG.clockWasAhead(method.name(), child.plan().name(), lastTick, now);
+      ChildLog.LOG.clockWasAhead(method.name(), child.plan().name(), lastTick, now);
       var unused = child.recordTick(method.tickKey(), now);
       lastTick = now;
     }

@@ -4,7 +4,7 @@ import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.commit.HeldReply;
 import io.supervised.engine.child.ledger.CallIdentity;
-import io.supervised.engine.child.ledger.DeliveryLog;
+import io.supervised.engine.child.ledger.LedgerLog;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +42,7 @@ record DeduplicatingInstance(LiveChild child, CallIdentity identity) implements 
   private Throwable forSender(CallIdentity.Sequenced message, Throwable thrown) {
     return child.ledger().current().hasRecentlyApplied(message.id())
             && !child.host().deliveries().isUnconfirmed(thrown)
-        ? DeliveryLog.LOG.mayBeApplied(thrown)
+        ? LedgerLog.LOG.mayBeApplied(thrown)
         : thrown;
   }
 }

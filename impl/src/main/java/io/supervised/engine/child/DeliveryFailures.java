@@ -4,7 +4,6 @@ import io.supervised.NoSuchChildException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Attempts.Status;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -60,7 +59,7 @@ final class DeliveryFailures {
             message.attempts(), Thrown.text(cause), !DeliveryRules.isTransient(cause), now());
     String name = child.plan().name();
     if (next.isParked() && next.status() == Status.NOT_APPLIED && hasHandler(message)) {
-      DeliveryLog.LOG.undeliverable(
+      LedgerLog.LOG.undeliverable(
           message.label(), message.type(), name, next.failures(), Thrown.printable(cause));
       return undeliverable(message, cause);
     } else if (next.isParked()) {
@@ -91,7 +90,7 @@ final class DeliveryFailures {
       var unused = child.ledger().values().readMessage(message.payload(), handlers);
       return true;
     } catch (RuntimeException | LinkageError unfit) {
-      DeliveryLog.LOG.debugf(unfit, "no @Undeliverable method takes a %s", message.type());
+      LedgerLog.LOG.debugf(unfit, "no @Undeliverable method takes a %s", message.type());
       return false;
     }
   }
@@ -109,7 +108,7 @@ final class DeliveryFailures {
     Throwable cause = causes.get(undeliverable.label());
     return cause != null
         ? cause
-        : DeliveryLog.LOG.recordedFailure(undeliverable.attempts().lastFailure());
+        : LedgerLog.LOG.recordedFailure(undeliverable.attempts().lastFailure());
   }
 
   synchronized void handled(PendingMessage undeliverable) {

@@ -1,9 +1,9 @@
 package io.supervised.engine.child;
 
 import io.supervised.engine.child.ledger.Backlog;
-import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.ledger.PendingDelivery;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

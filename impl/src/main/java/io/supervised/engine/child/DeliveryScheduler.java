@@ -6,13 +6,12 @@ import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Attempts;
 import io.supervised.engine.child.ledger.Backlog;
 import io.supervised.engine.child.ledger.BacklogPage;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
-import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.PendingWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -234,7 +233,7 @@ final class DeliveryScheduler {
                   relay.drain(last);
                 }
                 if (terminated && losesReminders) {
-                  DeliveryLog.LOG.remindersDeleted(child.plan().name());
+                  LedgerLog.LOG.remindersDeleted(child.plan().name());
                 }
               },
               host.threads().callbacks());

@@ -104,7 +104,9 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   @Override
   public boolean isActive() {
-    return end.isStartingOrActive() && host.runPermit().isValid() && !replicatedLedger().terminating();
+    return end.isStartingOrActive()
+        && host.runPermit().isValid()
+        && !replicatedLedger().terminating();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.metrics.LatencyHistogram;
 import io.supervised.engine.child.metrics.NodeMetrics;
+import io.supervised.engine.metrics.LatencyHistogram;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +66,8 @@ final class NodeCalls {
 
   private static Map<String, CallFigures> forWire(Map<String, LatencyHistogram> histograms) {
     Map<String, CallFigures> latencies = new HashMap<>();
-    histograms.forEach((name, histogram) -> latencies.put(name, new CallFigures(histogram.counts())));
+    histograms.forEach(
+        (name, histogram) -> latencies.put(name, new CallFigures(histogram.counts())));
     return latencies;
   }
 

@@ -5,10 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.codec.Codec;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.DeliveryClock;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.DeliveryRules;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -16,9 +14,10 @@ import io.supervised.engine.child.ledger.LossReport;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredValues;
-import io.supervised.engine.problem.Problem;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.problem.Problem;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,7 +95,7 @@ public final class NodeDeliveries {
     this.droppedMessages =
         new LossReport("messages-dropped", LedgerLog.LOG::messagesDropped, LOSS_LISTED, clock);
     this.overflows =
-        new LossReport("messages-dropped", DeliveryLog.LOG::overflowDropped, LOSS_LISTED, clock);
+        new LossReport("messages-dropped", LedgerLog.LOG::overflowDropped, LOSS_LISTED, clock);
     this.evictedKeys =
         new LossReport("idempotency-keys-evicted", LedgerLog.LOG::keysEvicted, LOSS_LISTED, clock);
     this.missingPages =
@@ -128,7 +127,7 @@ public final class NodeDeliveries {
       return Ledger.remainderOf(directory().recordOf(message.receiver()))
           .hasRecentlyApplied(message.id());
     } catch (RuntimeException unavailable) {
-      DeliveryLog.LOG.debugf(unavailable, "receipts of '%s' not read", message.receiver());
+      LedgerLog.LOG.debugf(unavailable, "receipts of '%s' not read", message.receiver());
       return false;
     }
   }
@@ -241,7 +240,7 @@ public final class NodeDeliveries {
   }
 
   public static String describeStranded(long messages, String example) {
-    return DeliveryLog.LOG.stranded(messages, example);
+    return LedgerLog.LOG.stranded(messages, example);
   }
 
   List<Problem> problems() {

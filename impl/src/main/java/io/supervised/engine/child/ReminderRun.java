@@ -5,7 +5,7 @@ import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.commit.HeldReply;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Attempts;
-import io.supervised.engine.child.ledger.DeliveryLog;
+import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.child.ledger.StoredValues;
@@ -84,7 +84,7 @@ record ReminderRun(LiveChild child, ChildHost host, Consumer<Boolean> done) impl
       return result;
     } finally {
       if (wasTerminating && !child.isTerminating()) {
-        DeliveryLog.LOG.terminationCancelled(child.plan().name());
+        LedgerLog.LOG.terminationCancelled(child.plan().name());
         child.committing().reload(); // restarts its work loop and timers
       }
     }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class RunningCalls {
 
   private volatile @Nullable Set<Running> concurrentCalls; // null before the first
-  private volatile @Nullable Running exclusiveCall; // a field of its own, since most calls are of that kind
+  private volatile @Nullable Running
+      exclusiveCall; // a field of its own, since most calls are of that kind
 
   /** A running call. */
   static final class Running {

@@ -3,10 +3,10 @@ package io.supervised.engine.child;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Cron;
+import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimedMethod;
-import io.supervised.engine.child.ScheduledWorkRunner.Work;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

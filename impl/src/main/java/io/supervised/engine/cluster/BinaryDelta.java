@@ -119,7 +119,9 @@ final class BinaryDelta {
       return new int[] {0, 0};
     }
     for (int distance = 1; distance <= 2 * MAX_SEARCH_DISTANCE; distance++) {
-      for (int old = Math.max(0, distance - MAX_SEARCH_DISTANCE); old <= Math.min(distance, MAX_SEARCH_DISTANCE); old++) {
+      for (int old = Math.max(0, distance - MAX_SEARCH_DISTANCE);
+          old <= Math.min(distance, MAX_SEARCH_DISTANCE);
+          old++) {
         if (isSame(start + old, next + distance - old)) {
           return new int[] {old, distance - old};
         }

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.core.GridView;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.store.Store;
@@ -40,7 +40,8 @@ final class CacheMap implements ReplicatedMap {
   private volatile @Nullable CachedView cachedView;
 
   /** Caches the view for a topology and the reachable members: every write reads it, and it seldom changes. */
-  private record CachedView(LocalizedCacheTopology topology, List<Address> reachable, GridView view) {}
+  private record CachedView(
+      LocalizedCacheTopology topology, List<Address> reachable, GridView view) {}
 
   /**
    * Creates the map.

@@ -1,20 +1,20 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.cluster.jgroups.GridTransport;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.CatchUpGuard;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
-import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -84,14 +84,16 @@ public final class Cluster {
    * @param sockets for connections between nodes; the application's data grid has its own
    * @throws StartupException if the others can't be reached; nothing is left open
    */
-  public void connect(NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets) {
+  public void connect(
+      NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets) {
     InfinispanVersionCheck library = InfinispanVersionCheck.detect();
     library.warn();
     InfinispanJarCheck.check(Cluster.class.getClassLoader(), library.built());
     Duration attemptTimeout = options.startTimeout().dividedBy(ATTEMPTS);
     for (int attempt = 1; attempt <= ATTEMPTS && connection == null; attempt++) {
       try {
-        connection = GridConnection.open(grid(endpoint, endpoints, name, sockets), name, attemptTimeout.toMillis());
+        connection = GridConnection.open(
+            grid(endpoint, endpoints, name, sockets), name, attemptTimeout.toMillis());
       } catch (TimeoutException timedOut) {
         ClusterLog.LOG.connectTimedOut(options.name(), endpoint, attemptTimeout, attempt, ATTEMPTS);
       } catch (InterruptedException stop) {
@@ -113,7 +115,8 @@ public final class Cluster {
     }
   }
 
-  private Grid grid(NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets)
+  private Grid grid(
+      NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets)
       throws Exception {
     providedManager = options.dataGrid().get();
     return providedManager == null
@@ -131,7 +134,10 @@ public final class Cluster {
     return cause instanceof StartupException startupFailure
         ? startupFailure
         : ClusterLog.LOG.notConnected(
-            options.name(), endpoint, cause == null ? "" : String.valueOf(cause.getMessage()), cause);
+            options.name(),
+            endpoint,
+            cause == null ? "" : String.valueOf(cause.getMessage()),
+            cause);
   }
 
   /** The address in the grid, by which the consistent hash names this node. */

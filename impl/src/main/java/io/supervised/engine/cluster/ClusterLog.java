@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
-import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.cluster.peer.NodePorts;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +16,14 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 200 to 249. */
+/** Messages about the data grid. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface ClusterLog extends BasicLogger {
 
   ClusterLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), ClusterLog.class, "io.supervised.cluster");
+  ClusterLog STORE_LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), ClusterLog.class, "io.supervised.store");
 
   @Message(id = 202, value = "The node could not connect to cluster '%s' from %s: %s")
   StartupException notConnected(
@@ -143,4 +145,18 @@ public interface ClusterLog extends BasicLogger {
 
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noCallChannel(String reason, @Cause Throwable cause);
+
+  @Message(
+      id = 2750,
+      value = "The Infinispan jars have incompatible versions: %s. Use %s for all of them: import"
+          + " io.supervised:supervised-bom before other BOMs, such as that of Quarkus")
+  StartupException mismatched(String jars, String version);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 3320,
+      value =
+          "Passivated children stay in the heap, because this Infinispan version cannot evict them: %s."
+              + " Use the version that Supervised was built with")
+  void unsupported(String reason);
 }

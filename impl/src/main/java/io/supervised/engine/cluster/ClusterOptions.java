@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.engine.cluster.peer.Discovery;
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.cluster.tls.Credentials;
+import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -51,7 +51,15 @@ public record ClusterOptions(
   /** These options with a supplier of the application's cache manager. */
   public ClusterOptions withDataGrid(Supplier<? extends @Nullable Object> cacheManager) {
     return new ClusterOptions(
-        name, discovery, segments, distributed, startTimeout, cacheManager, credentials, store, replicas);
+        name,
+        discovery,
+        segments,
+        distributed,
+        startTimeout,
+        cacheManager,
+        credentials,
+        store,
+        replicas);
   }
 
   /** These options for a node whose connections are encrypted and authenticated. */

@@ -116,7 +116,8 @@ final class ConflictResolutionRetrier {
           cache.getCacheConfiguration().clustering().partitionHandling().mergePolicy();
     }
 
-    private void onAttemptEnded(int view, long begun, Set<Object> differing, @Nullable Throwable failure) {
+    private void onAttemptEnded(
+        int view, long begun, Set<Object> differing, @Nullable Throwable failure) {
       if (!isStillNeeded()) {
         return;
       }

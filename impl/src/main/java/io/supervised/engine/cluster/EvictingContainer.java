@@ -68,7 +68,7 @@ public final class EvictingContainer {
       return Optional.of(new EvictingContainer(
           ComponentRegistry.componentOf(cache, BasicComponentRegistry.class), eviction));
     } catch (ReflectiveOperationException | RuntimeException | LinkageError other) {
-      EvictionLog.LOG.unsupported(other.toString());
+      ClusterLog.STORE_LOG.unsupported(other.toString());
       return Optional.empty();
     }
   }

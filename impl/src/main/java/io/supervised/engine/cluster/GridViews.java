@@ -32,7 +32,9 @@ final class GridViews {
   static GridView of(LocalizedCacheTopology topology) {
     Set<UUID> members = topology.getPhase() == Phase.CONFLICT_RESOLUTION
         ? Set.of()
-        : topology.getActualMembers().stream().map(OwnCacheManager::uuid).collect(Collectors.toSet());
+        : topology.getActualMembers().stream()
+            .map(OwnCacheManager::uuid)
+            .collect(Collectors.toSet());
     return new GridView(topology.getTopologyId(), members);
   }
 

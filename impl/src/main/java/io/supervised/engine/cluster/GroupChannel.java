@@ -87,7 +87,8 @@ public final class GroupChannel {
 
   /** The control network has just connected to a node. Has no effect on the application's channel. */
   public void onPeerConnected(NodePorts endpoint) {
-    ownTransport().ifPresent(transport -> new MergeTrigger(channel, transport).onPeerConnected(endpoint));
+    ownTransport()
+        .ifPresent(transport -> new MergeTrigger(channel, transport).onPeerConnected(endpoint));
   }
 
   /** Empty for the application's channel. */

@@ -58,7 +58,8 @@ final class HashPlacement<H extends ConsistentHash> implements Placement {
     Map<Address, NodeId> known = new HashMap<>();
     for (int segment = 0; segment < hash.getNumSegments(); segment++) {
       NodeId owner = known.computeIfAbsent(
-          hash.locatePrimaryOwnerForSegment(segment), address -> byData.get(OwnCacheManager.uuid(address)));
+          hash.locatePrimaryOwnerForSegment(segment),
+          address -> byData.get(OwnCacheManager.uuid(address)));
       if (owner != null) {
         owners.put(segment, owner);
       }

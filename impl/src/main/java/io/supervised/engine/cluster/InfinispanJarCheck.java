@@ -38,7 +38,7 @@ final class InfinispanJarCheck {
       jars.add(artifact + " " + version + " (" + jar + ")");
     });
     if (minors.size() > 1) {
-      throw InfinispanJarMessages.MESSAGES.mismatched(String.join(", ", jars), built);
+      throw ClusterLog.LOG.mismatched(String.join(", ", jars), built);
     }
   }
 

@@ -22,14 +22,16 @@ record InfinispanVersionCheck(String found, String built, List<String> copies) {
 
   static InfinispanVersionCheck detect() {
     ClassLoader loader = InfinispanVersionCheck.class.getClassLoader();
-    try (InputStream file = InfinispanVersionCheck.class.getResourceAsStream("built-with.properties")) {
+    try (InputStream file =
+        InfinispanVersionCheck.class.getResourceAsStream("built-with.properties")) {
       Properties built = new Properties();
       built.load(file);
       List<String> copies = Collections.list(loader.getResources(CLASS)).stream()
           .map(URL::toString)
           .distinct()
           .toList();
-      return new InfinispanVersionCheck(Version.getVersion(), built.getProperty("infinispan"), copies);
+      return new InfinispanVersionCheck(
+          Version.getVersion(), built.getProperty("infinispan"), copies);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

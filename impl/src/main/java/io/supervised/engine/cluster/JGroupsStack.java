@@ -32,7 +32,8 @@ public final class JGroupsStack {
   /** With credentials, the coordinator may be an unlisted node. */
   static String xml(
       Discovery discovery, NodePorts self, List<NodePorts> endpoints, boolean authenticated) {
-    boolean partial = discovery.isDynamic() || (authenticated && discovery instanceof HostsDiscovery);
+    boolean partial =
+        discovery.isDynamic() || (authenticated && discovery instanceof HostsDiscovery);
     String hosts = endpoints.stream()
         .map(endpoint -> endpoint.host() + "[" + endpoint.port() + "]")
         .collect(Collectors.joining(","));
@@ -42,12 +43,14 @@ public final class JGroupsStack {
         .replace("@hosts@", hosts)
         .replace("@partial@", Boolean.toString(partial))
         .replace("@offset@", Integer.toString(NodePorts.DETECTOR_OFFSET))
-        .replace("@join@", discovery.hasOtherListener(self) ? JOIN_TIMEOUT_WITH_PEERS : JOIN_TIMEOUT_ALONE);
+        .replace(
+            "@join@",
+            discovery.hasOtherListener(self) ? JOIN_TIMEOUT_WITH_PEERS : JOIN_TIMEOUT_ALONE);
   }
 
   private static String template() {
-    try (InputStream file =
-        requireNonNull(JGroupsStack.class.getResourceAsStream("stack.xml"), "stack.xml is missing")) {
+    try (InputStream file = requireNonNull(
+        JGroupsStack.class.getResourceAsStream("stack.xml"), "stack.xml is missing")) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -34,7 +34,9 @@ final class MergeStrategy extends PreferAvailabilityStrategy {
   private final ConflictResolutionRetrier resolution;
 
   private MergeStrategy(
-      EventLogManager events, PersistentUUIDManager identities, ConflictResolutionRetrier resolution) {
+      EventLogManager events,
+      PersistentUUIDManager identities,
+      ConflictResolutionRetrier resolution) {
     super(events, identities);
     this.identities = identities;
     this.resolution = resolution;
@@ -131,7 +133,8 @@ final class MergeStrategy extends PreferAvailabilityStrategy {
     public ClusterCacheStatus computeIfAbsent(
         String cache, Function<? super String, ? extends ClusterCacheStatus> factory) {
       return super.computeIfAbsent(
-          cache, cache.equals(OwnCacheManager.CHILDREN) ? factory.andThen(this::withStrategy) : factory);
+          cache,
+          cache.equals(OwnCacheManager.CHILDREN) ? factory.andThen(this::withStrategy) : factory);
     }
 
     private ClusterCacheStatus withStrategy(ClusterCacheStatus status) {

@@ -56,7 +56,8 @@ final class OwnCacheManager {
 
   OwnCacheManager(ClusterOptions options, String node, JChannel channel, ClassLoader loader) {
     this.options = options;
-    this.manager = new DefaultCacheManager(globalConfiguration(options, node, channel, loader), false);
+    this.manager =
+        new DefaultCacheManager(globalConfiguration(options, node, channel, loader), false);
     this.resolution = MergeStrategy.install(GlobalComponentRegistry.of(manager));
   }
 
@@ -136,10 +137,15 @@ final class OwnCacheManager {
   private static GlobalConfiguration globalConfiguration(
       ClusterOptions options, String node, JChannel channel, ClassLoader loader) {
     Properties transportProperties = new Properties();
-    transportProperties.put(JGroupsTransport.CHANNEL_CONFIGURATOR, new ChannelConfigurator(channel));
+    transportProperties.put(
+        JGroupsTransport.CHANNEL_CONFIGURATOR, new ChannelConfigurator(channel));
     GlobalConfigurationBuilder global = GlobalConfigurationBuilder.defaultClusteredBuilder();
     global.classLoader(loader);
-    global.transport().clusterName(options.name()).nodeName(node).withProperties(transportProperties);
+    global
+        .transport()
+        .clusterName(options.name())
+        .nodeName(node)
+        .withProperties(transportProperties);
     global.transport().distributedSyncTimeout(options.startTimeout().toMillis());
     options.replicas().zone().ifPresent(global.transport()::rackId);
     global.jmx().disable();

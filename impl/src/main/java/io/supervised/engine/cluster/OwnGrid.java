@@ -13,7 +13,12 @@ final class OwnGrid implements Grid {
   private final GroupChannel channel;
   private final OwnCacheManager caches;
 
-  OwnGrid(ClusterOptions options, ClassLoader loader, String stack, String name, NodeSocketFactory sockets)
+  OwnGrid(
+      ClusterOptions options,
+      ClassLoader loader,
+      String stack,
+      String name,
+      NodeSocketFactory sockets)
       throws Exception {
     this.options = options;
     this.channel = new GroupChannel(stack, name, sockets);

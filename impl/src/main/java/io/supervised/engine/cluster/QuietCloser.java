@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-
 /** Logs a failure to close a resource, so that the remaining resources are still closed. */
 final class QuietCloser {
 

@@ -53,6 +53,7 @@ record ClassPatterns(Set<String> names, Set<String> packages, Set<String> roots)
     String packageName = type.getPackageName();
     return names.contains(type.getName())
         || packages.contains(packageName)
-        || roots.stream().anyMatch(root -> packageName.equals(root) || packageName.startsWith(root + "."));
+        || roots.stream()
+            .anyMatch(root -> packageName.equals(root) || packageName.startsWith(root + "."));
   }
 }

@@ -8,4 +8,5 @@ package io.supervised.engine.codec;
  * @param references converts child references
  * @param loader loads the classes of the application
  */
-record CodecContext(AllowList allowed, RecordTypes records, References references, ClassLoader loader) {}
+record CodecContext(
+    AllowList allowed, RecordTypes records, References references, ClassLoader loader) {}

@@ -11,7 +11,7 @@ import org.jboss.logging.annotations.MessageBundle;
 import org.jboss.logging.annotations.Param;
 import org.jboss.logging.annotations.Pos;
 
-/** Ids 330 to 349. */
+/** Messages about the serialization of calls. {@code message-ranges.txt} lists the ids. */
 @MessageBundle(projectCode = "SUPV", length = 5)
 interface CodecMessages {
 

@@ -18,6 +18,6 @@ public final class NewerStateException extends UnreadableStateException {
 
   /** Creates the exception for a state whose format this version does not know. */
   public static NewerStateException unknownFormat() {
-    return StateMessages.MESSAGES.unknownFormat();
+    return EvolutionLog.LOG.unknownFormat();
   }
 }

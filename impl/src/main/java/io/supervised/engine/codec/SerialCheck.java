@@ -77,7 +77,9 @@ final class SerialCheck {
           && copy.getClass() == original.getClass()
           && !sameFields(plainSuperclasses(original.getClass()), original, copy, 0)) {
         throw firstFailure.report(
-            SerializationFailure.Kind.INHERITED, original.getClass().getTypeName(), candidate -> candidate == original);
+            SerializationFailure.Kind.INHERITED,
+            original.getClass().getTypeName(),
+            candidate -> candidate == original);
       }
     }
   }
@@ -98,7 +100,8 @@ final class SerialCheck {
       }
     } catch (IOException | ClassNotFoundException unreadable) {
       throw filter.isTooDeep()
-          ? firstFailure.report(SerializationFailure.Kind.TOO_DEEP, filter.latest(), candidate -> false)
+          ? firstFailure.report(
+              SerializationFailure.Kind.TOO_DEEP, filter.latest(), candidate -> false)
           : new IOException("it cannot be read back: " + unreadable, unreadable);
     }
     return copies;
@@ -116,7 +119,9 @@ final class SerialCheck {
     if (earlier != null) {
       if (!earlier && isCreatedLast(object)) {
         throw firstFailure.report(
-            SerializationFailure.Kind.CYCLE, object.getClass().getTypeName(), candidate -> candidate == object);
+            SerializationFailure.Kind.CYCLE,
+            object.getClass().getTypeName(),
+            candidate -> candidate == object);
       }
       return;
     }
@@ -180,8 +185,8 @@ final class SerialCheck {
   private static boolean sameFields(List<Class<?>> classes, Object one, Object other, int level) {
     return classes.stream()
         .flatMap(SerialCheck::fields)
-        .allMatch(field ->
-            same(ObjectPath.valueOf(field, one), ObjectPath.valueOf(field, other), level));
+        .allMatch(
+            field -> same(ObjectPath.valueOf(field, one), ObjectPath.valueOf(field, other), level));
   }
 
   /** Also compares the content of classes without {@code equals}; below a few levels, the classes alone. */

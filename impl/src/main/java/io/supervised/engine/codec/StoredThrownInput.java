@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class StoredThrownInput extends StoredValueInput {
   private final @Nullable Throwable cause;
 
-  StoredThrownInput(InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
+  StoredThrownInput(
+      InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
       throws IOException {
     super(in, context, filter, change -> {
       if (change.removed()) {

@@ -14,7 +14,8 @@ final class ThrownOutput extends ValueOutput {
 
   private final ThrownParts parts;
 
-  ThrownOutput(BoundedOutput out, CodecContext context, SerializationFailure firstFailure, ThrownParts parts)
+  ThrownOutput(
+      BoundedOutput out, CodecContext context, SerializationFailure firstFailure, ThrownParts parts)
       throws IOException {
     super(out, context, firstFailure);
     this.parts = parts;

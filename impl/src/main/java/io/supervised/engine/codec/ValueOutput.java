@@ -1,7 +1,7 @@
 package io.supervised.engine.codec;
 
-import io.supervised.engine.codec.SerializationFailure.Kind;
 import io.supervised.engine.codec.References.Reference;
+import io.supervised.engine.codec.SerializationFailure.Kind;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
@@ -20,7 +20,8 @@ class ValueOutput extends ObjectOutputStream {
   private final SerializationFailure firstFailure;
   private final SerialCheck check;
 
-  ValueOutput(BoundedOutput out, CodecContext context, SerializationFailure firstFailure) throws IOException {
+  ValueOutput(BoundedOutput out, CodecContext context, SerializationFailure firstFailure)
+      throws IOException {
     super(out);
     this.bytes = out;
     this.context = context;
@@ -79,7 +80,9 @@ class ValueOutput extends ObjectOutputStream {
 
   @Override
   protected void annotateClass(Class<?> type) throws IOException {
-    if (!firstFailure.isFound() && !context.allowed().allows(type) && !Surrogates.isSurrogate(type)) {
+    if (!firstFailure.isFound()
+        && !context.allowed().allows(type)
+        && !Surrogates.isSurrogate(type)) {
       throw firstFailure.report(
           Kind.NOT_ALLOWED,
           type.getTypeName(),

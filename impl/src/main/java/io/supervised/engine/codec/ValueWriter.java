@@ -109,7 +109,8 @@ final class ValueWriter {
       at = firstFailure.indexIn(values, at);
       String start = ObjectPath.start(label, at, values.length);
       IOException abortCause = firstFailure.abortCause(values);
-      SerializationException known = abortCause == null ? firstFailure.exception(values[at], start) : null;
+      SerializationException known =
+          abortCause == null ? firstFailure.exception(values[at], start) : null;
       throw known == null
           ? explain(typeName(values[at]), start, abortCause == null ? failure : abortCause, bytes)
           : known;

@@ -28,7 +28,8 @@ final class AddressExchange {
     }
     Map<Address, Contact> contacts = new TreeMap<>(state.peers().contacts());
     contacts.keySet().retainAll(Set.copyOf(addresses));
-    return Step.of(found.with(state.peers().withContactsAndCandidates(contacts, state.peers().candidates())));
+    return Step.of(found.with(
+        state.peers().withContactsAndCandidates(contacts, state.peers().candidates())));
   }
 
   /** Sends the responsive addresses to a node that looks for a cluster. */

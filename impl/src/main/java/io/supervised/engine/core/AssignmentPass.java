@@ -151,6 +151,8 @@ final class AssignmentPass {
    */
   private long maxMovesTo(NodeId wanted) {
     boolean limited = limits.maxConcurrent() < destinations.size();
-    return limited ? Math.min(limits.maxConcurrent(), 1 + running.getOrDefault(wanted, 0L)) : limits.maxConcurrent();
+    return limited
+        ? Math.min(limits.maxConcurrent(), 1 + running.getOrDefault(wanted, 0L))
+        : limits.maxConcurrent();
   }
 }

@@ -54,7 +54,10 @@ final class BootstrapQuorum {
     boolean noOtherNodes = covered
         && !state.isElastic() // against leases of unlisted nodes
         && (available
-            || !state.config().hosts().changing()); // against bootstraps beside an undiscovered cluster
+            || !state
+                .config()
+                .hosts()
+                .changing()); // against bootstraps beside an undiscovered cluster
     LongSummaryStatistics ages = ages(state, ballot);
     return suffice(state, voters, minAge) // against bootstraps without a quorum
         && ages.getMin() >= minAge
@@ -98,7 +101,11 @@ final class BootstrapQuorum {
     for (NodeId node : nodes) {
       Candidate candidate = state.peers().candidates().get(node);
       boolean same = candidate != null
-          && candidate.member().settings().quorum().equals(state.self().settings().quorum());
+          && candidate
+              .member()
+              .settings()
+              .quorum()
+              .equals(state.self().settings().quorum());
       if (same || node.equals(state.id())) {
         holders.add(node);
       }

@@ -40,7 +40,8 @@ final class ClusterBootstrap {
 
   /** Lets a member that cannot expect another lease search for nodes with which to bootstrap again. */
   static Step seekIfAdrift(State state) {
-    if (state.status() != MemberStatus.MEMBER || !isAdrift(state)) { // against being adrift for ever
+    if (state.status() != MemberStatus.MEMBER
+        || !isAdrift(state)) { // against being adrift for ever
       return Step.of(state);
     }
     return seek(state, true)
@@ -51,7 +52,8 @@ final class ClusterBootstrap {
 
   private static Step seek(State state, boolean adrift) {
     long now = state.mono();
-    State seeking = state.with(state.peers().withCandidatesSince(now - state.timing().lease()));
+    State seeking =
+        state.with(state.peers().withCandidatesSince(now - state.timing().lease()));
     boolean covered = BootstrapQuorum.suffice(seeking, BootstrapQuorum.candidates(seeking), 0);
     long since = covered ? Math.min(now, state.proposer().coveredSince()) : Long.MAX_VALUE;
     seeking = seeking.with(seeking.proposer().covered(since));
@@ -96,13 +98,16 @@ final class ClusterBootstrap {
     if (state.peers().isDead(from)) {
       return Step.of(state);
     }
-    PeerObservations recent = state.peers().withCandidatesSince(state.mono() - state.timing().lease());
+    PeerObservations recent =
+        state.peers().withCandidatesSince(state.mono() - state.timing().lease());
     State updated = state.with(recent.withCandidate(seek.member(), seek.adrift(), state.mono()));
     if (epoch == null) {
       return Step.of(updated);
     }
     if (seek.adrift() && !epoch.has(from)) {
-      return state.hasQuorum() ? Step.of(updated, new Send(from, new Elsewhere())) : Step.of(updated);
+      return state.hasQuorum()
+          ? Step.of(updated, new Send(from, new Elsewhere()))
+          : Step.of(updated);
     }
     if (epoch.has(from)) {
       PeerObservations lapsed =

@@ -19,7 +19,11 @@ import java.util.List;
  * @param claimMillis how long a claim in the database is valid; 0 without {@link DatabaseArbitration}
  */
 public record ClusterHosts(
-    List<Address> addresses, int quorum, long bootstrapTimeout, boolean changing, long claimMillis) {
+    List<Address> addresses,
+    int quorum,
+    long bootstrapTimeout,
+    boolean changing,
+    long claimMillis) {
 
   private static final int MIN_VOTERS = 5;
 

@@ -36,7 +36,8 @@ final class DatabaseArbitration {
     NodeTableView table = state.nodeTable();
     return table.requestedAt() >= state.voterState().installedAt()
         && !table.rows().containsKey(node)
-        && state.mono() - state.peers().lastSeenAt(node) > state.config().hosts().claimMillis();
+        && state.mono() - state.peers().lastSeenAt(node)
+            > state.config().hosts().claimMillis();
   }
 
   static Step tick(State state) {
@@ -97,7 +98,8 @@ final class DatabaseArbitration {
         || request.sent().mono() < state.nodeTable().requestedAt()) {
       return Step.of(state);
     }
-    State seen = RegistryCatchUp.updateInSync(state.with(state.nodeTable().reading(read, state.mono())));
+    State seen =
+        RegistryCatchUp.updateInSync(state.with(state.nodeTable().reading(read, state.mono())));
     if (!request.row().claims()) {
       return claimIfFree(seen, read.generation());
     }

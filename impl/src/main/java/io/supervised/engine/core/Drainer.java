@@ -38,8 +38,11 @@ final class Drainer {
     if (epoch == null || !epoch.has(from)) {
       return Step.of(state);
     }
-    State updated = state.with(state.acceptingMembers().withDrain(from, drain.wanted(), state.mono()));
-    return updated.isDraining(from) == state.isDraining(from) ? Step.of(updated) : Leader.assign(updated);
+    State updated =
+        state.with(state.acceptingMembers().withDrain(from, drain.wanted(), state.mono()));
+    return updated.isDraining(from) == state.isDraining(from)
+        ? Step.of(updated)
+        : Leader.assign(updated);
   }
 
   static Step rebalance(State state) {

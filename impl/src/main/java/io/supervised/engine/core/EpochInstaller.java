@@ -125,14 +125,16 @@ final class EpochInstaller {
     NodeId leader = epoch.epoch().leader();
     Step step = Drainer.remind(state, leader); // before the leader can begin
     return step.then(now -> Step.of(
-        now, new Send(leader, new Report(epoch.epoch(), now.heldSegments().claims(), now.isInSync()))));
+        now,
+        new Send(leader, new Report(epoch.epoch(), now.heldSegments().claims(), now.isInSync()))));
   }
 
   private static Step endIncarnation(State state) {
     if (state.heldSegments().leaving() && state.heldSegments().runsNothing()) {
       return Step.of(state.in(MemberStatus.GONE));
     }
-    return SegmentHolder.closeEverything(state.in(MemberStatus.RESIGNING)).then(EpochInstaller::beginNewIncarnation);
+    return SegmentHolder.closeEverything(state.in(MemberStatus.RESIGNING))
+        .then(EpochInstaller::beginNewIncarnation);
   }
 
   /** Ends the current incarnation. Its grants are dropped once all segments have closed. */

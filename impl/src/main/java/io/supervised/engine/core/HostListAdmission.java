@@ -26,7 +26,8 @@ record HostListAdmission(
     }
     return HostList.heldBy(candidate)
         .filter(wanted -> !wanted.equals(lists.get(0)))
-        .flatMap(wanted -> new HostListAdmission(lists, members, candidate, wanted).refusalReason());
+        .flatMap(
+            wanted -> new HostListAdmission(lists, members, candidate, wanted).refusalReason());
   }
 
   /**

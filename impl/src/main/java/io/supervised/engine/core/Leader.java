@@ -64,8 +64,9 @@ final class Leader {
     Assignment assignment = state.assignment();
     SortedMap<Integer, GrantId> running = new TreeMap<>(held.segments());
     running.entrySet().removeIf(claim -> !assignment.isHeld(claim.getKey(), claim.getValue()));
-    MoveSlots left =
-        assignment.moves().completed(running, state.mono() + state.config().limits().pause());
+    MoveSlots left = assignment
+        .moves()
+        .completed(running, state.mono() + state.config().limits().pause());
     return left.equals(assignment.moves())
         ? Step.of(state)
         : assign(state.with(assignment.with(left)));
@@ -156,7 +157,9 @@ final class Leader {
     State now = state.with(state.assignment().withLastSent(state.mono()));
     Set<NodeId> missing = missing(now, epoch);
     if (missing.isEmpty()) {
-      return new Step(now, unanswered(now, epoch)).then(Leader::resolveDuplicates).then(Leader::assign);
+      return new Step(now, unanswered(now, epoch))
+          .then(Leader::resolveDuplicates)
+          .then(Leader::assign);
     }
     missing.remove(state.id());
     return Step.of(
@@ -187,7 +190,8 @@ final class Leader {
       Map<NodeId, SortedMap<Integer, Long>> grants) {
     List<Effect> commands = new ArrayList<>();
     moves.forEach((holder, segments) -> commands.add(new Send(holder, new Move(epoch, segments))));
-    grants.forEach((holder, segments) -> commands.add(new Send(holder, new Grant(epoch, segments))));
+    grants.forEach(
+        (holder, segments) -> commands.add(new Send(holder, new Grant(epoch, segments))));
     return commands;
   }
 

@@ -68,7 +68,8 @@ record Lease(
   }
 
   Lease validUntil(Time end) {
-    return new Lease(Time.later(until, end), inForce, lost, lapsedAt, number, lastRequested, requests);
+    return new Lease(
+        Time.later(until, end), inForce, lost, lapsedAt, number, lastRequested, requests);
   }
 
   /** Discards the requests to the voters of an earlier epoch, but keeps the lease that they granted. */

@@ -108,11 +108,10 @@ final class LeaseKeeper {
     }
     boolean lapsed = renew.lapsed()
         && DatabaseArbitration.holdsClaim(state); // against evictions during an outage
-    State updated = state.with(state
-        .peers()
-        .withLapsed(from, lapsed, state.mono())
-        .withInSync(from, renew.inSync()));
-    boolean newlyInSync = updated.peers().inSync().size() > state.peers().inSync().size();
+    State updated = state.with(
+        state.peers().withLapsed(from, lapsed, state.mono()).withInSync(from, renew.inSync()));
+    boolean newlyInSync =
+        updated.peers().inSync().size() > state.peers().inSync().size();
     return grant(RegistryCatchUp.updateInSync(updated), from, renew)
         .then(now -> Leader.remind(now, from, renew.table()))
         .then(now -> newlyInSync ? Leader.assign(now) : Step.of(now));
@@ -154,7 +153,8 @@ final class LeaseKeeper {
   /** Whether a majority of the voters, at enough addresses, has granted the request. */
   private static boolean suffices(State state, EpochRecord epoch, List<NodeId> granted) {
     return 2 * granted.size() > state.voters().size() // against leases from half
-        && HostListTracker.blockBootstrap(state, epoch, granted); // against leases from too few hosts
+        && HostListTracker.blockBootstrap(
+            state, epoch, granted); // against leases from too few hosts
   }
 
   /**

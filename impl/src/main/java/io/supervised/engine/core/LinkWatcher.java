@@ -167,7 +167,9 @@ public final class LinkWatcher {
     }
     return new Step(
         state.with(links.excluding(member, state.mono())),
-        state.members().stream().<Effect>map(each -> new Send(each.id(), command)).toList());
+        state.members().stream()
+            .<Effect>map(each -> new Send(each.id(), command))
+            .toList());
   }
 
   static Step onLinks(State state, NodeId from, Links links) {

@@ -26,7 +26,9 @@ final class MembershipWatcher {
     State connected =
         state.with(isHung(state, address, node) ? peers : peers.withLastSeen(node, state.mono()));
     NodeId before = state.peers().at(address);
-    return before == null || before.equals(node) ? Step.of(connected) : onProvedDead(connected, before);
+    return before == null || before.equals(node)
+        ? Step.of(connected)
+        : onProvedDead(connected, before);
   }
 
   /**
@@ -148,8 +150,8 @@ final class MembershipWatcher {
       return NEVER;
     }
     return joiners(state).stream()
-        .filter(candidate ->
-            NextEpoch.canJoin(state, candidate.member(), state.members())) // against epochs that admit no node
+        .filter(candidate -> NextEpoch.canJoin(
+            state, candidate.member(), state.members())) // against epochs that admit no node
         .mapToLong(Candidate::first)
         .min()
         .orElse(NEVER);

@@ -34,7 +34,8 @@ final class NextEpoch {
     }
     boolean startsEmpty = !state.hasEarlierData()
         && ballot.promises().values().stream()
-            .noneMatch(promised -> promised.promise().inSync()); // against bootstrapping without earlier data
+            .noneMatch(promised ->
+                promised.promise().inSync()); // against bootstrapping without earlier data
     return EpochRecord.of(
         ballot.number(),
         accepted.stream()
@@ -94,7 +95,8 @@ final class NextEpoch {
         && FormatLevels.refusalReason(candidate, state.epoch()).isEmpty()
         && hasRoom(state, candidate, members)
         && LinkWatcher.admits(state, candidate, members) // against returns over broken links
-        && !HostListAdmission.isOutdated(state, candidate, members) // against lists of dead processes
+        && !HostListAdmission.isOutdated(
+            state, candidate, members) // against lists of dead processes
         && HostListAdmission.refusalReason(state, candidate, members).isEmpty();
   }
 
@@ -114,9 +116,10 @@ final class NextEpoch {
   /** The reason why at least one of these members cannot admit the candidate. */
   static Optional<String> refusalReason(Member candidate, List<Member> members) {
     for (Member member : members) {
-      ClusterSettings settings = HostListTracker.isElastic(candidate) && HostListTracker.isElastic(member)
-          ? candidate.settings().withQuorumOf(member.settings())
-          : candidate.settings();
+      ClusterSettings settings =
+          HostListTracker.isElastic(candidate) && HostListTracker.isElastic(member)
+              ? candidate.settings().withQuorumOf(member.settings())
+              : candidate.settings();
       List<String> differences = settings.differencesFrom(member.settings());
       if (!differences.isEmpty()) {
         return Optional.of(String.join(", ", differences) + " (node '" + member.name() + "')");

@@ -30,13 +30,14 @@ record PeerObservations(
     Map<NodeId, Candidate> candidates,
     Map<Address, Contact> contacts) {
 
-  static final PeerObservations NONE =
-      new PeerObservations(NodeTimes.NONE, Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
+  static final PeerObservations NONE = new PeerObservations(
+      NodeTimes.NONE, Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
   /** A node that looks for a cluster. */
   record Candidate(Member member, boolean adrift, long first, long last) {}
 
-  PeerObservations withContactsAndCandidates(Map<Address, Contact> addresses, Map<NodeId, Candidate> seeking) {
+  PeerObservations withContactsAndCandidates(
+      Map<Address, Contact> addresses, Map<NodeId, Candidate> seeking) {
     return new PeerObservations(lastSeen, lapsed, dead, leaving, inSync, seeking, addresses);
   }
 
@@ -65,7 +66,8 @@ record PeerObservations(
   }
 
   PeerObservations withLastSeen(NodeId id, long now) {
-    return new PeerObservations(lastSeen.with(id, now), lapsed, dead, leaving, inSync, candidates, contacts);
+    return new PeerObservations(
+        lastSeen.with(id, now), lapsed, dead, leaving, inSync, candidates, contacts);
   }
 
   PeerObservations withLapsed(NodeId id, boolean without, long now) {
@@ -80,7 +82,13 @@ record PeerObservations(
     return isDead(id)
         ? this
         : new PeerObservations(
-            lastSeen, lapsed, put(dead, id, now), leaving, inSync, remove(candidates, id), contacts);
+            lastSeen,
+            lapsed,
+            put(dead, id, now),
+            leaving,
+            inSync,
+            remove(candidates, id),
+            contacts);
   }
 
   boolean isInSync(NodeId id) {
@@ -108,7 +116,8 @@ record PeerObservations(
   PeerObservations withCandidate(Member member, boolean adrift, long now) {
     Candidate known = candidates.get(member.id());
     Map<NodeId, Candidate> changed = new LinkedHashMap<>(candidates);
-    changed.put(member.id(), new Candidate(member, adrift, known == null ? now : known.first(), now));
+    changed.put(
+        member.id(), new Candidate(member, adrift, known == null ? now : known.first(), now));
     return new PeerObservations(lastSeen, lapsed, dead, leaving, inSync, changed, contacts);
   }
 
@@ -139,7 +148,8 @@ record PeerObservations(
     stillLeaving.keySet().retainAll(epoch.ids());
     Map<NodeId, Candidate> stillSeeking = new LinkedHashMap<>(candidates);
     stillSeeking.keySet().removeAll(epoch.ids());
-    return new PeerObservations(fresh, Map.of(), remembered, stillLeaving, Set.of(), stillSeeking, contacts);
+    return new PeerObservations(
+        fresh, Map.of(), remembered, stillLeaving, Set.of(), stillSeeking, contacts);
   }
 
   private static <K extends Comparable<K>, V> Map<K, V> put(Map<K, V> map, K key, V value) {

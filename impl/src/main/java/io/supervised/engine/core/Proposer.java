@@ -95,7 +95,8 @@ final class Proposer {
         .binding()
         .filter(binding -> binding.generation().equals(state.claim().generation()))
         .filter(binding -> state.epoch() != null
-            || BootstrapQuorum.mayTakeEffect(ballot, binding)) // against epochs that cannot take effect
+            || BootstrapQuorum.mayTakeEffect(
+                ballot, binding)) // against epochs that cannot take effect
         .orElseGet(() -> NextEpoch.compose(state, ballot));
     return sendRequests(state.with(state.proposer().with(ballot.proposing(proposed))));
   }
@@ -109,8 +110,9 @@ final class Proposer {
     if (hasNewFailures(state, ballot)) {
       return begin(state);
     }
-    Step sent =
-        state.mono() - ballot.lastRequested() >= state.timing().retry() ? sendRequests(state) : Step.of(state);
+    Step sent = state.mono() - ballot.lastRequested() >= state.timing().retry()
+        ? sendRequests(state)
+        : Step.of(state);
     return sent.then(Proposer::advance);
   }
 
@@ -142,7 +144,8 @@ final class Proposer {
         requests.add(new Send(voter, request));
       }
     }
-    return new Step(state.with(state.proposer().with(ballot.withLastRequested(state.mono()))), requests);
+    return new Step(
+        state.with(state.proposer().with(ballot.withLastRequested(state.mono()))), requests);
   }
 
   private static Set<NodeId> voters(State state, Ballot ballot) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.core;
 
 import io.supervised.engine.core.Effect.Send;
+import io.supervised.engine.core.Input.Connected;
 import io.supervised.engine.core.Input.Drain;
 import io.supervised.engine.core.Input.End;
 import io.supervised.engine.core.Input.Event;
@@ -8,7 +9,6 @@ import io.supervised.engine.core.Input.Foreign;
 import io.supervised.engine.core.Input.GridChanged;
 import io.supervised.engine.core.Input.HostsFound;
 import io.supervised.engine.core.Input.Leave;
-import io.supervised.engine.core.Input.Connected;
 import io.supervised.engine.core.Input.Rebalance;
 import io.supervised.engine.core.Input.Received;
 import io.supervised.engine.core.Input.Refused;
@@ -176,7 +176,8 @@ public final class Protocol {
     } else if (message instanceof Message.Exclude command) {
       return LinkWatcher.onExclude(state, from, command);
     } else if (message instanceof Seek seek) {
-      return ClusterBootstrap.onSeek(state, seek).then(now -> AddressExchange.sendNeighbours(now, from));
+      return ClusterBootstrap.onSeek(state, seek)
+          .then(now -> AddressExchange.sendNeighbours(now, from));
     } else if (message instanceof Neighbours neighbours) {
       return AddressExchange.onNeighbours(state, neighbours);
     } else if (message instanceof Refuse refuse) {

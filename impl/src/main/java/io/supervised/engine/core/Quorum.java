@@ -56,11 +56,12 @@ final class Quorum {
    */
   private static boolean isUnbrokenSurvivor(
       State state, Ballot ballot, EpochRecord base, Set<NodeId> responders) {
-    return ballot.unbroken() && responders.contains(state.id()) && areDead(ballot, base.ids(), responders);
+    return ballot.unbroken()
+        && responders.contains(state.id())
+        && areDead(ballot, base.ids(), responders);
   }
 
-  private static boolean areDead(
-      Ballot ballot, Iterable<NodeId> members, Set<NodeId> responders) {
+  private static boolean areDead(Ballot ballot, Iterable<NodeId> members, Set<NodeId> responders) {
     for (NodeId member : members) {
       if (!responders.contains(member) && !ballot.deadBefore().contains(member)) {
         return false;

@@ -73,7 +73,8 @@ final class SegmentHolder {
         late.put(number, id);
       }
     }
-    return reconcile(state.with(heldSegments.with(granted).withSeen(grant.segments())), taken.keySet())
+    return reconcile(
+            state.with(heldSegments.with(granted).withSeen(grant.segments())), taken.keySet())
         .then(now -> reportOpen(now, taken.keySet()))
         .then(now -> sendToLeader(now, late, new Release(grant.epoch(), late)));
   }
@@ -109,8 +110,8 @@ final class SegmentHolder {
     }
     return new Step(state.with(heldSegments.with(moving).withSeen(never)), waits)
         .then(now -> reconcile(now, move.segments().keySet()))
-        .then(
-            now -> sendToLeader(now, notHeld, new Release(move.epoch(), notHeld))); // against lost releases
+        .then(now -> sendToLeader(
+            now, notHeld, new Release(move.epoch(), notHeld))); // against lost releases
   }
 
   /**
@@ -158,7 +159,9 @@ final class SegmentHolder {
     EpochRecord epoch = state.epoch();
     HeldSegments heldSegments = state.heldSegments();
     Epoch since = epoch == null ? null : epoch.since(state.id());
-    if (since != null && !heldSegments.leaving() && heldSegments.segment(HeldSegments.LOCAL) == null) {
+    if (since != null
+        && !heldSegments.leaving()
+        && heldSegments.segment(HeldSegments.LOCAL) == null) {
       heldSegments = heldSegments.with(HeldSegments.LOCAL, new Segment(new GrantId(since, 0)));
     }
     return reconcile(state.with(heldSegments));
@@ -254,7 +257,9 @@ final class SegmentHolder {
   }
 
   private static boolean isKept(State state, Segment segment) {
-    return !segment.moving() && !state.heldSegments().leaving() && state.status() == MemberStatus.MEMBER;
+    return !segment.moving()
+        && !state.heldSegments().leaving()
+        && state.status() == MemberStatus.MEMBER;
   }
 
   private static void addEffect(int number, Segment segment, List<Effect> effects) {
@@ -287,7 +292,8 @@ final class SegmentHolder {
   }
 
   /** Sends the message to the leader, unless it concerns no segments. */
-  private static Step sendToLeader(State state, SortedMap<Integer, GrantId> about, Message message) {
+  private static Step sendToLeader(
+      State state, SortedMap<Integer, GrantId> about, Message message) {
     EpochRecord epoch = state.epoch();
     return about.isEmpty() || epoch == null
         ? Step.of(state)

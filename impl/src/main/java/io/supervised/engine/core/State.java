@@ -446,10 +446,12 @@ public final class State {
     copy.claim = claim.generation().equals(next.generation()) ? claim : Claim.of(next.generation());
     copy.announced = next.members();
     copy.watchesLinks = FormatLevels.of(next) >= LinkWatcher.LEVEL;
-    copy.peers = peers.inNewEpoch(next, member -> MembershipWatcher.lastSeenInNextEpoch(this, member));
+    copy.peers =
+        peers.inNewEpoch(next, member -> MembershipWatcher.lastSeenInNextEpoch(this, member));
     copy.acceptingMembers = acceptingMembers.inNewEpoch(next, mono());
-    copy.proposer =
-        proposer.withdrawing(proposer.backoffUntil()).withHighestRound(next.epoch().round());
+    copy.proposer = proposer
+        .withdrawing(proposer.backoffUntil())
+        .withHighestRound(next.epoch().round());
     copy.voterState = VoterState.of(next.epoch(), mono());
     copy.lease = lease.inNewEpoch();
     copy.heldSegments = heldSegments.inNewEpoch();
@@ -492,7 +494,8 @@ public final class State {
    */
   State nextIncarnation() {
     State fresh = new State(config, SurvivorQuorum.nextIncarnation(self, served), now);
-    fresh.peers = PeerObservations.NONE.withContactsAndCandidates(peers.contacts(), peers.candidates());
+    fresh.peers =
+        PeerObservations.NONE.withContactsAndCandidates(peers.contacts(), peers.candidates());
     fresh.proposer = ProposerState.NONE.withHighestRound(proposer.highestRound());
     fresh.heldSegments = heldSegments.leaving() ? HeldSegments.NONE.asLeaving() : HeldSegments.NONE;
     fresh.lease = Lease.none(lease.inForce() || lease.lost(), mono());

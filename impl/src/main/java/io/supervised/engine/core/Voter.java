@@ -17,7 +17,9 @@ final class Voter {
 
   static Step onPrepare(State state, NodeId from, Prepare request) {
     VoterState voterState = state.voterState();
-    if (state.isElastic() && request.base().equals(Epoch.NONE) && ClusterBootstrap.isAdrift(state)) {
+    if (state.isElastic()
+        && request.base().equals(Epoch.NONE)
+        && ClusterBootstrap.isAdrift(state)) {
       return EpochInstaller.resign(
           state); // with its own list, it may be unable to see that a bootstrap has a quorum
     }

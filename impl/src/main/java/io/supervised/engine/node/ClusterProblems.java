@@ -1,7 +1,7 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.segment.Registrar;
 import java.time.Duration;
 import java.util.ArrayList;

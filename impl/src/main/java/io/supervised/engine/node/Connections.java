@@ -1,24 +1,24 @@
 package io.supervised.engine.node;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.jdbc.SchemaCheck;
+import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.arbiter.DatabaseProof;
+import io.supervised.engine.cluster.arbiter.NodeRegistration;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.peer.PeerLog;
+import io.supervised.engine.cluster.peer.PeerNetwork;
+import io.supervised.engine.cluster.peer.PeerOptions;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.base.jdbc.SchemaCheck;
-import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.DatabaseDiscovery;
-import io.supervised.engine.cluster.peer.Discovery;
-import io.supervised.engine.cluster.peer.MembershipLog;
-import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.peer.PeerNetwork;
-import io.supervised.engine.cluster.peer.PeerOptions;
-import io.supervised.engine.cluster.arbiter.DatabaseProof;
-import io.supervised.engine.cluster.arbiter.NodeRegistration;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +88,7 @@ record Connections(
             : Optional.empty(),
         ProtocolSetup.hasElasticList(configuration));
     if (ProtocolSetup.isUnlisted(configuration)) {
-      MembershipLog.LOG.unlisted(ports);
+      PeerLog.LOG.unlisted(ports);
     }
     DepartureTracker departures = new DepartureTracker();
     PeerNetwork network = listen(peers, ports, id, new PeerEventAdapter(loop, cluster, departures));
@@ -124,11 +124,13 @@ record Connections(
         : discovery.endpoints();
   }
 
-  private static PeerNetwork listen(PeerOptions peers, NodePorts ports, NodeId id, PeerEventAdapter feed) {
+  private static PeerNetwork listen(
+      PeerOptions peers, NodePorts ports, NodeId id, PeerEventAdapter feed) {
     try {
       return new PeerNetwork(peers, id, feed);
     } catch (IOException bindFailure) {
-      throw EngineLog.LOG.notListening(ports.lifeAddress(), String.valueOf(bindFailure.getMessage()), bindFailure);
+      throw EngineLog.LOG.notListening(
+          ports.lifeAddress(), String.valueOf(bindFailure.getMessage()), bindFailure);
     }
   }
 

@@ -1,11 +1,11 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildContext;
+import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.bean.ForwardingInstance;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.child.LiveChild;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;

@@ -46,7 +46,9 @@ final class DepartureTracker {
     NodeId current = met.get(gone.address());
     boolean replaced = current != null && !isSameProcess(current, gone.id());
     met.remove(gone.address(), gone.id()); // addresses change along with the nodes
-    return replaced || refusing.contains(gone.address()) ? DepartureKind.DIED : DepartureKind.SILENT;
+    return replaced || refusing.contains(gone.address())
+        ? DepartureKind.DIED
+        : DepartureKind.SILENT;
   }
 
   /** The incarnation ids of one process differ only in their least significant bits. */

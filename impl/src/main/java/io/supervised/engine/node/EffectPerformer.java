@@ -2,6 +2,9 @@ package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.cluster.Cluster;
+import io.supervised.engine.cluster.arbiter.NodeRegistration;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.peer.PeerNetwork;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Effect.AwaitIdle;
@@ -26,11 +29,8 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.DepartureKind;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.segment.hosting.SegmentHost;
-import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.peer.PeerNetwork;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
-import io.supervised.engine.cluster.arbiter.NodeRegistration;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
 import java.time.Duration;
@@ -92,7 +92,9 @@ final class EffectPerformer implements Consumer<Effect> {
     } else if (effect instanceof LeaseValid valid) {
       long since = System.nanoTime();
       components.gate().validUntil(valid.until());
-      components.events().postChildEvent(listener -> listener.leased(since, valid.until().mono()));
+      components
+          .events()
+          .postChildEvent(listener -> listener.leased(since, valid.until().mono()));
     } else if (effect instanceof OpenSegment open) {
       components.segments().open(open.segment(), open.token());
     } else if (effect instanceof CloseSegment close) {
@@ -111,7 +113,9 @@ final class EffectPerformer implements Consumer<Effect> {
     } else if (effect instanceof NewIncarnation incarnation) {
       EngineLog.LOG.rejoining(
           nodeName,
-          quorumLost ? lossCause : components.quorumLoss().apply(nodes(loop.state().members())));
+          quorumLost
+              ? lossCause
+              : components.quorumLoss().apply(nodes(loop.state().members())));
       components.partitionSnapshot().evicted();
       components.network().switchIncarnation(incarnation.self());
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
@@ -121,7 +125,8 @@ final class EffectPerformer implements Consumer<Effect> {
     } else if (effect instanceof Effect.LeaveGrid leave) {
       components.grid().isolate();
       Member self = loop.state().self();
-      components.problems()
+      components
+          .problems()
           .linksBroken(
               leave.unreachable().stream().map(other -> List.of(other, self)).toList());
     } else if (effect instanceof Reach reach) {
@@ -142,7 +147,9 @@ final class EffectPerformer implements Consumer<Effect> {
   private void watchLinks(List<Member> nodes) {
     State state = loop.state();
     Duration lease = Duration.ofMillis(state.self().settings().lease());
-    components.grid().probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
+    components
+        .grid()
+        .probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
     components.network().expectSilence(idlePeers(state));
     components.problems().linksBroken(LinkWatcher.brokenLinks(state));
   }
@@ -155,7 +162,7 @@ final class EffectPerformer implements Consumer<Effect> {
       components.problems().gone(member, departure);
       components.events().postNodeEvent(listener -> listener.nodeDown(member.asNode(), departure));
       if (departure != DepartureKind.LEFT && !member.name().equals(nodeName)) {
-        ProblemLog.LOG.nodeFailed(
+        EngineLog.LOG.nodeFailed(
             member.name(),
             NodePorts.of(member.address()),
             departure == DepartureKind.DIED ? "has died" : "stopped responding and was evicted",
@@ -164,7 +171,8 @@ final class EffectPerformer implements Consumer<Effect> {
     }
     change
         .added()
-        .forEach(member -> components.events().postNodeEvent(listener -> listener.nodeUp(member.asNode())));
+        .forEach(member ->
+            components.events().postNodeEvent(listener -> listener.nodeUp(member.asNode())));
     change.added().forEach(components.problems()::joined);
     components.problems().listsChanged(HostListTracker.inForce(loop.state()), change.members());
     components.network().expectSilence(idlePeers(loop.state()));
@@ -182,8 +190,7 @@ final class EffectPerformer implements Consumer<Effect> {
     return state.isVoter(state.self().id())
         ? Set.of()
         : state.members().stream()
-            .filter(
-                member -> !state.isVoter(member.id()) && !LinkWatcher.isOverdue(state, member))
+            .filter(member -> !state.isVoter(member.id()) && !LinkWatcher.isOverdue(state, member))
             .map(Member::address)
             .collect(Collectors.toSet());
   }

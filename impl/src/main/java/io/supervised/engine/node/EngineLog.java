@@ -1,24 +1,17 @@
 package io.supervised.engine.node;
 
-import io.supervised.ChildConflictException;
 import io.supervised.ClusterNode;
-import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
-import io.supervised.OutcomeUnknownException;
-import io.supervised.OverloadedException;
-import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
 import io.supervised.Token;
+import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Input;
-import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.base.text.DurationText;
-import io.supervised.engine.base.text.Escapes;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -26,9 +19,8 @@ import org.jboss.logging.annotations.FormatWith;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
-import org.jspecify.annotations.Nullable;
 
-/** Ids 1 to 49. */
+/** Messages about a node: join, shutdown, members and problems. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface EngineLog extends BasicLogger {
 
@@ -190,97 +182,9 @@ public interface EngineLog extends BasicLogger {
   NotExecutedException callWithoutNode(String child);
 
   @Message(
-      id = 28,
-      value = "Invalid child name '%s': a name has 1 to %d characters, without control characters"
-          + " or unpaired surrogates")
-  IllegalArgumentException invalidName(@FormatWith(Escapes.Name.class) @Nullable String name, int max);
-
-  @Message(
-      id = 29,
-      value = "There is no child '%s'; nothing was restarted. Check the name, or start the child")
-  NoSuchChildException noSuchChild(String child);
-
-  @Message(
-      id = 30,
-      value = "Child '%s' already exists with a different specification: %s; requested: %s. Choose"
-          + " another name, or terminate the existing child first")
-  ChildConflictException conflict(String child, String present, String wanted);
-
-  @Message(
-      id = 31,
-      value = "%s was not confirmed within %s; it may have taken effect. It is safe to retry")
-  OutcomeUnknownException commandOutcomeUnknown(
-      String what,
-      @FormatWith(DurationText.class) Duration deadline,
-      @Cause @Nullable Throwable last);
-
-  @Message(
-      id = 32,
-      value = "%s was not executed: this node has lost quorum. Retry when it has quorum again, or"
-          + " on another node")
-  QuorumLostException commandWithoutQuorum(String what);
-
-  @Message(
-      id = 33,
-      value = "%s was not executed: no node accepted the request within %s. The child's segment may"
-          + " be moving to another node. It is safe to retry")
-  NotExecutedException commandNotAccepted(
-      String what, @FormatWith(DurationText.class) Duration deadline, @Cause Throwable last);
-
-  @Message(
-      id = 34,
-      value = "The caller was interrupted. %s may have taken effect; it is safe to retry")
-  OutcomeUnknownException commandInterrupted(String what);
-
-  @Message(
-      id = 35,
-      value = "Cannot start a child of type %s, which matches %s; candidates: %s. Use the class of"
-          + " a bean, or an interface that only one bean implements")
-  IllegalArgumentException noUniqueBean(String type, String howMany, List<String> beans);
-
-  @Message(id = 36, value = "The page size must be at least 1, but is %d")
-  IllegalArgumentException invalidPageSize(int limit);
-
-  @Message(
-      id = 37,
-      value = "'%s' is not a page cursor. Pass the value of next() from the previous page, or null"
-          + " for the first page")
-  IllegalArgumentException invalidCursor(String from);
-
-  @Message(
       id = 38,
       value = "The supervisor has not started yet or has stopped. %s was not executed")
   NotExecutedException commandWithoutNode(String what);
-
-  @Message(
-      id = 39,
-      value = "Child '%s' cannot be started %s: a name keeps the placement of its first start, and"
-          + " this one was started %s. Choose another name")
-  ChildConflictException placementConflict(String child, String wanted, String before);
-
-  @Message(
-      id = 40,
-      value = "A cluster supports at most %d different placement constraints; in use: %s. Use"
-          + " labels instead of node names")
-  IllegalArgumentException tooManyGroups(int max, String present);
-
-  @Message(
-      id = 41,
-      value = "Child '%s' cannot be placed near '%s', which is the same child or an everyNode"
-          + " child. Specify another child")
-  IllegalArgumentException notNear(String child, String other);
-
-  @Message(
-      id = 42,
-      value = "There is no supervisor '%s'; configured supervisors: %s. Add it to"
-          + " supervised.supervisors on all nodes")
-  IllegalArgumentException noSupervisor(String name, Set<String> present);
-
-  @Message(
-      id = 43,
-      value = "The name '%s' is reserved for a child of supervisor '%s'. Choose another name, or"
-          + " use that supervisor")
-  IllegalArgumentException reservedName(String name, String supervisor);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(
@@ -288,13 +192,6 @@ public interface EngineLog extends BasicLogger {
       value = "A change of segment ownership could not be recorded, so Supervisor.explain may omit"
           + " it. Check for low memory; otherwise please report this")
   void observerFailed(@Cause Throwable cause);
-
-  @Message(
-      id = 45,
-      value = "%s was not executed: too many operations are queued on the responsible node. Retry"
-          + " later with fewer concurrent operations; supervised.mailbox.capacity sets the queue"
-          + " size")
-  OverloadedException commandOverloaded(String what);
 
   @Message(
       id = 47,
@@ -314,4 +211,98 @@ public interface EngineLog extends BasicLogger {
 
   @Message(id = 46, value = "Invalid supervision groups: %s")
   StartupException invalidGroups(String violations);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 290,
+      value = "Node '%s' cannot bootstrap cluster '%s' yet and is waiting for the nodes at %s%s;"
+          + " startup fails after %s")
+  void waitsForOthers(
+      String node,
+      String cluster,
+      List<String> addresses,
+      String detail,
+      @FormatWith(DurationText.class) Duration timeout);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          " to admit it or, if they have died, for their rows in table supervised_nodes to expire,"
+              + " which takes about %s (supervised.transport.outage-tolerance)")
+  String orForTheirRows(@FormatWith(DurationText.class) Duration tolerance);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 291,
+      value = "Node '%s' is waiting for the nodes at %s, which do not respond and may hold children"
+          + " of cluster '%s'. It bootstraps a new cluster without them after %s"
+          + " (supervised.quorum.wait-for-silent)")
+  void waitsForSilent(
+      String node,
+      List<String> addresses,
+      String cluster,
+      @FormatWith(DurationText.class) Duration timeout);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 292,
+      value = "Node '%s' has restored %d entries from its store in %d ms; newer entries in the"
+          + " cluster took precedence")
+  void restored(String node, int entries, long millis);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 294,
+      value = "The state transfer from cluster '%s' did not complete within %s. The node reconnects"
+          + " once")
+  void reconnecting(String cluster, @FormatWith(DurationText.class) Duration timeout);
+
+  @Message(
+      id = 293,
+      value = "Node '%s' could not restore %d entries from its store within %s, because the data"
+          + " grid did not accept them. The store is unchanged. Restart the node, or raise"
+          + " supervised.node.start-timeout")
+  StartupException notRestored(
+      String node, int entries, @FormatWith(DurationText.class) Duration timeout);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1060,
+      value =
+          "Node '%s' could not record what it has restored, so @StateDiscarded may be inaccurate for hosts that start later."
+              + " Start the remaining hosts before the application takes calls")
+  void marksNotPublished(String node, @Cause Throwable cause);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 1160,
+      value =
+          "Node '%s' at %s %s. Its children fail over to %s. Check its host, and start it again")
+  void nodeFailed(String node, NodePorts ports, String how, List<ClusterNode> remaining);
+
+  @Message(
+      id = 1161,
+      value = "Missing nodes: %s. The cluster tolerates fewer failures; start or replace them")
+  String nodesMissing(String nodes);
+
+  @Message(id = 1162, value = "Node '%s' has no quorum and runs no children: %s")
+  String noQuorum(String node, String cause);
+
+  @Message(
+      id = Message.NONE,
+      value = "too few of the members %s respond. Check them and the network")
+  String membersSilent(List<ClusterNode> members);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "it was paused for %s. Check its garbage collections and CPU limit, and whether its process or machine was suspended")
+  String paused(@FormatWith(DurationText.class) Duration time);
+
+  @Message(
+      id = Message.NONE,
+      value =
+          "its discovery database has been unavailable for longer than %s (supervised.transport.outage-tolerance)."
+              + " Make the database available again")
+  String databaseUnavailable(@FormatWith(DurationText.class) Duration tolerance);
 }

@@ -56,7 +56,8 @@ final class EventHistorySync {
 
   /** Records that the process did not run, and fetches what has happened meanwhile. */
   void paused(Duration time) {
-    events.postNodeEvent(listener -> listener.resumedAfterPause(state.get().self().asNode(), time));
+    events.postNodeEvent(
+        listener -> listener.resumedAfterPause(state.get().self().asNode(), time));
     exchange();
   }
 
@@ -121,9 +122,12 @@ final class EventHistorySync {
         .map(Member::id)
         .filter(id -> !id.equals(self))
         .toList();
-    List<NodeId> unanswered =
-        others.stream().limit(sources).filter(other -> !answered.contains(other)).toList();
-    others.forEach(other -> calls.sendHistory(other, false, unanswered.contains(other), history.own()));
+    List<NodeId> unanswered = others.stream()
+        .limit(sources)
+        .filter(other -> !answered.contains(other))
+        .toList();
+    others.forEach(
+        other -> calls.sendHistory(other, false, unanswered.contains(other), history.own()));
     return !unanswered.isEmpty();
   }
 

@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.core.Input.Event;
@@ -9,7 +10,6 @@ import io.supervised.engine.core.Protocol;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.base.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

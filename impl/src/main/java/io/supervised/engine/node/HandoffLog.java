@@ -44,7 +44,8 @@ final class HandoffLog implements AutoCloseable {
   /** Records children that start here; {@code again} if they ran here before and were stopped only temporarily. */
   synchronized void arrived(int segment, int children, boolean again) {
     if (isHandoff(segment, children)) {
-      arrivals.merge(again ? "that it had stopped" : descriptions.from(segment), children, Integer::sum);
+      arrivals.merge(
+          again ? "that it had stopped" : descriptions.from(segment), children, Integer::sum);
       changed(false);
     }
   }

@@ -3,13 +3,14 @@ package io.supervised.engine.node;
 import io.supervised.ClusterNode;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.directory.RouteHistory;
 import io.supervised.engine.node.event.ChildArrival.Reason;
+import io.supervised.engine.segment.directory.RouteHistory;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Describes the source, destination and cause of a handoff, as far as this node knows them. */
-record HandoffReasons(Supplier<State> state, RouteHistory history) implements HandoffLog.Descriptions {
+record HandoffReasons(Supplier<State> state, RouteHistory history)
+    implements HandoffLog.Descriptions {
 
   @Override
   public String from(int segment) {
@@ -52,7 +53,9 @@ record HandoffReasons(Supplier<State> state, RouteHistory history) implements Ha
     if (!now.hasQuorum()) {
       return ", since its lease expired";
     }
-    return isLeavingOrDraining(now, now.self()) ? ", since it is drained or leaving" : ", for rebalancing";
+    return isLeavingOrDraining(now, now.self())
+        ? ", since it is drained or leaving"
+        : ", for rebalancing";
   }
 
   @Override

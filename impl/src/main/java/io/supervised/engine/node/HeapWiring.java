@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.segment.hosting.PassivatedSegments;
-import io.supervised.engine.segment.hosting.MemoryGuard;
 import io.supervised.engine.node.options.SupervisionOptions;
-import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.registry.SharedSignal;
+import io.supervised.engine.segment.hosting.MemoryGuard;
+import io.supervised.engine.segment.hosting.PassivatedSegments;
+import io.supervised.engine.segment.passivation.DueWakeup;
 import java.time.Duration;
 import java.util.Set;
 

@@ -2,14 +2,14 @@ package io.supervised.engine.node;
 
 import io.supervised.StartupException;
 import io.supervised.engine.cluster.Cluster;
+import io.supervised.engine.cluster.arbiter.DatabaseProof;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.AwaitedNodes;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.DatabaseDiscovery;
-import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.arbiter.DatabaseProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -93,15 +93,16 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
     AwaitedNodes nodes = new AwaitedNodes(loop.state());
     List<String> awaited =
         nodes.addresses().stream().map(JoinSequence::configuredAddress).toList();
-    List<String> silent = nodes.silent().stream().map(JoinSequence::configuredAddress).toList();
+    List<String> silent =
+        nodes.silent().stream().map(JoinSequence::configuredAddress).toList();
     String cluster = configuration.cluster().name();
     if (!awaited.isEmpty()) {
       String detail = configuration.cluster().discovery() instanceof DatabaseDiscovery database
-          ? JoinLog.LOG.orForTheirRows(database.outageTolerance())
+          ? EngineLog.LOG.orForTheirRows(database.outageTolerance())
           : "";
-      JoinLog.LOG.waitsForOthers(name, cluster, awaited, detail, timeout());
+      EngineLog.LOG.waitsForOthers(name, cluster, awaited, detail, timeout());
     } else if (!silent.isEmpty()) {
-      JoinLog.LOG.waitsForSilent(
+      EngineLog.LOG.waitsForSilent(
           name, silent, cluster, configuration.ownership().waitForSilent());
     }
   }

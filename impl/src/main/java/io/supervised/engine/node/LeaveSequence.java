@@ -6,10 +6,10 @@ import io.supervised.engine.core.Input.End;
 import io.supervised.engine.core.Input.Leave;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.State.MemberStatus;
-import io.supervised.engine.segment.hosting.SegmentPlan;
-import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.hosting.SegmentPlan;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -83,7 +83,8 @@ record LeaveSequence(
     Duration timeout = configuration.ownership().lease();
     if (!loop.awaitUninterruptibly(state -> state.status() == MemberStatus.GONE, timeout)) {
       loop.post(new End());
-      loop.awaitUninterruptibly(state -> state.status() == MemberStatus.GONE, Duration.ofSeconds(1));
+      loop.awaitUninterruptibly(
+          state -> state.status() == MemberStatus.GONE, Duration.ofSeconds(1));
     }
     configuration.cluster().store().ifPresent(Store::prepareClose);
   }

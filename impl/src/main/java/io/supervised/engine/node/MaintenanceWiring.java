@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.admin.backup.BackupContext;
-import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.LocalOperator;
+import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import java.util.Set;
@@ -41,7 +41,12 @@ public final class MaintenanceWiring {
 
   /** Makes the segments that have no current replica available, and returns them. */
   public static Set<Integer> acceptLoss(Node node) {
-    return node.parts.connections.cluster().replicas().map(ReplicaManager::acceptLoss).orElse(Set.of());
+    return node.parts
+        .connections
+        .cluster()
+        .replicas()
+        .map(ReplicaManager::acceptLoss)
+        .orElse(Set.of());
   }
 
   static LocalOperator localOperator(NodeWiring parts) {

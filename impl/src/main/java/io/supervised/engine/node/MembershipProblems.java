@@ -1,13 +1,12 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.problem.MissingNode;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.peer.PeerLog;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.HostList;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.node.event.DepartureKind;
-import io.supervised.engine.cluster.peer.LinkLog;
-import io.supervised.engine.cluster.peer.MembershipLog;
-import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +75,7 @@ final class MembershipProblems {
         .skip(1)
         .findFirst()
         .map(pending -> new Problem(
-            "hosts-changing", MembershipLog.LOG.listChanging(lists.get(0), pending), 1, since));
+            "hosts-changing", PeerLog.LOG.listChanging(lists.get(0), pending), 1, since));
   }
 
   private void expect(Address host) {
@@ -92,9 +91,9 @@ final class MembershipProblems {
     String pairs = links.stream()
         .map(ends -> describe(ends.get(0)) + " and " + describe(ends.get(1)))
         .collect(Collectors.joining("; "));
-    String message = LinkLog.LOG.linksBroken(pairs, NodePorts.LIFE_OFFSET);
+    String message = PeerLog.LOG.linksBroken(pairs, NodePorts.LIFE_OFFSET);
     if (brokenLinks.filter(known -> known.message().equals(message)).isEmpty()) {
-      LinkLog.LOG.warn(message);
+      PeerLog.LOG.warn(message);
       Instant since = brokenLinks.map(Problem::since).orElseGet(clock);
       brokenLinks = Optional.of(new Problem(LINK_BROKEN, message, links.size(), since));
     }
@@ -105,7 +104,7 @@ final class MembershipProblems {
   }
 
   synchronized void quorumLost(String node, String cause) {
-    String message = ProblemLog.LOG.noQuorum(node, cause);
+    String message = EngineLog.LOG.noQuorum(node, cause);
     noQuorum = Optional.of(new Problem("no-quorum", message, 1, clock.get()));
   }
 
@@ -138,7 +137,7 @@ final class MembershipProblems {
           .collect(Collectors.joining(", "));
       problems.add(new Problem(
           NODE_MISSING,
-          ProblemLog.LOG.nodesMissing(nodes),
+          EngineLog.LOG.nodesMissing(nodes),
           vacancies.size(),
           vacancies.values().iterator().next().since()));
     }

@@ -7,6 +7,8 @@ import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.child.StuckCallLimits;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.core.Effect.MembersChanged;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
@@ -15,18 +17,16 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.directory.Directory;
-import io.supervised.engine.segment.directory.PlacementExplainer;
-import io.supervised.engine.segment.directory.RebalancePlanner;
-import io.supervised.engine.segment.command.ChildOperations;
-import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.node.options.AdminOptions;
-import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.cluster.tls.ReloadingContext;
+import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.directory.Directory;
+import io.supervised.engine.segment.directory.PlacementExplainer;
+import io.supervised.engine.segment.directory.RebalancePlanner;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,8 @@ public final class Node {
       Optional<ReloadingContext> adminTls = admin
           .tls()
           .filter(files -> admin.isEnabled())
-          .map(files -> new ReloadingContext(files, connections.self().name(), "supervised.admin.tls"));
+          .map(files ->
+              new ReloadingContext(files, connections.self().name(), "supervised.admin.tls"));
       return new Node(new NodeWiring(plan, connections, loop, clock), adminTls);
     } catch (RuntimeException failed) {
       connections.close();
@@ -182,7 +183,8 @@ public final class Node {
     } catch (StartupException explained) {
       throw explained;
     } catch (RuntimeException failed) {
-      throw EngineLog.LOG.registryNotStarted(parts.name, String.valueOf(failed.getMessage()), failed);
+      throw EngineLog.LOG.registryNotStarted(
+          parts.name, String.valueOf(failed.getMessage()), failed);
     }
   }
 
@@ -191,7 +193,8 @@ public final class Node {
     parts.routeHistory.update(state);
     // without a history too, departures must be tracked to distinguish a shutdown from a failure
     parts.historySync.ifPresentOrElse(
-        historySync -> historySync.onState(state), () -> parts.connections.departures().pollNewlyLeaving(state));
+        historySync -> historySync.onState(state),
+        () -> parts.connections.departures().pollNewlyLeaving(state));
   }
 
   private void gridChanged(Placement hash, GridView grid) {
@@ -247,7 +250,8 @@ public final class Node {
 
   private void membersChanged(MembersChanged change) {
     parts.connections.cluster().evict(change.removed(), parts.loop.state().epoch());
-    Set<NodeId> incarnations = change.removed().stream().map(Member::id).collect(Collectors.toSet());
+    Set<NodeId> incarnations =
+        change.removed().stream().map(Member::id).collect(Collectors.toSet());
     parts.callTimer.after(0, () -> parts.calls.onNodesRemoved(incarnations));
     change.removed().forEach(member -> parts.watch.gone(member.asNode()));
     boolean haveDisks = parts.configuration.cluster().store().isPresent();
@@ -255,7 +259,10 @@ public final class Node {
   }
 
   private void tick() {
-    monitor.pauses.tick().ifPresent(pause -> parts.historySync.ifPresent(historySync -> historySync.paused(pause)));
+    monitor
+        .pauses
+        .tick()
+        .ifPresent(pause -> parts.historySync.ifPresent(historySync -> historySync.paused(pause)));
     parts.connections.network().setSearching(!parts.loop.state().hasQuorum());
     parts.loop.post(new Tick());
   }

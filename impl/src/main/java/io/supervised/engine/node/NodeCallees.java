@@ -1,15 +1,15 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildState;
+import io.supervised.engine.admin.operator.LocalOperator;
+import io.supervised.engine.admin.operator.OperatorEndpoint;
 import io.supervised.engine.call.LocalChildren;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.segment.hosting.SegmentHost;
-import io.supervised.engine.admin.operator.LocalOperator;
-import io.supervised.engine.admin.operator.OperatorEndpoint;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,11 @@ package io.supervised.engine.node;
 
 import io.supervised.ChildState;
 import io.supervised.engine.child.NodeDeliveries;
-import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryKey;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HashMap;

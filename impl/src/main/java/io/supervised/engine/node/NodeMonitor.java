@@ -1,25 +1,25 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.problem.MissingNode;
+import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.call.CallerCounts;
 import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.metrics.NodeMetrics;
+import io.supervised.engine.cluster.arbiter.NodeRegistration;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.Discovery;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.tls.CertificateMonitor;
+import io.supervised.engine.cluster.tls.ReloadingContext;
+import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.core.Input.Tick;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.NodeHealth;
-import io.supervised.engine.child.metrics.NodeMetrics;
-import io.supervised.engine.cluster.peer.DatabaseDiscovery;
-import io.supervised.engine.cluster.peer.Discovery;
-import io.supervised.engine.cluster.peer.HostsDiscovery;
-import io.supervised.engine.base.problem.MissingNode;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.segment.placement.UnclaimedStates;
-import io.supervised.engine.cluster.arbiter.NodeRegistration;
-import io.supervised.engine.cluster.tls.CertificateMonitor;
-import io.supervised.engine.cluster.tls.ReloadingContext;
-import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +56,8 @@ public final class NodeMonitor {
     this.parts = parts;
     this.adminTls = adminTls;
     this.unclaimed = new UnclaimedStates(parts.loop::state, parts.registry, parts.names::homeOf);
-    parts.historySync.ifPresent(historySync -> parts.host.problems().onRunFailure(historySync::runFailed));
+    parts.historySync.ifPresent(
+        historySync -> parts.host.problems().onRunFailure(historySync::runFailed));
     Discovery discovery = parts.configuration.cluster().discovery();
     this.membership = new MembershipProblems(
         discovery instanceof HostsDiscovery ? discovery.addresses() : List.of(), Instant::now);
@@ -72,7 +73,8 @@ public final class NodeMonitor {
     Duration warningPeriod = parts.configuration.admin().certificateWarning();
     if (parts.connections.network().sockets() instanceof TlsSocketFactory tls
         && tls.context().expiry().isPresent()) {
-      certificates.add(new CertificateMonitor("transport", parts.name, tls.context(), warningPeriod));
+      certificates.add(
+          new CertificateMonitor("transport", parts.name, tls.context(), warningPeriod));
     }
     adminTls.ifPresent(
         tls -> certificates.add(new CertificateMonitor("admin", parts.name, tls, warningPeriod)));

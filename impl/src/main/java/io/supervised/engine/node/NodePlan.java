@@ -1,18 +1,18 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
-import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.operator.NodeOperator;
-import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.segment.placement.PlacementOptions;
-import io.supervised.engine.segment.placement.ClusterRollout;
-import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.codec.mapping.CallValues;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.operator.NodeOperator;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.placement.ClusterRollout;
+import io.supervised.engine.segment.placement.PlacementOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

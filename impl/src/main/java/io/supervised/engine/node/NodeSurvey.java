@@ -2,9 +2,9 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.command.RegistrarClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,55 +4,55 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Child;
 import io.supervised.ChildSpec;
-import io.supervised.engine.child.bean.BeanNames;
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
-import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.executor.ChildThreads;
 import io.supervised.engine.codec.References.Reference;
 import io.supervised.engine.core.Input.SegmentOpened;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.directory.ChildNames;
-import io.supervised.engine.segment.directory.Directory;
-import io.supervised.engine.segment.directory.KnownNodes;
-import io.supervised.engine.segment.directory.NodeNameValidator;
-import io.supervised.engine.segment.directory.PlacementExplainer;
-import io.supervised.engine.segment.directory.RebalancePlanner;
-import io.supervised.engine.segment.directory.RouteHistory;
-import io.supervised.engine.segment.directory.ChildSpecConverter;
-import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.node.event.ClusterWatch;
 import io.supervised.engine.node.event.EventDispatcher;
-import io.supervised.engine.child.executor.ChildThreads;
-import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.segment.group.ChildGroups;
-import io.supervised.engine.segment.hosting.SegmentHost;
-import io.supervised.engine.segment.hosting.SegmentPlan;
-import io.supervised.engine.segment.hosting.SegmentThreads;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.node.recovery.DiscardedStateDetector;
+import io.supervised.engine.node.recovery.PartitionSnapshot;
+import io.supervised.engine.node.recovery.RegistryStateReader;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.PlacedNames;
+import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.BeanComparison;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.MoveRules;
 import io.supervised.engine.segment.command.OperationContext;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.command.StrayChildMover;
-import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.directory.ChildSpecConverter;
+import io.supervised.engine.segment.directory.Directory;
+import io.supervised.engine.segment.directory.KnownNodes;
+import io.supervised.engine.segment.directory.NodeNameValidator;
+import io.supervised.engine.segment.directory.PlacementExplainer;
+import io.supervised.engine.segment.directory.RebalancePlanner;
+import io.supervised.engine.segment.directory.RouteHistory;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import io.supervised.engine.segment.group.ChildGroups;
+import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.segment.hosting.SegmentPlan;
+import io.supervised.engine.segment.hosting.SegmentThreads;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
+import io.supervised.engine.segment.placement.ClusterRollout;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
-import io.supervised.engine.node.recovery.DiscardedStateDetector;
-import io.supervised.engine.node.recovery.RegistryStateReader;
-import io.supervised.engine.node.recovery.PartitionSnapshot;
-import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.segment.placement.ClusterRollout;
-import io.supervised.engine.segment.DeclaredChild;
-import io.supervised.engine.segment.PlacedNames;
-import io.supervised.engine.segment.Registrar;
-import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.segment.RegistrarNames;
-import io.supervised.engine.registry.store.Store;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -178,8 +178,8 @@ final class NodeWiring {
     this.handoffReasons = new HandoffReasons(loop::state, routeHistory);
     this.handoffs = new HandoffLog(name, handoffReasons, timer::after);
     this.placement = new PlacementFeed(segmentCount, configuration.placement(), loop::post);
-    this.explainer =
-        new PlacementExplainer(loop::state, names, directory, routeHistory, configuration.placement());
+    this.explainer = new PlacementExplainer(
+        loop::state, names, directory, routeHistory, configuration.placement());
     this.planner = new RebalancePlanner(loop::state, directory, pinnedBeans());
     this.opening =
         new OpeningSegments((segment, token) -> loop.post(new SegmentOpened(segment, token)));
@@ -194,13 +194,15 @@ final class NodeWiring {
     this.registrars = new RegistrarClient(
         registrar -> commandRouter,
         configuration.calls().deadline(),
-        (millis, task) -> callTimer.after(millis, () -> threads.internalCallbacks().execute(task)),
+        (millis, task) ->
+            callTimer.after(millis, () -> threads.internalCallbacks().execute(task)),
         System::nanoTime);
     this.operations = operations();
     ChildOperations own = new ChildOperations(operations, registrars, NodeWiring::noChild);
     host.setRollout(new ClusterRollout(
         loop::state, formats, configuration.placement(), own, threads.internalCallbacks()));
-    this.strays = new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
+    this.strays =
+        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
     this.onDemand = new OnDemandChildren(
         plan.beans(),
         new ChildOperations(operations, registrars, this::child),
@@ -210,14 +212,16 @@ final class NodeWiring {
         plan.codec(supervision.maxState(), formats),
         fullName -> scope(fullName).local(fullName),
         threads.internalCallbacks());
-    host.deliveries().lookUpIn(new ReceiverDirectory(this, fullName -> scope(fullName).local(fullName)));
+    host.deliveries()
+        .lookUpIn(new ReceiverDirectory(this, fullName -> scope(fullName).local(fullName)));
     StrandedMessages stranded = new StrandedMessages(this);
     host.deliveries().includeStranded(stranded::problem);
     watchTimer.every(StrandedMessages.INTERVAL, stranded::check);
     this.heap = new HeapWiring(this);
     this.beans = new BeanComparison(configuration.cluster().name());
     this.historySync = configuration.admin().isEnabled()
-        ? Optional.of(new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
+        ? Optional.of(
+            new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
         : Optional.empty(); // no event history is kept
   }
 

@@ -1,16 +1,16 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.cluster.Cluster;
+import io.supervised.engine.cluster.peer.PeerEvents;
 import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Input.Connected;
 import io.supervised.engine.core.Input.Foreign;
 import io.supervised.engine.core.Input.HostsFound;
-import io.supervised.engine.core.Input.Connected;
 import io.supervised.engine.core.Input.Received;
 import io.supervised.engine.core.Input.Refused;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.cluster.peer.PeerEvents;
 import java.util.List;
 
 /** Converts network events into inputs of the core, and notifies the data grid of reachable nodes. */

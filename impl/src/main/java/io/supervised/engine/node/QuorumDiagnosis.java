@@ -25,11 +25,11 @@ record QuorumDiagnosis(
         .get()
         .filter(failure -> failure.since().isBefore(longAgo))
         .isPresent()) {
-      return ProblemLog.LOG.databaseUnavailable(tolerance);
+      return EngineLog.LOG.databaseUnavailable(tolerance);
     }
     return pauses
         .recent()
-        .map(ProblemLog.LOG::paused)
-        .orElseGet(() -> ProblemLog.LOG.membersSilent(members));
+        .map(EngineLog.LOG::paused)
+        .orElseGet(() -> EngineLog.LOG.membersSilent(members));
   }
 }

@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.codec.Snapshot;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -87,7 +87,7 @@ final class RegistryStartup {
     try {
       marks.ifPresent(restored -> restored.publish(parts.loop.state().foundingRound()));
     } catch (RuntimeException gridBusy) {
-      JoinLog.LOG.marksNotPublished(parts.name, gridBusy);
+      EngineLog.LOG.marksNotPublished(parts.name, gridBusy);
     }
   }
 
@@ -100,7 +100,8 @@ final class RegistryStartup {
     } catch (StartupException explained) {
       throw explained;
     } catch (RuntimeException failed) {
-      throw EngineLog.LOG.registryNotStarted(parts.name, String.valueOf(failed.getMessage()), failed);
+      throw EngineLog.LOG.registryNotStarted(
+          parts.name, String.valueOf(failed.getMessage()), failed);
     }
   }
 }

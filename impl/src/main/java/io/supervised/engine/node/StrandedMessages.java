@@ -1,11 +1,11 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.codec.PendingWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +68,8 @@ final class StrandedMessages {
         parts
             .registry
             .stateEntry(child)
-            .map(state -> PendingWork.of(state.stateOf(entry.desired().startId())).messages())
+            .map(state ->
+                PendingWork.of(state.stateOf(entry.desired().startId())).messages())
             .filter(messages -> messages > 0)
             .map(messages -> new Outbox(messages, Instant.now()))
             .ifPresent(outbox -> found.put(child, stranded.getOrDefault(child, outbox)));

@@ -1,13 +1,13 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.cluster.arbiter.TieBreaker;
 import io.supervised.engine.core.Input.Event;
 import io.supervised.engine.core.Input.Received;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.cluster.arbiter.TieBreaker;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;

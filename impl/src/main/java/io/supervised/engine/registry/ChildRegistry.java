@@ -2,8 +2,8 @@ package io.supervised.engine.registry;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.core.GridView;
 import io.supervised.engine.codec.NewerStateException;
+import io.supervised.engine.core.GridView;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -122,8 +122,7 @@ public final class ChildRegistry implements AutoCloseable {
    * Removes names that a horizon hides, with their states. May block briefly. An entry that cannot be removed stays hidden, and is removed
    * later.
    */
-  public void purge(Collection<String> keys, TombstoneHorizon horizon)
-      throws InterruptedException {
+  public void purge(Collection<String> keys, TombstoneHorizon horizon) throws InterruptedException {
     ReplicatedMap replicated = map;
     if (replicated != null) {
       new EntryPurger(replicated, horizon).remove(keys);

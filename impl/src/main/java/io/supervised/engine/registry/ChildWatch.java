@@ -57,7 +57,8 @@ public final class ChildWatch {
       case ACTIVE -> onActive(before, child);
       case RESTARTING, GIVEN_UP -> onInactive(before, child);
       case STARTING -> onStarting(before, child);
-      case MOVING -> isHandoff(before, child) ? onInactive(before, child) : onStarting(before, child);
+      case MOVING ->
+        isHandoff(before, child) ? onInactive(before, child) : onStarting(before, child);
     };
   }
 

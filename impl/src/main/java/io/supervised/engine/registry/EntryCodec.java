@@ -53,7 +53,8 @@ public final class EntryCodec {
       if (entry.report() != null) {
         write(entry.report(), out);
       }
-      DesiredState.SavedState kept = entry.desired() instanceof DesiredState.SavedState state ? state : null;
+      DesiredState.SavedState kept =
+          entry.desired() instanceof DesiredState.SavedState state ? state : null;
       boolean temporary = entry.desired() instanceof DesiredState.Ended ended && ended.temporary();
       write(
           entry.history(),
@@ -258,7 +259,8 @@ public final class EntryCodec {
     } else if (desired instanceof DesiredState.SavedState kept) {
       Snapshot state = kept.state();
       return new DesiredState.SavedState(
-          kept.startId(), in.available() == 0 ? state.withOldestLineage() : state.withLineage(in.readLong()));
+          kept.startId(),
+          in.available() == 0 ? state.withOldestLineage() : state.withLineage(in.readLong()));
     }
     return desired;
   }

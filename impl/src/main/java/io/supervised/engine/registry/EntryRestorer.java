@@ -47,7 +47,8 @@ public final class EntryRestorer {
     return failed;
   }
 
-  private Map<String, byte[]> restoreConcurrently(Map<String, byte[]> entries) throws InterruptedException {
+  private Map<String, byte[]> restoreConcurrently(Map<String, byte[]> entries)
+      throws InterruptedException {
     Map<String, byte[]> failed = new ConcurrentHashMap<>();
     Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
     for (Map.Entry<String, byte[]> each : entries.entrySet()) {

@@ -1,18 +1,23 @@
 package io.supervised.engine.registry;
 
+import io.supervised.OutcomeUnknownException;
+import io.supervised.StateUnavailableException;
 import java.lang.invoke.MethodHandles;
+import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 250 to 269. */
+/** Messages about the registry and its replicas. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
-interface RegistryLog extends BasicLogger {
+public interface RegistryLog extends BasicLogger {
 
   RegistryLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), RegistryLog.class, "io.supervised.registry");
+  RegistryLog REPLICA_LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), RegistryLog.class, "io.supervised.cluster");
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -20,4 +25,53 @@ interface RegistryLog extends BasicLogger {
       value = "The registry entries of %d children could not be written; other nodes see stale"
           + " entries until a retry succeeds. The data grid may be recovering from a node failure")
   void notWritten(int children);
+
+  @Message(
+      id = 2400,
+      value =
+          "%d of %d segments have no current replica, so their children are unavailable. The replicas were on nodes %s. Bring those nodes or the store back, or run the command accept-loss")
+  String lost(int lost, int segments, Set<String> nodes);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 2401, value = "%d segments that had no current replica are available again")
+  void recovered(int segments);
+
+  @Message(
+      id = 2402,
+      value =
+          "Segment %d cannot be read, because no replica is confirmed to be current. Check the problem list, and retry")
+  StateUnavailableException unavailable(int segment);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2403,
+      value =
+          "%d segments lost all replicas and were reloaded from the database (%d entries). With supervised.store.on-failure=continue, check whether the missing nodes had changes that they could not store")
+  void reloaded(int segments, int entries);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2404,
+      value =
+          "An operator accepted the loss of segments %s. Their children may be missing, or have an empty or older state. Restore a backup if you have one")
+  void lossAccepted(Set<Integer> segments);
+
+  @Message(
+      id = 2405,
+      value =
+          "Node '%s' could not confirm the accepted loss with all members. Check that it has quorum, and repeat the command")
+  OutcomeUnknownException lossNotAccepted(String node);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 2406,
+      value =
+          "Node '%s' stops without having handed over its copies of %d segments. Check the problem list of the remaining nodes")
+  void handoffIncomplete(String node, int segments);
+
+  @Message(
+      id = 2407,
+      value =
+          "In-sync replicas are not tracked at format level 1, so children that lose all replicas restart empty. Stop only one node at a time, upgrade all nodes, and remove supervised.cluster.format-level")
+  String untracked();
 }

@@ -2,8 +2,8 @@ package io.supervised.engine.registry;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.core.GridView;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.core.GridView;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -238,8 +238,8 @@ final class RegistryWriter implements AutoCloseable {
     WriteListener writeListener = requireNonNull(listener);
     Runnable written =
         () -> orRetry(key, entry, () -> writeListener.written(key, entry.written(), before, after));
-    Runnable overdue =
-        () -> orRetry(key, entry, () -> writeListener.notStored(key, entry.written(), before, after));
+    Runnable overdue = () ->
+        orRetry(key, entry, () -> writeListener.notStored(key, entry.written(), before, after));
     orRetry(key, entry, () -> requireNonNull(map).confirm(key, frame, written, overdue));
   }
 
@@ -286,8 +286,8 @@ final class RegistryWriter implements AutoCloseable {
     byte[] found = conflicts.remove(child);
     byte[] present = found == null ? replicated.get(child) : found;
     if (present != null && EntryCodec.isNewer(present, frame)) {
-      return CompletableFuture.completedStage(() ->
-          writeListener.superseded(child, entry.written(), EntryCodec.readOrUnreadable(child, present)));
+      return CompletableFuture.completedStage(() -> writeListener.superseded(
+          child, entry.written(), EntryCodec.readOrUnreadable(child, present)));
     }
     Optional<ChildEntry> later = laterHolder(replicated, child, entry);
     if (later.isPresent()) {

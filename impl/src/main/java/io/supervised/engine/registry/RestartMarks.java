@@ -138,8 +138,9 @@ public final class RestartMarks {
   }
 
   private byte[] successor(byte @Nullable [] present) {
-    long sequence =
-        present == null ? 0 : EntryCodec.readOrUnreadable(KEY, present).written().sequence();
+    long sequence = present == null
+        ? 0
+        : EntryCodec.readOrUnreadable(KEY, present).written().sequence();
     Version next = new Version(new Token(marks.lastKey(), "", 0, 0), sequence + 1);
     Snapshot content = new Snapshot(FORMAT, encode()).withOldestLineage();
     return EntryCodec.of(new ChildEntry(

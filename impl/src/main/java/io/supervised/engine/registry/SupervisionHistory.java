@@ -13,12 +13,17 @@ import java.util.Map;
  * @param moveHistory its moves
  */
 public record SupervisionHistory(
-    List<Instant> recentRestarts, Map<String, Instant> ticks, GroupStatus groupStatus, MoveHistory moveHistory) {
+    List<Instant> recentRestarts,
+    Map<String, Instant> ticks,
+    GroupStatus groupStatus,
+    MoveHistory moveHistory) {
 
-  public static final SupervisionHistory NONE = new SupervisionHistory(List.of(), Map.of(), GroupStatus.NONE);
+  public static final SupervisionHistory NONE =
+      new SupervisionHistory(List.of(), Map.of(), GroupStatus.NONE);
 
   /** Creates the history of a name that was never moved. */
-  public SupervisionHistory(List<Instant> recentRestarts, Map<String, Instant> ticks, GroupStatus groupStatus) {
+  public SupervisionHistory(
+      List<Instant> recentRestarts, Map<String, Instant> ticks, GroupStatus groupStatus) {
     this(recentRestarts, ticks, groupStatus, MoveHistory.NONE);
   }
 

@@ -8,13 +8,13 @@ import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.ExitReason;
-import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.Version;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.Version;
 import io.supervised.event.ChildEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -246,7 +246,9 @@ final class Activation {
   }
 
   private boolean ownsState() {
-    return (decision.entry().shouldRun() || decision.isMoving() || decision.entry().isPassivated())
+    return (decision.entry().shouldRun()
+            || decision.isMoving()
+            || decision.entry().isPassivated())
         && !isOfAnotherStart();
   }
 
@@ -322,7 +324,8 @@ final class Activation {
 
   private void endedByItself(Token activation, ActivationOutcome ending) {
     record.reason(ending.cause());
-    Optional<Duration> delay = applyDecision(RestartDecision.of(ending, activation, record, context));
+    Optional<Duration> delay =
+        applyDecision(RestartDecision.of(ending, activation, record, context));
     if (ending.exit().isCrash()) {
       record.events().crashed(activation, ending.cause(), delay);
     }

@@ -1,8 +1,8 @@
 package io.supervised.engine.segment;
 
 import io.supervised.Token;
-import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.registry.GroupStatus;
+import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,8 @@ final class GroupMembership {
 
   /** Whether the child has to stop at this point. */
   boolean mustStop() {
-    return dependencies != null && (isGivenUp() || (isOutdated() && dependencies.laterOnesHaveStopped()));
+    return dependencies != null
+        && (isGivenUp() || (isOutdated() && dependencies.laterOnesHaveStopped()));
   }
 
   boolean isGivenUp() {

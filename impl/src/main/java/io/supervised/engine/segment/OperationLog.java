@@ -1,11 +1,18 @@
 package io.supervised.engine.segment;
 
+import io.supervised.ChildConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
+import io.supervised.OverloadedException;
+import io.supervised.QuorumLostException;
 import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.base.text.Escapes;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -15,12 +22,14 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 50 to 69, and 1700 to 1749. */
+/** Messages about commands, queries and placement. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface OperationLog extends BasicLogger {
 
   OperationLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), OperationLog.class, "io.supervised");
+  OperationLog CHILD_LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), OperationLog.class, "io.supervised.child");
 
   @Message(
       id = 50,
@@ -148,4 +157,160 @@ public interface OperationLog extends BasicLogger {
       value =
           "%s was refused, because it would lose the state of child '%s' (%s). Correct the state, or terminate the child to discard it")
   NotExecutedException wouldLoseState(String what, String child, String cause);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 70,
+      value = "Nodes %s have different supervised beans from node '%s': only there %s, only here"
+          + " %s. Children run only on nodes that have their bean")
+  void otherBeans(
+      Collection<String> nodes, String self, Collection<String> there, Collection<String> here);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 71,
+      value = "Nodes %s of cluster '%s' have no supervised bean in common with node '%s': they have"
+          + " %s, this node has %s. They probably belong to another application; set a different"
+          + " supervised.cluster.name for each application")
+  void otherApplication(
+      Collection<String> nodes,
+      String cluster,
+      String self,
+      Collection<String> there,
+      Collection<String> here);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 72,
+      value = "No member has the bean '%s', so child '%s' and the bean's other children do not run,"
+          + " and calls to them wait. Start a node with that bean, or terminate them")
+  void noMemberWithBean(String bean, String child);
+
+  @Message(
+      id = 73,
+      value = "Child '%s' cannot be moved to node '%s', which has no bean '%s'. Choose a node with"
+          + " that bean")
+  IllegalArgumentException nodeWithoutBean(String child, String node, String bean);
+
+  @Message(
+      id = 2150,
+      value =
+          "Cannot move child '%s': its state has version %d, and node '%s' has stateVersion %d. Choose a node with a newer release")
+  IllegalArgumentException olderNode(String child, int stored, String node, int version);
+
+  String LOW_ID = "SUPV03330";
+
+  @Message(
+      id = 3330,
+      value =
+          "Node '%s' is near its memory limit, with %d of %d MB of heap in use, so %s refuses new children."
+              + " Terminate children, raise -Xmx or supervised.memory.limit, or provide a working store so that passivated children leave the heap")
+  String low(String node, long usedMegabytes, long maxMegabytes, String scope);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 3331, value = "Node '%s' accepts new children again")
+  void recovered(String node);
+
+  @Message(
+      id = 2100,
+      value =
+          "No member has a bean '%s' with state, but %d children of it have a stored state, for example '%s'. The states are retained."
+              + " If the bean was renamed, add @FormerNames; if they are obsolete, terminate the children")
+  String unclaimed(String bean, long count, String child);
+
+  @Message(
+      id = 28,
+      value = "Invalid child name '%s': a name has 1 to %d characters, without control characters"
+          + " or unpaired surrogates")
+  IllegalArgumentException invalidName(
+      @FormatWith(Escapes.Name.class) @Nullable String name, int max);
+
+  @Message(
+      id = 29,
+      value = "There is no child '%s'; nothing was restarted. Check the name, or start the child")
+  NoSuchChildException noSuchChild(String child);
+
+  @Message(
+      id = 30,
+      value = "Child '%s' already exists with a different specification: %s; requested: %s. Choose"
+          + " another name, or terminate the existing child first")
+  ChildConflictException conflict(String child, String present, String wanted);
+
+  @Message(
+      id = 31,
+      value = "%s was not confirmed within %s; it may have taken effect. It is safe to retry")
+  OutcomeUnknownException commandOutcomeUnknown(
+      String what,
+      @FormatWith(DurationText.class) Duration deadline,
+      @Cause @Nullable Throwable last);
+
+  @Message(
+      id = 32,
+      value = "%s was not executed: this node has lost quorum. Retry when it has quorum again, or"
+          + " on another node")
+  QuorumLostException commandWithoutQuorum(String what);
+
+  @Message(
+      id = 33,
+      value = "%s was not executed: no node accepted the request within %s. The child's segment may"
+          + " be moving to another node. It is safe to retry")
+  NotExecutedException commandNotAccepted(
+      String what, @FormatWith(DurationText.class) Duration deadline, @Cause Throwable last);
+
+  @Message(
+      id = 34,
+      value = "The caller was interrupted. %s may have taken effect; it is safe to retry")
+  OutcomeUnknownException commandInterrupted(String what);
+
+  @Message(
+      id = 35,
+      value = "Cannot start a child of type %s, which matches %s; candidates: %s. Use the class of"
+          + " a bean, or an interface that only one bean implements")
+  IllegalArgumentException noUniqueBean(String type, String howMany, List<String> beans);
+
+  @Message(id = 36, value = "The page size must be at least 1, but is %d")
+  IllegalArgumentException invalidPageSize(int limit);
+
+  @Message(
+      id = 37,
+      value = "'%s' is not a page cursor. Pass the value of next() from the previous page, or null"
+          + " for the first page")
+  IllegalArgumentException invalidCursor(String from);
+
+  @Message(
+      id = 39,
+      value = "Child '%s' cannot be started %s: a name keeps the placement of its first start, and"
+          + " this one was started %s. Choose another name")
+  ChildConflictException placementConflict(String child, String wanted, String before);
+
+  @Message(
+      id = 40,
+      value = "A cluster supports at most %d different placement constraints; in use: %s. Use"
+          + " labels instead of node names")
+  IllegalArgumentException tooManyGroups(int max, String present);
+
+  @Message(
+      id = 41,
+      value = "Child '%s' cannot be placed near '%s', which is the same child or an everyNode"
+          + " child. Specify another child")
+  IllegalArgumentException notNear(String child, String other);
+
+  @Message(
+      id = 42,
+      value = "There is no supervisor '%s'; configured supervisors: %s. Add it to"
+          + " supervised.supervisors on all nodes")
+  IllegalArgumentException noSupervisor(String name, Set<String> present);
+
+  @Message(
+      id = 43,
+      value = "The name '%s' is reserved for a child of supervisor '%s'. Choose another name, or"
+          + " use that supervisor")
+  IllegalArgumentException reservedName(String name, String supervisor);
+
+  @Message(
+      id = 45,
+      value = "%s was not executed: too many operations are queued on the responsible node. Retry"
+          + " later with fewer concurrent operations; supervised.mailbox.capacity sets the queue"
+          + " size")
+  OverloadedException commandOverloaded(String what);
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.ChildInfo;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -8,7 +9,6 @@ import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.codec.PendingWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -169,7 +169,8 @@ final class ReplicatedDecision {
 
   /** Completes with true once all members know of the decision, or with false if this holder cannot replicate it. */
   CompletionStage<Boolean> whenReplicated() {
-    return replyWhenReplicated(Reply.of(Kind.DONE), true).thenApply(reply -> reply.kind() == Kind.DONE);
+    return replyWhenReplicated(Reply.of(Kind.DONE), true)
+        .thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   /**

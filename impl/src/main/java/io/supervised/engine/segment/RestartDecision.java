@@ -15,7 +15,8 @@ enum RestartDecision {
   RESTART;
 
   /** Counts the end of an activation, and decides what follows. */
-  static RestartDecision of(ActivationOutcome ending, Token activation, ChildRecord record, SegmentContext context) {
+  static RestartDecision of(
+      ActivationOutcome ending, Token activation, ChildRecord record, SegmentContext context) {
     if (isFinal(ending.exit(), record.spec())) {
       return TERMINATE;
     }

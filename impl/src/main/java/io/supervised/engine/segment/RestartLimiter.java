@@ -61,7 +61,11 @@ final class RestartLimiter {
    * @return whether the child may be restarted; if so, the restart is counted
    */
   boolean tryRestart(
-      RestartLimit limit, Backoff backoff, ActivationOutcome ending, Instant now, List<Instant> ofOthers) {
+      RestartLimit limit,
+      Backoff backoff,
+      ActivationOutcome ending,
+      Instant now,
+      List<Instant> ofOthers) {
     count(ending, backoff);
     if (!limit.isUnlimited()) {
       List<Instant> counting = within(limit, now, recent);

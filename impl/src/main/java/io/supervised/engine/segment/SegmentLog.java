@@ -11,7 +11,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 350 to 369, and 1052, 1850 to 1899. */
+/** Messages about supervision. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 public interface SegmentLog extends BasicLogger {
 

@@ -82,16 +82,19 @@ record SegmentMoves(SegmentSupervisor segment) {
     }
   }
 
-  private CompletionStage<Reply> receive(String child, ChildEntry incoming, DesiredState.SavedState state) {
+  private CompletionStage<Reply> receive(
+      String child, ChildEntry incoming, DesiredState.SavedState state) {
     if (!segment.mayDecide()) {
       return Reply.of(Kind.UNSETTLED).now();
     } else if (hasSeenMove(child, incoming.moves())) {
-      return segment.replyWhenReplicated(child, Reply.of(Kind.DONE)); // the state in this segment is newer
+      return segment.replyWhenReplicated(
+          child, Reply.of(Kind.DONE)); // the state in this segment is newer
     }
     return segment
         .importState(child, state)
-        .thenCompose(outcome ->
-            outcome.isSafe() ? accept(child, incoming) : Reply.of(Kind.UNSETTLED).now());
+        .thenCompose(outcome -> outcome.isSafe()
+            ? accept(child, incoming)
+            : Reply.of(Kind.UNSETTLED).now());
   }
 
   private CompletionStage<Reply> accept(String child, ChildEntry incoming) {

@@ -43,7 +43,9 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     }
     return present == null || present.isWanted() || !segment.mayDecide()
         ? CompletableFuture.completedStage(false)
-        : present.replyWhenReplicated(Reply.of(Kind.DONE), false).thenApply(reply -> reply.kind() == Kind.DONE);
+        : present
+            .replyWhenReplicated(Reply.of(Kind.DONE), false)
+            .thenApply(reply -> reply.kind() == Kind.DONE);
   }
 
   private @Nullable ChildController running(String child, Token activation) {
@@ -73,7 +75,8 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     ChildController present = segment.controller(child);
     return present != null
             && present.isWanted()
-            && DesiredState.Passivated.marker(present.entry().desired().startId()).equals(marker)
+            && DesiredState.Passivated.marker(present.entry().desired().startId())
+                .equals(marker)
         ? passivate(present)
         : Reply.of(Kind.ABSENT).now();
   }

@@ -33,7 +33,8 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
         .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
   }
 
-  private CompletionStage<Reply> withResolved(String name, Supplier<CompletionStage<Reply>> operation) {
+  private CompletionStage<Reply> withResolved(
+      String name, Supplier<CompletionStage<Reply>> operation) {
     return segment.resolving(name, Reply.of(Kind.UNSETTLED), operation);
   }
 
@@ -83,7 +84,8 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     });
   }
 
-  private CompletionStage<Reply> presentOrConflict(ChildController present, Optional<String> difference) {
+  private CompletionStage<Reply> presentOrConflict(
+      ChildController present, Optional<String> difference) {
     return difference.isEmpty()
         ? present.replyWhenReplicated(Reply.present(segment.context().self()), false)
         : new Reply(Kind.CONFLICT, difference.get()).now();

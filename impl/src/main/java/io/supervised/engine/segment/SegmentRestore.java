@@ -3,16 +3,16 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.codec.Snapshot;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,7 +77,8 @@ record SegmentRestore(SegmentSupervisor segment) {
     }
     return segment
         .importState(
-            name, state.orElse(new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)))
+            name,
+            state.orElse(new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)))
         .thenCompose(outcome ->
             outcome.isSafe() && segment.mayDecide() && Objects.equals(segment.known(name), known)
                 ? writeInactive(order, known)
@@ -134,7 +135,8 @@ record SegmentRestore(SegmentSupervisor segment) {
     if (known == null || !RestoreOrder.isRestored(known, order.restore())) {
       return Reply.of(Kind.ABSENT).now();
     } else if (!known.isPassivated() || !known.desired().startId().equals(desired.startId())) {
-      return segment.replyWhenReplicated(name, Reply.of(Kind.DONE)); // woken or terminated meanwhile
+      return segment.replyWhenReplicated(
+          name, Reply.of(Kind.DONE)); // woken or terminated meanwhile
     }
     Version now = segment.nextVersion();
     SegmentContext context = segment.context();

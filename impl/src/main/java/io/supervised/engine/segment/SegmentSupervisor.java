@@ -3,14 +3,14 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.event.ChildEvent;
 import java.time.Instant;
 import java.util.HashSet;
@@ -132,7 +132,8 @@ public final class SegmentSupervisor {
   /**
    * Visits the children of an open segment that should run, whether or not they can, and whose specification matches.
    */
-  public void forEachWantedMatching(Predicate<StoredSpec> specified, Consumer<WantedChild> consumer) {
+  public void forEachWantedMatching(
+      Predicate<StoredSpec> specified, Consumer<WantedChild> consumer) {
     if (phase == Phase.OPEN) {
       names.children().stream()
           .filter(child -> specified.test(child.spec()) && child.isWanted() && !child.isGivenUp())

@@ -14,4 +14,9 @@ import java.util.UUID;
  * @param ticks the time of the last cron tick that has run, by method
  */
 public record StartRequest(
-    String child, int index, StoredSpec spec, Token token, UUID startId, Map<String, Instant> ticks) {}
+    String child,
+    int index,
+    StoredSpec spec,
+    Token token,
+    UUID startId,
+    Map<String, Instant> ticks) {}

@@ -1,11 +1,11 @@
 package io.supervised.engine.segment;
 
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -55,8 +55,9 @@ public record StateReplacement(SegmentSupervisor segment, String child) {
     if (!isResponsible() || entry().filter(now -> isSameChild(before, now)).isEmpty()) {
       return Optional.empty();
     }
-    Snapshot next =
-        state.lineageRound() == 0 ? state.withLineage(segment.nextVersion().grant().round()) : state;
+    Snapshot next = state.lineageRound() == 0
+        ? state.withLineage(segment.nextVersion().grant().round())
+        : state;
     CompletionStage<WriteOutcome> write =
         segment.importState(child, new DesiredState.SavedState(startId, next));
     resetBackoff();

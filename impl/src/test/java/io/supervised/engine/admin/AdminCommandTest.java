@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.admin.cli.ExitCodes;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

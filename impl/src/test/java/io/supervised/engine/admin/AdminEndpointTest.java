@@ -2,11 +2,11 @@ package io.supervised.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.TestPorts;
-import io.supervised.engine.testing.WithoutLibrary;
+import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.AdminOptions;
-import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.WithoutLibrary;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +43,13 @@ public class AdminEndpointTest {
   }
 
   @Test
-  void a_node_runs_without_the_endpoint_if_the_jdk_http_server_is_hidden()
-      throws Exception {
+  void a_node_runs_without_the_endpoint_if_the_jdk_http_server_is_hidden() throws Exception {
     ClassLoader server =
         new WithoutLibrary("com.sun.net.httpserver.", AdminEndpoint.class.getPackageName());
-    Object hidden =
-        server.loadClass(EndpointOpener.class.getName()).getDeclaredConstructor().newInstance();
+    Object hidden = server
+        .loadClass(EndpointOpener.class.getName())
+        .getDeclaredConstructor()
+        .newInstance();
     assertThat(((Supplier<?>) hidden).get()).isEqualTo(Optional.empty());
     assertThat(new EndpointOpener().get()).isPresent();
   }

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.admin.ShopCluster.Parcel;
 import io.supervised.engine.admin.http.Json;
+import io.supervised.engine.testing.TestNodes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.Lamp;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.Child;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.testing.Lamp;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -54,7 +54,8 @@ class AdminTest {
     return node;
   }
 
-  private HttpResponse<String> send(ClusterSupervisor node, String method, String path, String token)
+  private HttpResponse<String> send(
+      ClusterSupervisor node, String method, String path, String token)
       throws IOException, InterruptedException {
     HttpRequest.Builder request = HttpRequest.newBuilder(
             URI.create(node.adminUrl().orElseThrow() + path))

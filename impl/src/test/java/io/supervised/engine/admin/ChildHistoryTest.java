@@ -132,7 +132,8 @@ class ChildHistoryTest {
     Instant now = Instant.parse("2026-12-21T10:00:00Z");
     assertThat(ChildHistory.parseTime("03:12", now)).isEqualTo("2026-12-21T03:12:00Z");
     assertThat(ChildHistory.parseTime("23:12:30", now)).isEqualTo("2026-12-20T23:12:30Z");
-    assertThat(ChildHistory.parseTime("2026-12-01T03:12:00Z", now)).isEqualTo("2026-12-01T03:12:00Z");
+    assertThat(ChildHistory.parseTime("2026-12-01T03:12:00Z", now))
+        .isEqualTo("2026-12-01T03:12:00Z");
     assertThatThrownBy(() -> ChildHistory.parseTime("at three", now))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("03:12");

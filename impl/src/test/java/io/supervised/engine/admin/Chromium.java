@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.engine.admin.http.Json;
+import io.supervised.engine.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

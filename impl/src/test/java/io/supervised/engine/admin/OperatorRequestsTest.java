@@ -1,7 +1,7 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,10 +12,10 @@ import io.supervised.ChildState;
 import io.supervised.Keep;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Billing;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.admin.ShopCluster.Parcel;
+import io.supervised.engine.testing.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.admin.ShopCluster.Parcel;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

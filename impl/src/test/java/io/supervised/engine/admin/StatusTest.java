@@ -1,26 +1,26 @@
 package io.supervised.engine.admin;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.admin.ShopCluster.command;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.SupervisedException;
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestTimeouts;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.admin.ShopCluster.Order;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.node.options.AdminOptions;
-import io.supervised.engine.node.options.OwnershipOptions;
-import io.supervised.engine.cluster.peer.DatabaseDiscovery;
-import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.node.options.OwnershipOptions;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -76,7 +76,9 @@ class StatusTest {
       return database.source().getConnection();
     });
     DatabaseDiscovery discovery = new DatabaseDiscovery(
-        FreeEndpoints.draw(1).get(0), new JdbcNodeTable(() -> source, CLUSTER), LEASE.multipliedBy(4));
+        FreeEndpoints.draw(1).get(0),
+        new JdbcNodeTable(() -> source, CLUSTER),
+        LEASE.multipliedBy(4));
     return nodes.start(
         nodes
             .configuration()

@@ -3,16 +3,16 @@ package io.supervised.engine.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestTimeouts;
-import io.supervised.engine.testing.TwoNodes;
 import io.supervised.ByReference;
 import io.supervised.Child;
 import io.supervised.Receive;
 import io.supervised.SerializationException;
 import io.supervised.Supervisor;
-import io.supervised.engine.testing.TwoNodes.CallRoute;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.engine.testing.TwoNodes;
+import io.supervised.engine.testing.TwoNodes.CallRoute;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,8 +55,8 @@ class CallContractTest {
     Child<Desk> desk = nodes.other().child(Desk.class, "desk");
     desk.run(child -> child.number(1));
     for (CallRoute route : nodes.routes()) {
-      assertThatThrownBy(
-              () -> route.ask(Desk.class, "desk", child -> child.received() == null ? null : "some"))
+      assertThatThrownBy(() ->
+              route.ask(Desk.class, "desk", child -> child.received() == null ? null : "some"))
           .hasMessageStartingWith("SUPV00136");
     }
     assertThat(desk.call(Desk::received)).containsExactly("int 1");

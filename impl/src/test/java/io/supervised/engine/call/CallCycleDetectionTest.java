@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.CallCycleException;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

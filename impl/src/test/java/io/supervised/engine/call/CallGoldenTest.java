@@ -2,12 +2,12 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.call.CallFrame.Bytes;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.child.ledger.CallIdentity;
 import io.supervised.engine.child.ledger.MessageId;
-import io.supervised.engine.base.stub.MethodTable;
+import io.supervised.engine.core.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TwoNodes;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.Deadline;
@@ -16,10 +14,12 @@ import io.supervised.OneWay;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.StartupException;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.testing.TwoNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,8 +107,8 @@ class CallLimitsTest {
   void an_invalid_deadline_prevents_the_creation_of_the_supervisor() {
     assertThatThrownBy(() -> new ClusterSupervisor(
             Configuration.defaults(),
-            List.of(
-                SupervisedBean.of("x", InvalidDeadline.class, InstanceFactory.of(InvalidDeadline::new))),
+            List.of(SupervisedBean.of(
+                "x", InvalidDeadline.class, InstanceFactory.of(InvalidDeadline::new))),
             SupervisorListener.NONE,
             CallLimitsTest.class.getClassLoader()))
         .isInstanceOf(StartupException.class)

@@ -50,7 +50,8 @@ final class CallSimulation {
     private final CompletableFuture<?> outcome;
     private int runs;
 
-    TrackedCall(SimulatedNode caller, long callerDeadline, long deadline, CompletableFuture<?> outcome) {
+    TrackedCall(
+        SimulatedNode caller, long callerDeadline, long deadline, CompletableFuture<?> outcome) {
       this.caller = caller;
       this.callerDeadline = callerDeadline;
       this.deadline = deadline;
@@ -134,7 +135,10 @@ final class CallSimulation {
         Duration.ofNanos(MILLISECONDS.toNanos(5) + upTo(random.nextInt(4) == 0 ? 20 : 300));
     CompletableFuture<?> outcome =
         caller.calls().router().callAsync(CHILD, Diary.class, WRITE, new Object[] {name}, within);
-    calls.put(name, new TrackedCall(caller, caller.clock() + within.toNanos(), now + within.toNanos(), outcome));
+    calls.put(
+        name,
+        new TrackedCall(
+            caller, caller.clock() + within.toNanos(), now + within.toNanos(), outcome));
   }
 
   /** Records that the child has run a call. */
@@ -161,7 +165,8 @@ final class CallSimulation {
       after(upTo(10), this::injectFault); // the child is already moving
       return;
     }
-    boolean ends = scenario != Scenario.ALL_STAY && random.nextInt(3) == 0 && liveNodes().size() == NODES;
+    boolean ends =
+        scenario != Scenario.ALL_STAY && random.nextInt(3) == 0 && liveNodes().size() == NODES;
     if (!ends) {
       holder.stopChild(() -> after(upTo(10), this::placeAnywhere));
     } else if (scenario == Scenario.ONE_DIES) {
@@ -243,7 +248,8 @@ final class CallSimulation {
     }
     Throwable failure = tracked.outcome.handle((value, failed) -> failed).join();
     if (failure == null) {
-      expect(tracked.runs == 1 && call.equals(tracked.outcome.join()), call + " has returned without");
+      expect(
+          tracked.runs == 1 && call.equals(tracked.outcome.join()), call + " has returned without");
     } else if (failure instanceof NotExecutedException) {
       expect(tracked.runs == 0, call + " ran and said that it did not: " + failure.getMessage());
     } else {

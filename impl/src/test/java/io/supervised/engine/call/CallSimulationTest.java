@@ -2,8 +2,8 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.SimulationSize;
 import io.supervised.engine.call.CallSimulation.Scenario;
+import io.supervised.engine.testing.SimulationSize;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -19,7 +19,8 @@ class CallSimulationTest {
 
   @ParameterizedTest
   @EnumSource(Scenario.class)
-  void calls_to_a_moving_child_run_at_most_once_in_order_and_within_their_deadline(Scenario scenario) {
+  void calls_to_a_moving_child_run_at_most_once_in_order_and_within_their_deadline(
+      Scenario scenario) {
     long runs = 0;
     for (long seed = 0; seed < SIMULATIONS; seed++) {
       CallSimulation simulation = new CallSimulation(seed, scenario).run();

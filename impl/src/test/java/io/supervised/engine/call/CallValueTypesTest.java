@@ -2,11 +2,11 @@ package io.supervised.engine.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TwoNodes;
 import io.supervised.Child;
-import io.supervised.engine.testing.TwoNodes.CallRoute;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.testing.TwoNodes;
+import io.supervised.engine.testing.TwoNodes.CallRoute;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -279,9 +279,10 @@ class CallValueTypesTest {
         new CallCase("varargs", echo -> echo.which("1", 2, 3), "several [1, 2, 3]"),
         new CallCase("no varargs", echo -> echo.which(), "several []"),
         new CallCase("array", echo -> echo.ints(1, 2), new int[] {1, 2}),
-        new CallCase("nested array", echo -> echo.nested(new String[][] {{"a"}, {}}), new String[][] {
-          {"a"}, {}
-        }),
+        new CallCase(
+            "nested array",
+            echo -> echo.nested(new String[][] {{"a"}, {}}),
+            new String[][] {{"a"}, {}}),
         new CallCase("default method", echo -> echo.greet("you"), "hello you"),
         new CallCase(
             "generic method",

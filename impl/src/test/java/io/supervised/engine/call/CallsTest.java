@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.CallCycleException;
 import io.supervised.Child;
 import io.supervised.NoSuchChildException;
@@ -14,8 +12,10 @@ import io.supervised.NotExecutedException;
 import io.supervised.SerializationException;
 import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,8 +60,8 @@ class CallsTest {
     SupervisedBean cart = SupervisedBean.of(
             "cart", Cart.class, InstanceFactory.of(() -> new Cart(itself[0])))
         .withPolicy(TestNodes.NEVER_CRASHES);
-    SupervisedBean peer =
-        SupervisedBean.of("peer", CallbackBean.class, InstanceFactory.of(() -> new CallbackBean(itself[0])));
+    SupervisedBean peer = SupervisedBean.of(
+        "peer", CallbackBean.class, InstanceFactory.of(() -> new CallbackBean(itself[0])));
     CallOptions few = new CallOptions(SOON, 5, 20_000, List.of());
     itself[0] = nodes.create(name, few, cart, peer);
     itself[0].start();
@@ -152,8 +152,8 @@ class CallsTest {
   @Test
   void an_undeclared_exception_of_the_application_keeps_its_type_on_every_node() {
     both()
-        .forEach(cart ->
-            assertThatThrownBy(() -> cart.run(Cart::throwUndeclared)).isInstanceOf(Cart.UndeclaredException.class));
+        .forEach(cart -> assertThatThrownBy(() -> cart.run(Cart::throwUndeclared))
+            .isInstanceOf(Cart.UndeclaredException.class));
   }
 
   @Test

@@ -4,13 +4,13 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.ChildInfo;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.testing.ProcessCluster;
 import io.supervised.engine.testing.RecordingCaller;
-import io.supervised.engine.testing.RecordingProcess;
-import io.supervised.ChildInfo;
-import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.testing.RecordingCaller.Call;
+import io.supervised.engine.testing.RecordingProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,8 @@ class CallsUnderKillTest {
     RecordingCaller.end(folder);
     await()
         .atMost(SOON)
-        .until(() -> cluster.callers().stream().allMatch(id -> RecordingCaller.hasFinished(folder, id)));
+        .until(() ->
+            cluster.callers().stream().allMatch(id -> RecordingCaller.hasFinished(folder, id)));
     Map<String, List<Written>> ran = readExecutions();
     assertThat(cluster.callers()).hasSize(2 * CALLERS).allSatisfy(caller -> {
       checkOutcomes(RecordingCaller.calls(folder, caller));
@@ -100,7 +101,9 @@ class CallsUnderKillTest {
     for (String caller : cluster.callers()) {
       int before = RecordingCaller.calls(folder, caller).size();
       int more = 10 * RecordingProcess.LEDGERS;
-      await().atMost(SOON).until(() -> RecordingCaller.calls(folder, caller).size() > before + more);
+      await()
+          .atMost(SOON)
+          .until(() -> RecordingCaller.calls(folder, caller).size() > before + more);
     }
   }
 

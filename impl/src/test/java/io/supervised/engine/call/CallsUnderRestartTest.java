@@ -6,14 +6,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.NotExecutedException;
+import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.testing.RecordingBean;
 import io.supervised.engine.testing.StreamingCaller;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.NotExecutedException;
-import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.testing.StreamingCaller.Failure;
+import io.supervised.engine.testing.TestNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.TwoNodes;
 import io.supervised.Concurrent;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.testing.TwoNodes;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletionStage;

@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.Concurrent;
-import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;

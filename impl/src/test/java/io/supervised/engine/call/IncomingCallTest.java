@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Caller;
-import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.CallChains;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,8 @@ class IncomingCallTest {
   private final List<String> answers = new ArrayList<>();
 
   @Test
-  void a_failure_to_send_the_reply_is_not_reported_as_an_exception_of_the_method() throws Exception {
+  void a_failure_to_send_the_reply_is_not_reported_as_an_exception_of_the_method()
+      throws Exception {
     Instance instance = new Answering();
     Method method = IncomingCallTest.class.getDeclaredMethod("answer");
 

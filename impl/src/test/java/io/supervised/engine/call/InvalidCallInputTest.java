@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.OverloadedException;
 import io.supervised.SerializationException;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.time.Duration;
@@ -103,7 +103,8 @@ class InvalidCallInputTest {
     assertRefused(new Object[] {"a", new CountDownLatch(1)}, latch, "argument[1]");
     assertRefused(List.of("a", new CountDownLatch(1)), latch, "argument[1]");
     assertRefused(Map.of("key", new CountDownLatch(1)), latch, "argument[key]");
-    assertRefused(new Order("o", new Item(new CountDownLatch(1))), latch, "argument -> item -> content");
+    assertRefused(
+        new Order("o", new Item(new CountDownLatch(1))), latch, "argument -> item -> content");
   }
 
   @Test

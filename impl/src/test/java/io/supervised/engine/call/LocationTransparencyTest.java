@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TwoNodes;
 import io.supervised.ByReference;
 import io.supervised.CallCycleException;
 import io.supervised.Child;
@@ -17,9 +15,11 @@ import io.supervised.Restart;
 import io.supervised.SerializationException;
 import io.supervised.Supervisor;
 import io.supervised.WrongTypeException;
-import io.supervised.engine.testing.TwoNodes.CallRoute;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.testing.TwoNodes;
+import io.supervised.engine.testing.TwoNodes.CallRoute;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -301,7 +301,8 @@ class LocationTransparencyTest {
       assertThat(thrown)
           .as(route.name())
           .hasMessage("holding")
-          .isInstanceOfSatisfying(HoldingException.class, copy -> assertThat(copy.held).isNull());
+          .isInstanceOfSatisfying(
+              HoldingException.class, copy -> assertThat(copy.held).isNull());
     }
   }
 
@@ -322,10 +323,14 @@ class LocationTransparencyTest {
           .as(route.name())
           .isInstanceOfSatisfying(
               ChildFailedException.class,
-              failed -> assertThat(failed.exceptionType()).isEqualTo(UnserializableException.class.getName()));
+              failed -> assertThat(failed.exceptionType())
+                  .isEqualTo(UnserializableException.class.getName()));
       assertThat(failure(route, Shop::blowByReference))
           .as(route.name())
-          .isInstanceOf(route.node() == nodes.host() ? UnserializableException.class : ChildFailedException.class);
+          .isInstanceOf(
+              route.node() == nodes.host()
+                  ? UnserializableException.class
+                  : ChildFailedException.class);
     }
   }
 
@@ -339,7 +344,8 @@ class LocationTransparencyTest {
           .as(route.name())
           .isEqualTo(withDeadline);
       assertThat(route.ask(Shop.class, "shop", shop -> shop.same(usual, proxy))).isEqualTo(usual);
-      assertThat(route.ask(Shop.class, "shop", shop -> shop.hasDeadline(withDeadline, withDeadline)))
+      assertThat(
+              route.ask(Shop.class, "shop", shop -> shop.hasDeadline(withDeadline, withDeadline)))
           .isEqualTo(true);
       assertThat(route.ask(Shop.class, "shop", shop -> shop.hasDeadline(withDeadline, usual)))
           .isEqualTo(false);
@@ -373,7 +379,9 @@ class LocationTransparencyTest {
     assertThat(nodes.other().child(Looping.class, "loop").callAsync(Looping::ask))
         .succeedsWithin(SOON)
         .isEqualTo("answer");
-    assertThat(Looping.outcome).startsWith(CallCycleException.class.getName()).contains("loop -> loop");
+    assertThat(Looping.outcome)
+        .startsWith(CallCycleException.class.getName())
+        .contains("loop -> loop");
   }
 
   @Test

@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.NotExecutedException;
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.Request;

@@ -30,7 +30,8 @@ class OutboxTest {
       References.NONE);
 
   private final RecordingTransport transport = new RecordingTransport();
-  private final Outbox outbox = new Outbox("child", 100, transport, new AtomicLong()::incrementAndGet);
+  private final Outbox outbox =
+      new Outbox("child", 100, transport, new AtomicLong()::incrementAndGet);
 
   @Test
   void after_a_refusal_one_call_probes_and_the_others_follow_its_reply() {
@@ -84,7 +85,8 @@ class OutboxTest {
     assertThat(call.outcome()).isNotDone();
 
     transport.passTime();
-    outbox.recordStartFailure(transport.last(), Optional.of(new StartFailure(false, "1", "broken")));
+    outbox.recordStartFailure(
+        transport.last(), Optional.of(new StartFailure(false, "1", "broken")));
     outbox.refused(transport.last());
     outbox.expire(HOUR + 1_000);
     assertThat(call.outcome()).isDone();

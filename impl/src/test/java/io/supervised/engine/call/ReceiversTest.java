@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.Receive;
-import io.supervised.engine.child.ledger.Receivers;
 import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.child.ledger.Receivers;
 import java.io.Serializable;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -99,7 +99,8 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
       return;
     }
     child = new SimulatedChild(simulation);
-    simulation.after(simulation.upTo(1), () -> whenAlive(() -> calls.onChildStarted(CallSimulation.CHILD)));
+    simulation.after(
+        simulation.upTo(1), () -> whenAlive(() -> calls.onChildStarted(CallSimulation.CHILD)));
   }
 
   /** Stops the child, and then runs the callback. */

@@ -4,9 +4,9 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Request;
 import io.supervised.engine.child.CallChains;

@@ -100,7 +100,8 @@ class BusyChildRebalancingTest {
   }
 
   private static ChildFixture busyChild(RebalanceRule rule) {
-    ChildFixture fixture = ChildFixture.of(Worker.class, Worker::new, BeanPolicy.DEFAULT.withRebalance(rule));
+    ChildFixture fixture =
+        ChildFixture.of(Worker.class, Worker::new, BeanPolicy.DEFAULT.withRebalance(rule));
     fixture.start();
     fixture.running();
     fixture.begin("works");

@@ -8,19 +8,19 @@ import io.supervised.ClusterNode;
 import io.supervised.Concurrent;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Token;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.child.executor.ServerExecutor;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
-import io.supervised.engine.child.executor.ChildThreads;
-import io.supervised.engine.child.executor.ServerExecutor;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.StateWriter;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -142,14 +142,20 @@ final class ChildFixture implements ActivationListener, StateWriter, AutoCloseab
     return of(type, factory, BeanPolicy.DEFAULT, Optional.of(serverExecutor));
   }
 
-  static ChildFixture of(Class<?> type, Function<ChildFixture, Object> constructor, BeanPolicy policy) {
-    return of(type, fixture -> instance(constructor.apply(fixture), fixture.events), policy, Optional.empty());
+  static ChildFixture of(
+      Class<?> type, Function<ChildFixture, Object> constructor, BeanPolicy policy) {
+    return of(
+        type,
+        fixture -> instance(constructor.apply(fixture), fixture.events),
+        policy,
+        Optional.empty());
   }
 
   /** Creates a fixture that replaces the bean's factory with the given constructor. */
   static ChildFixture of(SupervisedBean bean, Supplier<Object> constructor) {
     List<ChildFixture> self = new CopyOnWriteArrayList<>();
-    SupervisedBean created = bean.withFactory(context -> instance(constructor.get(), self.get(0).events));
+    SupervisedBean created =
+        bean.withFactory(context -> instance(constructor.get(), self.get(0).events));
     self.add(new ChildFixture(created, Optional.empty(), Map.of()));
     return self.get(0);
   }

@@ -35,17 +35,20 @@ class ChildOnManagedThreadsTest {
   }
 
   @Test
-  void all_code_of_a_child_runs_on_managed_threads_once_the_server_has_started()
-      throws Exception {
+  void all_code_of_a_child_runs_on_managed_threads_once_the_server_has_started() throws Exception {
     try (FakeServer server = new FakeServer(8);
         ChildFixture fixture = createFixture(server)) {
       fixture.start();
-      fixture.running().enqueue(fixture.call("before", ThreadReporter.class.getDeclaredMethod("where")));
+      fixture
+          .running()
+          .enqueue(fixture.call("before", ThreadReporter.class.getDeclaredMethod("where")));
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(fixture.events).contains("before: lab", "loop lab"));
       fixture.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
       server.start();
       await()
           .atMost(SOON)
@@ -79,29 +82,37 @@ class ChildOnManagedThreadsTest {
   }
 
   @Test
-  void a_work_loop_on_the_only_managed_thread_blocks_neither_calls_nor_the_stop()
-      throws Exception {
+  void a_work_loop_on_the_only_managed_thread_blocks_neither_calls_nor_the_stop() throws Exception {
     try (FakeServer server = FakeServer.started(1);
         ChildFixture fixture = createFixture(server)) {
       startOnServer(fixture);
-      fixture.running().enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("where")));
+      fixture
+          .running()
+          .enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("where")));
       await()
           .atMost(SOON)
           .untilAsserted(() -> assertThat(fixture.events).contains("loop server", "call: lab"));
       fixture.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
     }
   }
 
   @Test
-  void an_abandoned_call_leaks_no_interrupt_or_class_loader_to_the_managed_thread() throws Exception {
+  void an_abandoned_call_leaks_no_interrupt_or_class_loader_to_the_managed_thread()
+      throws Exception {
     try (FakeServer server = FakeServer.started(4);
         ChildFixture fixture = createFixture(server)) {
       startOnServer(fixture);
-      fixture.running().enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("hang")));
+      fixture
+          .running()
+          .enqueue(fixture.call("call", ThreadReporter.class.getDeclaredMethod("hang")));
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("hangs"));
       fixture.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("ended as asked"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).contains("ended as asked"));
       fixture.release.countDown();
       await()
           .atMost(SOON)
@@ -183,7 +194,9 @@ class ChildOnManagedThreadsTest {
       boolean onServer = fixture.events.contains("loop server");
       if (!onServer) {
         fixture.stop();
-        await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
+        await()
+            .atMost(SOON)
+            .untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
         fixture.events.clear();
       }
       return onServer;
@@ -221,7 +234,8 @@ class ChildOnManagedThreadsTest {
   }
 
   /** An instance that records the thread on which it is destroyed. */
-  private record RecordingInstance(ThreadReporter instance, ChildFixture createFixture) implements Instance {
+  private record RecordingInstance(ThreadReporter instance, ChildFixture createFixture)
+      implements Instance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)

@@ -25,7 +25,8 @@ class ChildPreReplicationTest {
     SupervisedBean bean = SupervisedBean.of("till", Till.class, context -> {
           throw new IllegalStateException("made by the lab");
         })
-        .withState(StateRules.of(Till.class, durability, Duration.ofSeconds(1), 0).orElseThrow());
+        .withState(
+            StateRules.of(Till.class, durability, Duration.ofSeconds(1), 0).orElseThrow());
     return ChildFixture.of(bean, Till::new);
   }
 
@@ -50,7 +51,8 @@ class ChildPreReplicationTest {
     assertThat(fixture.preReplicate()).succeedsWithin(SOON);
     fixture.call("add");
     fixture.stop();
-    fixture.awaitEvents("started", "add: 1", "kept", "add: 2", "kept", "destroyed", "ended as asked");
+    fixture.awaitEvents(
+        "started", "add: 1", "kept", "add: 2", "kept", "destroyed", "ended as asked");
   }
 
   @Test
@@ -83,7 +85,8 @@ class ChildPreReplicationTest {
     fixture.stop();
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(fixture.events).endsWith("kept", "destroyed", "ended as asked"));
+        .untilAsserted(
+            () -> assertThat(fixture.events).endsWith("kept", "destroyed", "ended as asked"));
     assertThat(fixture.events).containsOnlyOnce("kept");
   }
 

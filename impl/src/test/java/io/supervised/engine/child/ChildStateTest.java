@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Stateful;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.NewerStateException;
 import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.StateRules;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,9 @@ class ChildStateTest {
     fixture.awaitEvents("started", "add: 1", "add: 2", "kept", "destroyed", "ended as asked");
     fixture.start();
     fixture.call("add");
-    await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("started", "add: 3"));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(fixture.events).endsWith("started", "add: 3"));
   }
 
   @Test
@@ -146,7 +148,8 @@ class ChildStateTest {
     fixture.stop();
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(fixture.events).endsWith("kept", "destroyed", "ended as asked"));
+        .untilAsserted(
+            () -> assertThat(fixture.events).endsWith("kept", "destroyed", "ended as asked"));
     assertThat(fixture.savedState.isNone()).isTrue();
   }
 
@@ -168,12 +171,15 @@ class ChildStateTest {
 
   @Test
   void kept_fields_are_saved_and_restored_by_name() {
-    ChildFixture fields = ChildFixture.of(Counting.bean(Fields.class, Durability.HANDOFF, 0), Fields::new);
+    ChildFixture fields =
+        ChildFixture.of(Counting.bean(Fields.class, Durability.HANDOFF, 0), Fields::new);
     try (fields) {
       fields.start();
       fields.call("change");
       fields.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fields.events).endsWith("ended as asked"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fields.events).endsWith("ended as asked"));
       fields.start();
       fields.call("show");
       await()

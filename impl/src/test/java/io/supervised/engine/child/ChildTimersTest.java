@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ChildContext;
 import io.supervised.Every;
 import io.supervised.Scheduled;
-import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.base.stub.AnnotatedMethods;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.bean.TimerRules;
-import io.supervised.engine.base.stub.AnnotatedMethods;
+import io.supervised.engine.testing.LogCapture;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -47,7 +47,9 @@ class ChildTimersTest {
         assertThat(runs).hasValue(run);
       }
       fixture.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
       time.advance(LATE);
     }
     assertThat(runs).hasValue(5);
@@ -82,7 +84,8 @@ class ChildTimersTest {
   void a_checked_exception_is_logged_and_the_periodic_method_runs_again() {
     AtomicInteger runs = new AtomicInteger();
     LogCapture log = new LogCapture();
-    try (ChildFixture fixture = ChildFixture.of(ThrowingChecked.class, itself -> new ThrowingChecked(runs))) {
+    try (ChildFixture fixture =
+        ChildFixture.of(ThrowingChecked.class, itself -> new ThrowingChecked(runs))) {
       fixture.start();
       await().atMost(SOON).until(() -> runs.get() >= 3);
       assertThat(fixture.running().isActive()).isTrue();
@@ -160,7 +163,10 @@ class ChildTimersTest {
   @ParameterizedTest
   @ValueSource(classes = {InvalidPeriod.class, PrivateMethod.class, WithParameter.class})
   void invalid_annotations_are_definition_errors(Class<?> bean) {
-    assertThat(TimerRules.definitionErrors(bean)).singleElement().asString().contains("work()", "@Every");
+    assertThat(TimerRules.definitionErrors(bean))
+        .singleElement()
+        .asString()
+        .contains("work()", "@Every");
   }
 
   @Test

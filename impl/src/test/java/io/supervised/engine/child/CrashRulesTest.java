@@ -36,8 +36,8 @@ class CrashRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"unchecked", "error", "overflow", "unprintable"})
-  void an_unchecked_exception_reaches_the_caller_and_then_crashes_the_child(
-      String method) throws Exception {
+  void an_unchecked_exception_reaches_the_caller_and_then_crashes_the_child(String method)
+      throws Exception {
     try (ChildFixture fixture = ChildFixture.of(Throwing.class, itself -> new Throwing())) {
       fixture.start();
       LiveChild child = fixture.running();
@@ -54,9 +54,10 @@ class CrashRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"checked", "kept", "alsoKept", "ofACall", "later", "invalid"})
-  void checked_validation_keep_on_and_call_exceptions_and_failed_stages_do_not_crash_the_child(String method)
-      throws Exception {
-    try (ChildFixture fixture = ChildFixture.of(Throwing.class, itself -> new Throwing(), KEEPS_ON_BAD_ARGUMENTS)) {
+  void checked_validation_keep_on_and_call_exceptions_and_failed_stages_do_not_crash_the_child(
+      String method) throws Exception {
+    try (ChildFixture fixture =
+        ChildFixture.of(Throwing.class, itself -> new Throwing(), KEEPS_ON_BAD_ARGUMENTS)) {
       fixture.start();
       LiveChild child = fixture.running();
       child.performNow(fixture.call("call", Throwing.class.getDeclaredMethod(method)));
@@ -80,9 +81,11 @@ class CrashRulesTest {
     try (ChildFixture fixture = ChildFixture.of(Caller.class, Caller::new)) {
       fixture.start();
       LiveChild child = fixture.running();
-      child.performNow(inChain(fixture, fixture.call("passes", Caller.class.getDeclaredMethod("passes"))));
+      child.performNow(
+          inChain(fixture, fixture.call("passes", Caller.class.getDeclaredMethod("passes"))));
       assertThat(child.isActive()).isTrue();
-      child.performNow(inChain(fixture, fixture.call("own", Caller.class.getDeclaredMethod("own"))));
+      child.performNow(
+          inChain(fixture, fixture.call("own", Caller.class.getDeclaredMethod("own"))));
       fixture.awaitEvents(
           "started",
           "passes: IllegalStateException",

@@ -43,10 +43,13 @@ class CronTimerTest {
         advance(PERIOD, fixture);
         assertThat(runs).hasSize(tick);
       }
-      assertThat(fixture.recordedTicks.subList(1, fixture.recordedTicks.size())) // the first entry is the start time
+      assertThat(fixture.recordedTicks.subList(
+              1, fixture.recordedTicks.size())) // the first entry is the start time
           .isEqualTo(runs);
       fixture.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).endsWith("ended as asked"));
       time.advance(PERIOD);
     }
     assertThat(runs).hasSize(5).doesNotHaveDuplicates().isSorted();
@@ -168,7 +171,8 @@ class CronTimerTest {
     return fixture;
   }
 
-  private ChildFixture createFixture(TickSchedule schedule, Missed missed, Map<String, Instant> ticks) {
+  private ChildFixture createFixture(
+      TickSchedule schedule, Missed missed, Map<String, Instant> ticks) {
     InstanceFactory factory = InstanceFactory.of(() -> new CronBean(runs, time));
     SupervisedBean bean = SupervisedBean.of("bean", CronBean.class, factory)
         .withCrons(List.of(new CronMethod(method(), schedule, missed)));

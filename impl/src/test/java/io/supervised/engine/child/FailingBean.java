@@ -1,11 +1,11 @@
 package io.supervised.engine.child;
 
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildContext;
 import io.supervised.Run;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

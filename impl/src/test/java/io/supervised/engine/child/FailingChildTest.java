@@ -66,7 +66,9 @@ class FailingChildTest {
   void a_destroy_that_hangs_after_a_crash_is_abandoned_in_time() {
     CompletableFuture<ChildFixture> itself = new CompletableFuture<>();
     try (ChildFixture fixture = new ChildFixture(
-        Looping.class, context -> ChildFixture.instanceWithDestroy(() -> itself.join().awaitReleaseUninterruptibly()))) {
+        Looping.class,
+        context ->
+            ChildFixture.instanceWithDestroy(() -> itself.join().awaitReleaseUninterruptibly()))) {
       itself.complete(fixture);
       fixture.start();
       fixture.awaitEvents("started", "crashed");
@@ -84,10 +86,12 @@ class FailingChildTest {
 
   @Test
   void a_start_without_a_thread_fails_immediately_and_registers_no_child() {
-    ChildFixture fixture = new ChildFixture(Looping.class, context -> ChildFixture.instanceWithDestroy(() -> {}));
+    ChildFixture fixture =
+        new ChildFixture(Looping.class, context -> ChildFixture.instanceWithDestroy(() -> {}));
     fixture.close();
     assertThatThrownBy(fixture::start).isInstanceOf(RejectedExecutionException.class);
-    assertThat(fixture.maxStopTimeout(Duration.ZERO)).isEqualTo(Duration.ZERO); // the host has no child
+    assertThat(fixture.maxStopTimeout(Duration.ZERO))
+        .isEqualTo(Duration.ZERO); // the host has no child
   }
 
   static class Looping {

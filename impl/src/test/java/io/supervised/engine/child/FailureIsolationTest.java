@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildInfo;
@@ -17,13 +15,15 @@ import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.StartResult.Started;
 import io.supervised.Supervised;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.child.executor.ThreadKind;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.segment.Backoff;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
 import java.time.Duration;
@@ -129,14 +129,16 @@ class FailureIsolationTest {
   @Test
   void an_exception_whose_getMessage_throws_is_reported_by_its_class() {
     Child<Faulty> dumb = child("dumb");
-    assertThatThrownBy(() -> dumb.call(Faulty::throwBrokenMessage)).isInstanceOf(RuntimeException.class);
+    assertThatThrownBy(() -> dumb.call(Faulty::throwBrokenMessage))
+        .isInstanceOf(RuntimeException.class);
     assertThat(dumb.call(Faulty::count)).isEqualTo(1);
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(recorder.crashes)
             .filteredOn(crash -> crash.child().name().equals("dumb"))
             .singleElement()
-            .satisfies(crash -> assertThat(crash.reason()).isEqualTo(BrokenMessageException.class.getName())));
+            .satisfies(crash ->
+                assertThat(crash.reason()).isEqualTo(BrokenMessageException.class.getName())));
   }
 
   @Test
@@ -149,7 +151,8 @@ class FailureIsolationTest {
     FutureTask<Void> poison = new FutureTask<>(
         () -> {
           while (!stopped.get()) {
-            assertThatThrownBy(() -> parser.call(Faulty::throwBrokenMessage)).isInstanceOf(BrokenMessageException.class);
+            assertThatThrownBy(() -> parser.call(Faulty::throwBrokenMessage))
+                .isInstanceOf(BrokenMessageException.class);
           }
         },
         null);
@@ -171,8 +174,8 @@ class FailureIsolationTest {
         .hasMessageContaining("never starts");
     await()
         .atMost(SOON)
-        .until(
-            () -> recorder.givenUp.stream().anyMatch(event -> event.child().name().equals("hopeless")));
+        .until(() ->
+            recorder.givenUp.stream().anyMatch(event -> event.child().name().equals("hopeless")));
     await()
         .atMost(SOON)
         .untilAsserted(() ->

@@ -3,15 +3,15 @@ package io.supervised.engine.child;
 import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.ChildContext;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
 

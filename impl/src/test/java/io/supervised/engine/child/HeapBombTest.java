@@ -4,12 +4,12 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.Supervised;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

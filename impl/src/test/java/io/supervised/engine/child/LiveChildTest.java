@@ -67,8 +67,8 @@ class LiveChildTest {
       child.enqueue(fixture.call("call", answer));
       await()
           .atMost(SOON)
-          .untilAsserted(
-              () -> assertThat(fixture.events).contains("call: NOT_HERE").contains("ended as asked"));
+          .untilAsserted(() ->
+              assertThat(fixture.events).contains("call: NOT_HERE").contains("ended as asked"));
     }
   }
 
@@ -144,7 +144,9 @@ class LiveChildTest {
       await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("call begins"));
       child.enqueue(fixture.call("second", slow));
       fixture.stop();
-      await().atMost(SOON).untilAsserted(() -> assertThat(fixture.events).contains("second: NOT_HERE"));
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> assertThat(fixture.events).contains("second: NOT_HERE"));
       fixture.release.countDown();
       fixture.awaitEvents(
           "started",
@@ -158,8 +160,7 @@ class LiveChildTest {
   }
 
   @Test
-  void a_call_whose_reply_fails_does_not_block_the_next_call()
-      throws Exception {
+  void a_call_whose_reply_fails_does_not_block_the_next_call() throws Exception {
     Method answer = Quiet.class.getDeclaredMethod("answer");
     try (ChildFixture fixture = ChildFixture.of(Quiet.class, itself -> new Quiet())) {
       fixture.start();

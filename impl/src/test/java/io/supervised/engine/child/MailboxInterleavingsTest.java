@@ -105,7 +105,8 @@ class MailboxInterleavingsTest {
 
     private void perform(Delivery call) {
       tracker.begin(call);
-      switchPoints.incrementAndGet(); // the only point at which the model checker may switch threads
+      switchPoints
+          .incrementAndGet(); // the only point at which the model checker may switch threads
       tracker.end(call);
     }
   }

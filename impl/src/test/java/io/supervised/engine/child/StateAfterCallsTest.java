@@ -72,13 +72,13 @@ class StateAfterCallsTest {
   }
 
   @Test
-  void a_stopping_child_waits_for_replication_until_its_stop_timeout()
-      throws Exception {
+  void a_stopping_child_waits_for_replication_until_its_stop_timeout() throws Exception {
     fixture.replicated = new CompletableFuture<>();
     fixture.start();
     LiveChild child = fixture.running();
     Delivery call = fixture.call("add", Counting.class.getDeclaredMethod("add"));
-    Thread caller = new Thread(() -> child.performNow(call)); // a caller thread is never interrupted
+    Thread caller =
+        new Thread(() -> child.performNow(call)); // a caller thread is never interrupted
     caller.start();
     fixture.awaitEvents("started", "kept");
     fixture.stop();

@@ -74,7 +74,9 @@ class StuckCallTest {
           .atMost(SOON)
           .untilAsserted(() -> assertThat(fixture.events).contains("destroyed", "crashed"));
       assertThat(fixture.events).contains("second: NOT_HERE", "call: interrupted");
-      assertThat(fixture.cause).isInstanceOf(StuckCallException.class).hasMessageContaining("stuck");
+      assertThat(fixture.cause)
+          .isInstanceOf(StuckCallException.class)
+          .hasMessageContaining("stuck");
       assertThat(logged("SUPV00157")).hasSize(1);
     }
   }

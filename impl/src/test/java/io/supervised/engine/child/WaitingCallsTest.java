@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class WaitingCallsTest {
 
   @Test
-  void calls_queued_behind_a_crashing_call_run_in_order_on_the_next_instance()
-      throws Exception {
+  void calls_queued_behind_a_crashing_call_run_in_order_on_the_next_instance() throws Exception {
     try (ChildFixture fixture = crashed()) {
       fixture.callee().enqueue(transferableCall(fixture, "third"));
       fixture.start();

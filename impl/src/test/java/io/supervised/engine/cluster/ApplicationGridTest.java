@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.ChildContext;
 import io.supervised.ChildInfo;
 import io.supervised.ChildSpec;
 import io.supervised.StartupException;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,7 +197,11 @@ class ApplicationGridTest {
     grids.get(0).stock();
     grids.get(0).close();
     assertRefused(
-        "a", grids.get(0).applyTo(nodes.options()), "SUPV00215", "'acme-" + PORT + "'", "TERMINATED");
+        "a",
+        grids.get(0).applyTo(nodes.options()),
+        "SUPV00215",
+        "'acme-" + PORT + "'",
+        "TERMINATED");
   }
 
   @Test

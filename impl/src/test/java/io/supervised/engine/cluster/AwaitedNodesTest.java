@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.TestTimeouts;
-import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestTimeouts;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -74,7 +74,8 @@ class CacheMapTest {
     long before = sent();
     assertThat(replace(TestGrid.map(grids.get(0).cache()), "child", last, next)).isEmpty();
     assertThat(sent() - before).isBetween(1L, LARGE / 10L);
-    assertThat(grids).allSatisfy(grid -> assertThat(localCache(grid).get("child")).isEqualTo(next));
+    assertThat(grids)
+        .allSatisfy(grid -> assertThat(localCache(grid).get("child")).isEqualTo(next));
   }
 
   @Test

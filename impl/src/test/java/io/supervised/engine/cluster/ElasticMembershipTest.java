@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.Durability;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.problem.Problem;
-import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestTimeouts;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -119,7 +119,11 @@ class ElasticMembershipTest {
     return start(
         number,
         new ClusterOptions(
-                CLUSTER, new HostsDiscovery(places.get(number), list), 16, false, TestTimeouts.START)
+                CLUSTER,
+                new HostsDiscovery(places.get(number), list),
+                16,
+                false,
+                TestTimeouts.START)
             .with(SharedSecret.of("known-to-these-hosts", CLUSTER, Clock.systemUTC())));
   }
 

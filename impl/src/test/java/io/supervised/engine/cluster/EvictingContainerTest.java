@@ -81,7 +81,8 @@ class EvictingContainerTest {
   private TestGrid start() throws Exception {
     Store store = Store.in(directory, "grid-test", TestGrid.SEGMENTS, false, Clock.systemUTC());
     stores.add(store);
-    TestGrid grid = new TestGrid(endpoints.get(grids.size()), endpoints, usual -> usual.with(store));
+    TestGrid grid =
+        new TestGrid(endpoints.get(grids.size()), endpoints, usual -> usual.with(store));
     grids.add(grid);
     return grid;
   }

@@ -8,8 +8,8 @@ import io.supervised.engine.cluster.jgroups.GridTransport;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.tls.SharedSecret;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -53,10 +53,12 @@ class GridSuspicionTest {
   }
 
   private GroupChannel channel(NodePorts endpoint, String name) throws Exception {
-    NodeSocketFactory sockets =
-        TlsSocketFactory.of(SharedSecret.of("known-to-both-of-them", CLUSTER, Clock.systemUTC()), name);
+    NodeSocketFactory sockets = TlsSocketFactory.of(
+        SharedSecret.of("known-to-both-of-them", CLUSTER, Clock.systemUTC()), name);
     return new GroupChannel(
-        JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints), name, new RecordingSocketFactory(sockets));
+        JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints),
+        name,
+        new RecordingSocketFactory(sockets));
   }
 
   @AfterEach

@@ -41,7 +41,10 @@ class HangingConnectTest {
   void start_an_unresponsive_member() throws Exception {
     int lifePort = ENDPOINTS.get(0).lifeAddress().port();
     lifeSocket = new ServerSocket(lifePort, 5, InetAddress.getLoopbackAddress());
-    unresponsive = new GroupChannel(JGroupsStack.xml(discovery(0), ENDPOINTS.get(0), ENDPOINTS), "mute", NodeSocketFactory.PLAIN);
+    unresponsive = new GroupChannel(
+        JGroupsStack.xml(discovery(0), ENDPOINTS.get(0), ENDPOINTS),
+        "mute",
+        NodeSocketFactory.PLAIN);
     unresponsive.raw().addAddressGenerator(() -> Address.randomUUID());
     unresponsive.raw().connect(CLUSTER);
   }
@@ -64,7 +67,8 @@ class HangingConnectTest {
   @Test
   void connecting_fails_after_the_start_timeout() {
     Cluster joiner = joiner(Duration.ofSeconds(4));
-    assertThatThrownBy(() -> joiner.connect(ENDPOINTS.get(1), ENDPOINTS, "joiner", NodeSocketFactory.PLAIN))
+    assertThatThrownBy(
+            () -> joiner.connect(ENDPOINTS.get(1), ENDPOINTS, "joiner", NodeSocketFactory.PLAIN))
         .isInstanceOf(StartupException.class)
         .hasMessageContaining("SUPV00202")
         .hasMessageContaining("no answer within 4s");
@@ -73,7 +77,8 @@ class HangingConnectTest {
   @Test
   void a_failed_connect_leaves_no_thread_or_port_open() {
     Cluster joiner = joiner(Duration.ofSeconds(2));
-    assertThatThrownBy(() -> joiner.connect(ENDPOINTS.get(1), ENDPOINTS, "joiner", NodeSocketFactory.PLAIN))
+    assertThatThrownBy(
+            () -> joiner.connect(ENDPOINTS.get(1), ENDPOINTS, "joiner", NodeSocketFactory.PLAIN))
         .isInstanceOf(StartupException.class);
     await().atMost(SOON).untilAsserted(() -> {
       assertThat(Thread.getAllStackTraces().keySet())

@@ -4,11 +4,11 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,8 @@ class HashPlacementTest {
   void all_nodes_predict_the_same_placement_for_any_number_of_survivors() throws Exception {
     start(4, true);
     for (int left = 4; left > 0; left--) {
-      List<Member> eligible = grids.subList(0, left).stream().map(TestGrid::member).toList();
+      List<Member> eligible =
+          grids.subList(0, left).stream().map(TestGrid::member).toList();
       Map<Integer, NodeId> predicted = desiredOwners(grids.get(0), eligible);
       assertThat(predicted).hasSize(TestGrid.SEGMENTS);
       assertThat(predicted.values())
@@ -75,7 +76,8 @@ class HashPlacementTest {
     start(1, false);
     Member elsewhere = memberOutsideGrid();
     assertThat(desiredOwners(grids.get(0), List.of(elsewhere))).isEmpty();
-    assertThat(desiredOwners(grids.get(0), List.of(elsewhere, grids.get(0).member())).values())
+    assertThat(desiredOwners(grids.get(0), List.of(elsewhere, grids.get(0).member()))
+            .values())
         .containsOnly(grids.get(0).member().id());
   }
 
@@ -130,7 +132,8 @@ class HashPlacementTest {
                 .getCacheTopology()
                 .getPendingCH())
             .isNull();
-        assertThat(desiredOwners(grid, grids.stream().map(TestGrid::member).toList()).values())
+        assertThat(desiredOwners(grid, grids.stream().map(TestGrid::member).toList())
+                .values())
             .containsAll(grids.stream().map(each -> each.member().id()).toList());
       });
       assertThat(grids.stream().map(grid -> grid.newest().view().topology()).distinct())

@@ -44,7 +44,8 @@ class InfinispanVersionCheckTest {
 
   @Test
   void two_copies_are_reported_with_their_locations_in_one_message() {
-    new InfinispanVersionCheck("15.2.1.Final", "16.1.4", List.of("file:/one.jar", "file:/two.jar")).warn();
+    new InfinispanVersionCheck("15.2.1.Final", "16.1.4", List.of("file:/one.jar", "file:/two.jar"))
+        .warn();
     assertThat(log.with("SUPV00208", "SUPV00209"))
         .singleElement()
         .asString()

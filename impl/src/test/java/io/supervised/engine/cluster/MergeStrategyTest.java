@@ -1,9 +1,9 @@
 package io.supervised.engine.cluster;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
 import static io.supervised.engine.cluster.GridPartitions.heal;
 import static io.supervised.engine.cluster.GridPartitions.split;
-import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

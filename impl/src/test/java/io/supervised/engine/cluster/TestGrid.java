@@ -1,15 +1,15 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
-import io.supervised.engine.base.format.FormatGate;
-import io.supervised.engine.cluster.peer.HostsDiscovery;
-import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -38,14 +38,19 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   private final Cache<String, byte[]> cache;
   private final Member member;
 
-  public TestGrid(NodePorts endpoint, List<NodePorts> endpoints, boolean distributed) throws Exception {
-    this(endpoint, endpoints, usual -> distributed ? usual.partitioned(ReplicaOptions.DEFAULT) : usual);
+  public TestGrid(NodePorts endpoint, List<NodePorts> endpoints, boolean distributed)
+      throws Exception {
+    this(
+        endpoint,
+        endpoints,
+        usual -> distributed ? usual.partitioned(ReplicaOptions.DEFAULT) : usual);
   }
 
   TestGrid(NodePorts endpoint, List<NodePorts> endpoints, UnaryOperator<ClusterOptions> configured)
       throws Exception {
     // shows the next node that there is a cluster to join
-    this.lifeSocket = new ServerSocket(endpoint.lifeAddress().port(), 50, InetAddress.getByName(endpoint.host()));
+    this.lifeSocket =
+        new ServerSocket(endpoint.lifeAddress().port(), 50, InetAddress.getByName(endpoint.host()));
     HostsDiscovery discovery = new HostsDiscovery(endpoint, endpoints);
     String name = discovery.nameAt(endpoint);
     ClusterOptions options = configured.apply(options(discovery));
@@ -67,7 +72,8 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
     return new ClusterOptions("grid-test", discovery, SEGMENTS, false, Duration.ofSeconds(60));
   }
 
-  private static Grid own(ClusterOptions options, NodePorts endpoint, String name) throws Exception {
+  private static Grid own(ClusterOptions options, NodePorts endpoint, String name)
+      throws Exception {
     return new OwnGrid(
         options,
         TestGrid.class.getClassLoader(),
@@ -81,7 +87,8 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
       throws Exception {
     while (true) {
       try {
-        return GridConnection.open(own(options, endpoint, name), name, CONNECT_TIMEOUT_MILLIS).grid();
+        return GridConnection.open(own(options, endpoint, name), name, CONNECT_TIMEOUT_MILLIS)
+            .grid();
       } catch (TimeoutException timedOut) {
         ClusterLog.LOG.debug("once more", timedOut);
       }

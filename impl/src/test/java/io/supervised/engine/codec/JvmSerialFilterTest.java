@@ -6,18 +6,18 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InvalidClassException;
@@ -139,7 +139,8 @@ class JvmSerialFilterTest {
   }
 
   @Test
-  void children_are_started_and_called_despite_a_filter_that_rejects_all_classes() throws Exception {
+  void children_are_started_and_called_despite_a_filter_that_rejects_all_classes()
+      throws Exception {
     Process jvm = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx128m",

@@ -57,7 +57,8 @@ class BootstrapDiagnosticsTest {
         new MoveLimits(1, 0, 0, 100));
     Candidate neighbour = new Candidate(NEIGHBOUR, false, NOW.mono(), NOW.mono());
     return new State(setup, member(HERE), NOW)
-        .with(PeerObservations.NONE.withContactsAndCandidates(found, Map.of(NEIGHBOUR.id(), neighbour)));
+        .with(PeerObservations.NONE.withContactsAndCandidates(
+            found, Map.of(NEIGHBOUR.id(), neighbour)));
   }
 
   private static Member member(Address address) {

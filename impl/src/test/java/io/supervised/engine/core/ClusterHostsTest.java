@@ -20,9 +20,8 @@ class ClusterHostsTest {
   })
   void the_quorum_text_includes_the_voter_count_only_above_five(
       int hosts, int quorum, String expected) {
-    List<Address> addresses = IntStream.range(0, hosts)
-        .mapToObj(n -> new Address("host-" + n, 17800))
-        .toList();
+    List<Address> addresses =
+        IntStream.range(0, hosts).mapToObj(n -> new Address("host-" + n, 17800)).toList();
     assertThat(new ClusterHosts(addresses, quorum, 0).describe("all")).isEqualTo(expected);
   }
 }

@@ -16,7 +16,8 @@ class ClusterSettingsTest {
       2 of h:10-11            | 1 of a:1                | supervised.transport.hosts is h:10-11 here and a:1 there
       2                       | 3                       | supervised.quorum.size is 2 here and 3 there
       """)
-  void a_difference_is_reported_under_its_configuration_key(String here, String there, String difference) {
+  void a_difference_is_reported_under_its_configuration_key(
+      String here, String there, String difference) {
     assertThat(settings(here).differencesFrom(settings(there))).containsExactly(difference);
   }
 

@@ -103,7 +103,9 @@ final class ElasticPlans {
         listed,
         family.hasDatabase(),
         family == Family.DATABASE && random.nextInt(16) == 0,
-        fair ? NetworkConditions.RELIABLE : new NetworkConditions(random.nextInt(5), 5, random.nextInt(20), "", 0),
+        fair
+            ? NetworkConditions.RELIABLE
+            : new NetworkConditions(random.nextInt(5), 5, random.nextInt(20), "", 0),
         fair ? Adversary.NONE : PlanGenerator.adversary(random),
         faults);
   }

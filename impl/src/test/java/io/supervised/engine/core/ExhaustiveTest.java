@@ -92,7 +92,8 @@ class ExhaustiveTest {
     return after;
   }
 
-  private static ClusterSnapshot connectOrRefuse(ClusterSnapshot now, int at, int other, boolean there) {
+  private static ClusterSnapshot connectOrRefuse(
+      ClusterSnapshot now, int at, int other, boolean there) {
     if (at == other) {
       return now;
     }

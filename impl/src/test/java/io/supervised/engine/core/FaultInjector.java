@@ -53,7 +53,8 @@ final class FaultInjector {
       case DEAF -> world.network.cut((from, to) -> to == host);
       case ISOLATE -> world.network.cut((from, to) -> (from == host) != (to == host));
       case TANGLE ->
-        world.network.cut((from, to) -> ((fault.bits() >> (from * world.plan.hosts() + to)) & 3) == 0);
+        world.network.cut(
+            (from, to) -> ((fault.bits() >> (from * world.plan.hosts() + to)) & 3) == 0);
       case CUT_LINK -> world.network.cutLink(host, fault.other(), (int) fault.bits());
       case JOIN_UP -> world.network.cut((from, to) -> false);
       case STOP -> {

@@ -17,7 +17,9 @@ class HungMemberTest {
   private static final long STEP = World.TIMING.lease() / 6;
 
   private final World world = new World(
-      new Plan(0, Family.ANY, 3, 2, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of()), null);
+      new Plan(
+          0, Family.ANY, 3, 2, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of()),
+      null);
   private long now;
 
   @Test

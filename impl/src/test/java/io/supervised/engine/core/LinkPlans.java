@@ -35,7 +35,15 @@ final class LinkPlans {
     }
     List<Fault> faults = random.nextInt(5) == 0 ? pauses(order, random) : cuts(order, random);
     return new Plan(
-        seed, family, hosts, quorum, false, false, NetworkConditions.RELIABLE, Adversary.NONE, faults);
+        seed,
+        family,
+        hosts,
+        quorum,
+        false,
+        false,
+        NetworkConditions.RELIABLE,
+        Adversary.NONE,
+        faults);
   }
 
   /** The first host loses one link, or in a larger cluster two. */
@@ -45,7 +53,12 @@ final class LinkPlans {
     int links = hosts.size() > 4 ? 1 + random.nextInt(2) : 1;
     for (int other = 1; other <= links; other++) {
       faults.add(new Fault(
-          at, Kind.CUT_LINK, hosts.get(0), hosts.get(other), 0, random.nextInt(SimulatedNetwork.WAYS_TO_CUT)));
+          at,
+          Kind.CUT_LINK,
+          hosts.get(0),
+          hosts.get(other),
+          0,
+          random.nextInt(SimulatedNetwork.WAYS_TO_CUT)));
     }
     return faults;
   }

@@ -136,7 +136,15 @@ class LinkWatcherTest {
 
   private static Plan plan(Family family, int hosts, int quorum) {
     return new Plan(
-        0, family, hosts, quorum, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of());
+        0,
+        family,
+        hosts,
+        quorum,
+        false,
+        false,
+        NetworkConditions.RELIABLE,
+        Adversary.NONE,
+        List.of());
   }
 
   private void start(Family family, int hosts, int quorum) {

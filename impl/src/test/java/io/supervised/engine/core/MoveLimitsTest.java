@@ -40,7 +40,17 @@ class MoveLimitsTest {
 
   private static World world() {
     return new World(
-        new Plan(0, Family.ANY, 2, 2, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of()), null);
+        new Plan(
+            0,
+            Family.ANY,
+            2,
+            2,
+            false,
+            false,
+            NetworkConditions.RELIABLE,
+            Adversary.NONE,
+            List.of()),
+        null);
   }
 
   @Test

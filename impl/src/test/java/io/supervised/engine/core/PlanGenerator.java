@@ -122,7 +122,8 @@ final class PlanGenerator {
     }
     faults.add(new Fault(joining + random.nextInt(80), Kind.STOP, random.nextInt(3), 0, 5_000, 0));
     faults.sort(Comparator.comparingInt(Fault::at));
-    return new Plan(seed, family, 6, 6, false, false, NetworkConditions.RELIABLE, Adversary.NONE, faults);
+    return new Plan(
+        seed, family, 6, 6, false, false, NetworkConditions.RELIABLE, Adversary.NONE, faults);
   }
 
   /** Faults from {@code first} on, each at least {@code gap} after the one before and up to {@code spread} later still. */
@@ -166,7 +167,15 @@ final class PlanGenerator {
     };
     List<Fault> faults = draw(random, hosts, kinds, 300, 20, 400, 900);
     return new Plan(
-        seed, Family.TIES, hosts, hosts, true, false, NetworkConditions.RELIABLE, adversary(random), faults);
+        seed,
+        Family.TIES,
+        hosts,
+        hosts,
+        true,
+        false,
+        NetworkConditions.RELIABLE,
+        adversary(random),
+        faults);
   }
 
   private static Plan pods(long seed, SplittableRandom random) {
@@ -293,7 +302,11 @@ final class PlanGenerator {
         false,
         false,
         new NetworkConditions(
-            0, 20, random.nextInt(20), messageTypes[random.nextInt(messageTypes.length)], 20 + random.nextInt(60)),
+            0,
+            20,
+            random.nextInt(20),
+            messageTypes[random.nextInt(messageTypes.length)],
+            20 + random.nextInt(60)),
         Adversary.NONE,
         faults);
   }
@@ -323,7 +336,11 @@ final class PlanGenerator {
         false,
         false,
         new NetworkConditions(
-            0, 20, random.nextInt(20), messageTypes[random.nextInt(messageTypes.length)], 20 + random.nextInt(60)),
+            0,
+            20,
+            random.nextInt(20),
+            messageTypes[random.nextInt(messageTypes.length)],
+            20 + random.nextInt(60)),
         Adversary.NONE,
         faults);
   }

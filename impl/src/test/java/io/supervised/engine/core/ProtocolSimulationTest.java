@@ -2,9 +2,9 @@ package io.supervised.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.SimulationSize;
 import io.supervised.engine.core.Campaign.Result;
 import io.supervised.engine.core.Plan.Family;
+import io.supervised.engine.testing.SimulationSize;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +70,8 @@ class ProtocolSimulationTest {
         Plan.of(52L, Family.CASCADE).keeping(0, 2),
         // a delayed request of a refused node retired the list that two hosts still had
         Plan.of(1039320L, Family.RELISTING).keeping(4),
-        // members of the earlier partition asked only the leader, so the others never reported a link
+        // members of the earlier partition asked only the leader, so the others never reported a
+        // link
         Plan.of(1000000098L, Family.AVAILABLE).keeping());
   }
 

@@ -22,7 +22,9 @@ class RegistryCatchUpTest {
   private static final int NEWCOMER = 1;
 
   private final World world = new World(
-      new Plan(0, Family.ANY, 2, 2, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of()), null);
+      new Plan(
+          0, Family.ANY, 2, 2, false, false, NetworkConditions.RELIABLE, Adversary.NONE, List.of()),
+      null);
   private long now;
 
   @BeforeEach

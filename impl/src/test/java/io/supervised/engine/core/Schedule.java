@@ -75,8 +75,8 @@ final class Schedule {
   static Plan shrink(Plan failing) {
     String invariant = run(failing).invariant();
     Plan smallest = failing;
-    for (Plan calmer :
-        List.of(smallest.with(Plan.NetworkConditions.RELIABLE), smallest.with(Plan.Adversary.NONE))) {
+    for (Plan calmer : List.of(
+        smallest.with(Plan.NetworkConditions.RELIABLE), smallest.with(Plan.Adversary.NONE))) {
       smallest = run(calmer).invariant().equals(invariant) ? calmer : smallest;
     }
     boolean smaller = true;

@@ -215,7 +215,8 @@ final class SimulatedDataGrid {
   void rehash() {
     for (SimulatedProcess process : world.living()) {
       Set<SimulatedProcess> members = of(process).members;
-      process.deliver(new Input.GridChanged(world.placement(List.copyOf(members)), seenBy(process)));
+      process.deliver(
+          new Input.GridChanged(world.placement(List.copyOf(members)), seenBy(process)));
     }
   }
 
@@ -248,7 +249,8 @@ final class SimulatedDataGrid {
       if (touch) {
         checkNotStale(holder, name, present == null ? Entry.NONE : present);
       }
-      GrantId grant = Objects.requireNonNull(holder.state().heldSegments().claims().get(segment));
+      GrantId grant =
+          Objects.requireNonNull(holder.state().heldSegments().claims().get(segment));
       Write now = new Write(grant, ++replica.sequence);
       Entry next = touch ? touched(present, now) : new Entry(++operations, now, now, 0);
       world.trace(holder + (touch ? " touches " : " writes ") + "name " + name + ": " + next

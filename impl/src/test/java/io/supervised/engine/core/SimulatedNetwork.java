@@ -1,7 +1,7 @@
 package io.supervised.engine.core;
 
-import io.supervised.engine.core.Input.Event;
 import io.supervised.engine.core.Input.Connected;
+import io.supervised.engine.core.Input.Event;
 import io.supervised.engine.core.Input.Refused;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -87,8 +87,8 @@ final class SimulatedNetwork {
   }
 
   private int lossOf(Message message) {
-    boolean starved =
-        conditions.starvedLost() > 0 && message.getClass().getSimpleName().equals(conditions.starved());
+    boolean starved = conditions.starvedLost() > 0
+        && message.getClass().getSimpleName().equals(conditions.starved());
     return starved ? conditions.starvedLost() : conditions.lost();
   }
 

@@ -95,14 +95,16 @@ final class SimulatedProcess {
   private ClusterHosts hosts() {
     known.set(host);
     if (world.plan.family().hasDatabase()) {
-      return new ClusterHosts(addresses(), 1, world.bootstrapTimeout(), true, SimulatedDatabase.TOLERANCE);
+      return new ClusterHosts(
+          addresses(), 1, world.bootstrapTimeout(), true, SimulatedDatabase.TOLERANCE);
     }
     if (world.plan.family().hasElasticList()) {
       ClusterHosts listed = world.operator.hosts(host);
       listed.addresses().forEach(address -> known.set(World.host(address)));
       return listed;
     }
-    return new ClusterHosts(knownAtFirst(), world.plan.quorum(), world.bootstrapTimeout(), world.havePods(), 0);
+    return new ClusterHosts(
+        knownAtFirst(), world.plan.quorum(), world.bootstrapTimeout(), world.havePods(), 0);
   }
 
   /** With pods, DNS returns some addresses at first, and all after a while. */

@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.core.Address;
-import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.ClusterHosts;
+import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.Input.Tick;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.MoveLimits;

@@ -2,8 +2,8 @@ package io.supervised.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.testing.LogCapture;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;

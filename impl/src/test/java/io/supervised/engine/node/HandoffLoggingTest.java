@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.Lamp;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.bean.SupervisedBean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

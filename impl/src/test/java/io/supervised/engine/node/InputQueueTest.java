@@ -39,8 +39,7 @@ class InputQueueTest {
   }
 
   @Test
-  void segment_events_have_the_lowest_priority_and_keep_their_order()
-      throws InterruptedException {
+  void segment_events_have_the_lowest_priority_and_keep_their_order() throws InterruptedException {
     Event opened = new SegmentOpened(SEGMENT, TOKEN);
     Event closed = new SegmentClosed(SEGMENT, TOKEN, 5);
     Event due = new RetryDue(SEGMENT, TOKEN);

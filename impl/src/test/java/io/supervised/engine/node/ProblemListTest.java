@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.cluster.tls.PemFiles;
+import io.supervised.engine.cluster.tls.ServerCertificate;
+import io.supervised.engine.cluster.tls.TestCertificateAuthority;
+import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestPorts;
-import io.supervised.engine.node.options.AdminOptions;
-import io.supervised.engine.base.problem.ProblemList;
-import io.supervised.engine.cluster.tls.TestCertificateAuthority;
-import io.supervised.engine.cluster.tls.PemFiles;
-import io.supervised.engine.cluster.tls.ServerCertificate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +56,9 @@ class ProblemListTest {
       throws Exception {
     TestCertificateAuthority authority = new TestCertificateAuthority("company");
     PemFiles files = authority.files(
-        folder, authority.issue("localhost", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
+        folder,
+        authority.issue(
+            "localhost", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
     ClusterSupervisor a = nodes.start("a");
     ClusterSupervisor b = nodes.start(
         new AdminOptions(

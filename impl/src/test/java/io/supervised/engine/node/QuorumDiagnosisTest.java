@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class QuorumDiagnosisTest {
 
   private static final Duration TOLERANCE = Duration.ofSeconds(30);
-  private static final String SILENT_MEMBERS = ProblemLog.LOG.membersSilent(List.of());
+  private static final String SILENT_MEMBERS = EngineLog.LOG.membersSilent(List.of());
 
   private long seconds;
   private Optional<Problem> database = Optional.empty();
@@ -36,7 +36,7 @@ class QuorumDiagnosisTest {
   void a_pause_is_the_cause_for_one_lease_whichever_thread_resumes_first() {
     runFor(1);
     seconds += 10;
-    String paused = ProblemLog.LOG.paused(Duration.ofSeconds(10));
+    String paused = EngineLog.LOG.paused(Duration.ofSeconds(10));
     assertThat(cause()).isEqualTo(paused);
     assertThat(pauses.tick()).contains(Duration.ofSeconds(10));
     assertThat(cause()).isEqualTo(paused);
@@ -50,6 +50,6 @@ class QuorumDiagnosisTest {
     runFor(3);
     assertThat(cause()).isEqualTo(SILENT_MEMBERS);
     runFor(17);
-    assertThat(cause()).isEqualTo(ProblemLog.LOG.databaseUnavailable(TOLERANCE));
+    assertThat(cause()).isEqualTo(EngineLog.LOG.databaseUnavailable(TOLERANCE));
   }
 }

@@ -4,7 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.cluster.arbiter.TieBreaker;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Input.Event;
@@ -16,7 +16,7 @@ import io.supervised.engine.core.Message.Promise;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.cluster.arbiter.TieBreaker;
+import io.supervised.engine.testing.LogCapture;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

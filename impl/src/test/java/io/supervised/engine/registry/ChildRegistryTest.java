@@ -1,15 +1,15 @@
 package io.supervised.engine.registry;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.registry.TestEntries.active;
 import static io.supervised.engine.registry.TestEntries.afterMoves;
-import static io.supervised.engine.registry.TestEntries.rewritten;
 import static io.supervised.engine.registry.TestEntries.ended;
-import static io.supervised.engine.registry.TestEntries.savedState;
 import static io.supervised.engine.registry.TestEntries.moved;
 import static io.supervised.engine.registry.TestEntries.placed;
 import static io.supervised.engine.registry.TestEntries.restarting;
+import static io.supervised.engine.registry.TestEntries.rewritten;
+import static io.supervised.engine.registry.TestEntries.savedState;
 import static io.supervised.engine.registry.TestEntries.started;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -183,7 +183,8 @@ class ChildRegistryTest {
     registry.open(map, listener);
     ChildEntry leaving = afterMoves(2, moved(5, 70));
     registry.put("x", leaving);
-    registry.put(RegistryKey.placed(70, "x"), afterMoves(1, placed(1, 80))); // from an earlier placement
+    registry.put(
+        RegistryKey.placed(70, "x"), afterMoves(1, placed(1, 80))); // from an earlier placement
     await().atMost(SOON).until(() -> map.entries.size() == 2);
     assertThat(registry.of("x")).contains(leaving);
     assertThat(registry.segmentOf("x")).isEmpty();
@@ -349,18 +350,23 @@ class ChildRegistryTest {
   @Test
   void a_state_records_whether_it_descends_from_another_one() {
     byte[] older = TestFrames.savedStateIn(5, 3);
-    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(9, 3), "x", older)).isEmpty();
-    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(9, 5), "x", older)).isEmpty();
-    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(9, 8), "x", older)).isPresent();
+    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(9, 3), "x", older))
+        .isEmpty();
+    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(9, 5), "x", older))
+        .isEmpty();
+    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(9, 8), "x", older))
+        .isPresent();
   }
 
   @Test
   void a_state_of_a_previous_version_counts_as_descending_from_every_state() {
     byte[] frame = TestFrames.savedStateIn(9, 8);
     byte[] previous = Arrays.copyOf(frame, frame.length - TestFrames.LINEAGE_BYTES);
-    assertThat(EntryCodec.discardedBy(previous, "x", TestFrames.savedStateIn(5, 3))).isEmpty();
+    assertThat(EntryCodec.discardedBy(previous, "x", TestFrames.savedStateIn(5, 3)))
+        .isEmpty();
     assertThat(EntryCodec.discardedBy(frame, "x", previous)).isEmpty();
-    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(10, 10), "x", previous)).isPresent();
+    assertThat(EntryCodec.discardedBy(TestFrames.savedStateIn(10, 10), "x", previous))
+        .isPresent();
   }
 
   private List<ChildInfo> all() {

@@ -1,10 +1,10 @@
 package io.supervised.engine.registry;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.registry.TestEntries.active;
 import static io.supervised.engine.registry.TestEntries.savedState;
 import static io.supervised.engine.registry.TestEntries.started;
 import static io.supervised.engine.registry.TestEntries.written;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Restart;
 import io.supervised.Token;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
-import io.supervised.engine.codec.Snapshot;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,7 +142,8 @@ class ArrivingChildTest {
   @Test
   void the_state_of_another_start_operation_is_not_imported() {
     SegmentFixture target = new SegmentFixture(9).open();
-    target.statesElsewhere.put("x", new DesiredState.SavedState(new UUID(0, 99), new Snapshot(1, new byte[] {4})));
+    target.statesElsewhere.put(
+        "x", new DesiredState.SavedState(new UUID(0, 99), new Snapshot(1, new byte[] {4})));
 
     target.receive(leaving().lastHandoff());
 
@@ -151,7 +152,8 @@ class ArrivingChildTest {
 
   @Test
   void a_duplicate_handoff_with_a_slow_read_does_not_overwrite_a_newer_state() {
-    DesiredState.SavedState old = new DesiredState.SavedState(new UUID(0, 1), new Snapshot(1, new byte[] {4}));
+    DesiredState.SavedState old =
+        new DesiredState.SavedState(new UUID(0, 1), new Snapshot(1, new byte[] {4}));
     Handover handover = leaving().lastHandoff();
     SegmentFixture target = new SegmentFixture(9).open();
     target.statesElsewhere.put("x", old);
@@ -169,8 +171,8 @@ class ArrivingChildTest {
     assertThat(target.states)
         .hasEntrySatisfying(
             "x",
-            kept ->
-                assertThat(kept.desired()).isEqualTo(new DesiredState.SavedState(new UUID(0, 1), newer)));
+            kept -> assertThat(kept.desired())
+                .isEqualTo(new DesiredState.SavedState(new UUID(0, 1), newer)));
   }
 
   @Test

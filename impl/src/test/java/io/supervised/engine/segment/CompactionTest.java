@@ -163,7 +163,8 @@ class CompactionTest {
   }
 
   /** The holder dies when only some of a compaction's rewrites have been replicated. */
-  private static SegmentFixture dieDuringCompaction(SegmentFixture fixture, long grant, Random random) {
+  private static SegmentFixture dieDuringCompaction(
+      SegmentFixture fixture, long grant, Random random) {
     compactIfDue(fixture);
     fixture.now = fixture.now.plus(LONGEST);
     compactIfDue(fixture);

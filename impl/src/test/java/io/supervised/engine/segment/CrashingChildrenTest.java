@@ -78,7 +78,8 @@ class CrashingChildrenTest {
       assertThat(event.child().name()).isEqualTo("x");
       assertThat(event.reason()).contains("sick");
     });
-    assertThat(fixture.segment.givenUpReason("x")).contains("java.lang.IllegalStateException: sick");
+    assertThat(fixture.segment.givenUpReason("x"))
+        .contains("java.lang.IllegalStateException: sick");
     assertThat(fixture.segment.lacks("x")).isFalse();
   }
 
@@ -120,7 +121,8 @@ class CrashingChildrenTest {
 
   @Test
   void a_child_without_a_limit_is_never_given_up() {
-    SegmentFixture fixture = new SegmentFixture(1, new DeclaredChild("fixed", unlimited(), 0)).open();
+    SegmentFixture fixture =
+        new SegmentFixture(1, new DeclaredChild("fixed", unlimited(), 0)).open();
     for (int time = 0; time < 50; time++) {
       crashAndStart(fixture, "fixed");
     }
@@ -130,7 +132,8 @@ class CrashingChildrenTest {
 
   @Test
   void crashes_caused_by_calls_have_a_short_backoff_of_their_own() {
-    SegmentFixture fixture = new SegmentFixture(1, new DeclaredChild("fixed", unlimited(), 0)).open();
+    SegmentFixture fixture =
+        new SegmentFixture(1, new DeclaredChild("fixed", unlimited(), 0)).open();
     for (int time = 0; time < 50; time++) {
       fixture.exits("fixed", ExitReason.CRASHED_BY_CALL);
       fixture.endBackoff("fixed");
@@ -226,7 +229,8 @@ class CrashingChildrenTest {
   }
 
   @Test
-  void a_manual_restart_of_a_given_up_child_resets_its_budget_and_is_acknowledged_once_replicated() {
+  void
+      a_manual_restart_of_a_given_up_child_resets_its_budget_and_is_acknowledged_once_replicated() {
     SegmentFixture fixture = givenUp("x");
     fixture.replicate();
     AsyncReply reply = fixture.restart("x", 7);

@@ -4,10 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.Desk;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildInfo;
 import io.supervised.ChildSpec;
@@ -17,9 +13,13 @@ import io.supervised.Explanation;
 import io.supervised.Explanation.Move;
 import io.supervised.Restart;
 import io.supervised.StartResult.Started;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -62,8 +62,10 @@ class DynamicChildLifecycleTest {
   @Test
   void a_transient_child_terminates_when_its_work_returns_and_restarts_when_it_fails() {
     ClusterSupervisor a = start("a");
-    a.startChild(worker("done", WorkLoopBean.RETURNS, 1).restart(Restart.TRANSIENT).build());
-    a.startChild(worker("failed", WorkLoopBean.FAILS, 1).restart(Restart.TRANSIENT).build());
+    a.startChild(
+        worker("done", WorkLoopBean.RETURNS, 1).restart(Restart.TRANSIENT).build());
+    a.startChild(
+        worker("failed", WorkLoopBean.FAILS, 1).restart(Restart.TRANSIENT).build());
     await().atMost(SOON).until(() -> a.find("done").isEmpty());
     await().atMost(SOON).until(() -> WorkLoopBean.starts("failed") == 2);
     runsOn(a, "failed", "a");
@@ -76,7 +78,8 @@ class DynamicChildLifecycleTest {
     ClusterSupervisor a = start("a");
     ClusterSupervisor b = start("b");
     await().atMost(SOON).until(() -> a.nodes().size() == 2);
-    a.startChild(worker("brief", WorkLoopBean.FAILS, 1).restart(Restart.TEMPORARY).build());
+    a.startChild(
+        worker("brief", WorkLoopBean.FAILS, 1).restart(Restart.TEMPORARY).build());
     await().atMost(SOON).until(() -> a.find("brief").isEmpty());
     assertThat(WorkLoopBean.starts("brief")).isEqualTo(1);
     a.startChild(worker("fragile", WorkLoopBean.FAILS, 0)
@@ -97,7 +100,8 @@ class DynamicChildLifecycleTest {
   void the_child_info_matches_the_context_of_the_child() {
     Instant before = Instant.now().minusSeconds(1);
     ClusterSupervisor a = start("a");
-    Child<WorkLoopBean> child = a.startChild(worker("told-of", WorkLoopBean.FAILS, 0).build());
+    Child<WorkLoopBean> child =
+        a.startChild(worker("told-of", WorkLoopBean.FAILS, 0).build());
     runsOn(a, "told-of", "a");
     String token = child.call(WorkLoopBean::token);
     ChildInfo info = a.find("told-of").orElseThrow();
@@ -215,7 +219,8 @@ class DynamicChildLifecycleTest {
   }
 
   @Test
-  void with_a_distributed_registry_started_children_are_found_called_and_terminated_from_any_node() {
+  void
+      with_a_distributed_registry_started_children_are_found_called_and_terminated_from_any_node() {
     ClusterOptions usual = nodes.options();
     ClusterOptions distributed =
         new ClusterOptions(usual.name(), usual.discovery(), 64, true, usual.startTimeout());

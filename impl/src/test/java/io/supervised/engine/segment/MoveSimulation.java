@@ -230,7 +230,8 @@ final class MoveSimulation {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     boolean lost = drawFault();
     for (int copy = drawFault() ? 2 : lost ? 0 : 1; copy > 0; copy--) {
-      later(() -> holders.get(segment).execute(command, reply -> later(() -> answer.complete(reply))));
+      later(() ->
+          holders.get(segment).execute(command, reply -> later(() -> answer.complete(reply))));
     }
     if (lost) {
       later(() -> answer.complete(Reply.of(Kind.UNSETTLED))); // the command or its reply is lost
@@ -239,7 +240,8 @@ final class MoveSimulation {
   }
 
   void sendHandoff(Handover handover, SegmentHint to, Consumer<Boolean> arrived) {
-    CompletableFuture<Reply> received = send(to.segment(), registrar -> registrar.receive(handover));
+    CompletableFuture<Reply> received =
+        send(to.segment(), registrar -> registrar.receive(handover));
     CompletableFuture<Reply> referred = handover.from() == HOME
         ? received
         : received.thenCompose(reply -> reply.kind() == Kind.DONE

@@ -28,7 +28,9 @@ class MoveSimulationTest {
       assertThat(simulation.runUntilQuiescent(MAX_STEPS))
           .as("seed %s comes to rest: %s", seed, simulation.trace)
           .isTrue();
-      assertThat(simulation.findViolations()).as("seed %s: %s", seed, simulation.trace).isEmpty();
+      assertThat(simulation.findViolations())
+          .as("seed %s: %s", seed, simulation.trace)
+          .isEmpty();
     }
   }
 

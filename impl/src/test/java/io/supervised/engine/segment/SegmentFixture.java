@@ -3,19 +3,19 @@ package io.supervised.engine.segment;
 import io.supervised.ClusterNode;
 import io.supervised.Restart;
 import io.supervised.Token;
-import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.StartOrder;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.segment.group.GroupDependencies;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,7 +131,8 @@ public final class SegmentFixture implements SegmentContext {
   }
 
   AsyncReply restart(String child, long operation) {
-    return new AsyncReply(registrar().restart(child, new UUID(0, operation), true).toCompletableFuture());
+    return new AsyncReply(
+        registrar().restart(child, new UUID(0, operation), true).toCompletableFuture());
   }
 
   /** Requested by the child itself, which waits for the reply. */
@@ -333,7 +334,8 @@ public final class SegmentFixture implements SegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int number, String child) {
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(
+      int number, String child) {
     CompletableFuture<Optional<DesiredState.SavedState>> answer = new CompletableFuture<>();
     Runnable reading = () -> answer.complete(Optional.ofNullable(statesElsewhere.get(child)));
     if (slowToRead) {

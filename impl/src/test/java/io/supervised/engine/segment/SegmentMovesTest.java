@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ChildState;
 import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.Registrar.Kind;
-import io.supervised.engine.codec.Snapshot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -237,7 +237,8 @@ class SegmentRegistrarTest {
     assertThat(reply.isPending()).isTrue();
     fixture.stops("x");
     assertThat(reply.kind()).isEqualTo(Kind.DONE);
-    assertThat(fixture.entry("x").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
+    assertThat(fixture.entry("x").desired())
+        .isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
   }
 
   @Test
@@ -277,7 +278,8 @@ class SegmentRegistrarTest {
     fixture.replicate();
     assertThat(ended.kind()).isEqualTo(Kind.DONE);
     assertThat(other.kind()).isEqualTo(Kind.ABSENT);
-    assertThat(fixture.entry("x").desired()).isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
+    assertThat(fixture.entry("x").desired())
+        .isEqualTo(new DesiredState.Ended(new UUID(0, 2), true));
   }
 
   @Test
@@ -296,7 +298,8 @@ class SegmentRegistrarTest {
 
   @Test
   void tokens_of_a_name_increase_across_termination_and_a_new_start() {
-    SegmentFixture fixture = SegmentFixture.started("x"); // the fixture throws if a token does not increase
+    SegmentFixture fixture =
+        SegmentFixture.started("x"); // the fixture throws if a token does not increase
     fixture.terminate("x", 2);
     fixture.replicate();
     fixture.start("x", 3, "EUR");

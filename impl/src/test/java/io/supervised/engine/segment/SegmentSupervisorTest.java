@@ -32,7 +32,9 @@ class SegmentSupervisorTest {
       fixture.exits("fixed", ExitReason.CRASHED);
       assertThat(fixture.trace).endsWith("pause fixed " + delay);
       fixture.replicate();
-      assertThat(fixture.entry("fixed").child()).map(ChildInfo::state).contains(ChildState.RESTARTING);
+      assertThat(fixture.entry("fixed").child())
+          .map(ChildInfo::state)
+          .contains(ChildState.RESTARTING);
       fixture.endBackoff("fixed");
       assertThat(fixture.trace).endsWith("start fixed ");
     }
@@ -117,7 +119,8 @@ class SegmentSupervisorTest {
 
       @Override
       public void forEach(BiConsumer<? super String, ? super ChildEntry> action) {
-        assertThat(fixture.segment.lacks("fixed")).isFalse(); // as a call at this moment would find it
+        assertThat(fixture.segment.lacks("fixed"))
+            .isFalse(); // as a call at this moment would find it
         super.forEach(action);
       }
     });

@@ -8,16 +8,16 @@ import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.segment.group.ChildGroups;
-import io.supervised.engine.segment.group.GroupRoster;
-import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.segment.group.ChildGroups;
+import io.supervised.engine.segment.group.GroupDependencies;
+import io.supervised.engine.segment.group.GroupRoster;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -199,7 +199,8 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int number, String child) {
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(
+      int number, String child) {
     throw new AssertionError("nothing comes from other segments");
   }
 

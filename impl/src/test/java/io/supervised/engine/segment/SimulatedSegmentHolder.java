@@ -7,9 +7,9 @@ import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.segment.group.GroupDependencies;
-import io.supervised.engine.segment.hosting.PendingStateWrites;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.InFlightWrites;
@@ -17,8 +17,8 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.segment.group.GroupDependencies;
+import io.supervised.engine.segment.hosting.PendingStateWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,7 +225,8 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int number, String child) {
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(
+      int number, String child) {
     CompletableFuture<Optional<DesiredState.SavedState>> answer = new CompletableFuture<>();
     later(() -> {
       Optional<DesiredState.SavedState> read = stateOf(number);

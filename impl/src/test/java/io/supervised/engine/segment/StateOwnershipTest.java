@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.ExitReason;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.codec.Snapshot;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -31,9 +31,12 @@ class StateOwnershipTest {
 
   @Test
   void the_state_of_a_declared_child_belongs_to_no_start_operation() {
-    SegmentFixture fixture = new SegmentFixture(1, new DeclaredChild("x", SampleEntries.declared(), 0)).open();
+    SegmentFixture fixture =
+        new SegmentFixture(1, new DeclaredChild("x", SampleEntries.declared(), 0)).open();
     assertThat(isSaved(fixture, fixture.tokenOf("x"))).isTrue();
-    assertThat(startIdOfState(fixture)).isEqualTo(DesiredState.NO_OPERATION).isEqualTo(fixture.startId);
+    assertThat(startIdOfState(fixture))
+        .isEqualTo(DesiredState.NO_OPERATION)
+        .isEqualTo(fixture.startId);
   }
 
   @Test
@@ -82,7 +85,8 @@ class StateOwnershipTest {
     fixture.terminate("x", 2);
     CompletableFuture<Boolean> saved = save(fixture, fixture.tokenOf("x"));
     assertThat(saved)
-        .isNotDone(); // if the termination is lost with this node, the child resumes from before the call
+        .isNotDone(); // if the termination is lost with this node, the child resumes from before
+    // the call
     fixture.replicate();
     assertThat(saved).isCompletedWithValue(true);
   }

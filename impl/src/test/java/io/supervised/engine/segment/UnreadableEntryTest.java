@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.supervised.Restart;
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.testing.LogCapture;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

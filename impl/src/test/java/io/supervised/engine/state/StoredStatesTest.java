@@ -3,12 +3,12 @@ package io.supervised.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.FormerNames;
+import io.supervised.Keep;
 import io.supervised.engine.child.state.Release;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateValuesTest;
 import io.supervised.engine.codec.Snapshot;
-import io.supervised.FormerNames;
-import io.supervised.Keep;
 import io.supervised.engine.codec.tree.StateDocument;
 import java.io.IOException;
 import java.io.InputStream;

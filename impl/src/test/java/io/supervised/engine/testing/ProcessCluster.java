@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.ClusterNode;
+import io.supervised.engine.ClusterSupervisor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -23,7 +23,8 @@ public class RecordingBean {
   }
 
   public static SupervisedBean bean() {
-    InstanceFactory factory = self -> InstanceFactory.of(() -> new RecordingBean(self)).create(self);
+    InstanceFactory factory =
+        self -> InstanceFactory.of(() -> new RecordingBean(self)).create(self);
     return SupervisedBean.of("scribe", RecordingBean.class, factory).withInstances(CHILDREN);
   }
 

@@ -1,7 +1,7 @@
 package io.supervised.engine.testing;
 
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.Child;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.testing.RecordingProcess.Ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,10 +2,10 @@ package io.supervised.engine.testing;
 
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.Durability;
 import io.supervised.ReadOnly;
 import io.supervised.Stateful;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;

@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.Child;
+import io.supervised.engine.ClusterSupervisor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,8 @@ public final class StreamingCaller extends Thread {
   @Override
   public void run() {
     while (!ended
-        || made.get() % REPLY_INTERVAL != 1) { // the last call has a reply, which follows all earlier calls
+        || made.get() % REPLY_INTERVAL
+            != 1) { // the last call has a reply, which follows all earlier calls
       permits.keySet().forEach(child -> send(child, made.get()));
       made.incrementAndGet();
     }
@@ -78,7 +79,8 @@ public final class StreamingCaller extends Thread {
 
   private void acquirePermits(String child, int calls) {
     try {
-      if (!requireNonNull(permits.get(child)).tryAcquire(calls, SOON.toSeconds(), TimeUnit.SECONDS)) {
+      if (!requireNonNull(permits.get(child))
+          .tryAcquire(calls, SOON.toSeconds(), TimeUnit.SECONDS)) {
         throw new AssertionError("calls of " + id + " to " + child + " do not end");
       }
     } catch (InterruptedException stop) {

@@ -3,18 +3,18 @@ package io.supervised.engine.testing;
 import static io.supervised.engine.testing.TestTimeouts.LONG_DEADLINE;
 import static io.supervised.engine.testing.TestTimeouts.START;
 
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.ClusterNode;
 import io.supervised.RestartLimit;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.RebalanceOptions;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.event.ChildEvent;
 import java.time.Duration;
@@ -132,7 +132,8 @@ public final class TestNodes implements AutoCloseable {
   }
 
   /** Whether each of these nodes finds each child on its preferred node, so that none is about to move. */
-  public static boolean areSettled(Collection<ClusterSupervisor> nodes, Collection<String> children) {
+  public static boolean areSettled(
+      Collection<ClusterSupervisor> nodes, Collection<String> children) {
     return nodes.stream()
         .allMatch(node -> children.stream().allMatch(child -> isOnPreferredNode(node, child)));
   }

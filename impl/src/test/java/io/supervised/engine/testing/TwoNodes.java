@@ -3,13 +3,13 @@ package io.supervised.engine.testing;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import java.time.Duration;

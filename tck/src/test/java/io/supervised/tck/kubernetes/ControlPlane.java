@@ -3,8 +3,8 @@ package io.supervised.tck.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

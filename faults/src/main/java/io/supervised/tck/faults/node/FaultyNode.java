@@ -3,12 +3,12 @@ package io.supervised.tck.faults.node;
 import io.supervised.StartupException;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.cluster.tls.SharedSecret;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.child.state.StateRules;
-import io.supervised.engine.cluster.tls.SharedSecret;
 import io.supervised.tck.faults.check.Checker;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
@@ -73,7 +73,8 @@ public final class FaultyNode {
     Witness witness = Witness.open(settings.witness(), settings.allChildren());
     RecordedInstances workers = RecordedInstances.workers(log, witness, settings.effectMillis());
     List<SupervisedBean> beans = new ArrayList<>();
-    beans.add(SupervisedBean.of(Children.BEAN, workers.type(), workers).withInstances(settings.children()));
+    beans.add(SupervisedBean.of(Children.BEAN, workers.type(), workers)
+        .withInstances(settings.children()));
     if (settings.counters().count() > 0) {
       beans.add(counters(
           settings.counters(), RecordedInstances.counters(log, witness, settings.children())));

@@ -1,11 +1,11 @@
 package io.supervised.tck.faults.node;
 
 import io.supervised.Durability;
-import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.cluster.peer.Discovery;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.tck.faults.history.Life;
 import java.nio.file.Path;
 import java.time.Duration;

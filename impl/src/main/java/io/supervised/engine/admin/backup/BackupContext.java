@@ -2,14 +2,14 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.directory.ChildNames;
-import io.supervised.engine.segment.command.RegistrarClient;
-import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.command.RegistrarClient;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.directory.ChildNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,8 @@ public record BackupContext(
       String registrar, Function<Registrar, CompletionStage<R>> command, Predicate<R> isUndecided) {
     return registrars
         .within(DEADLINE)
-        .send(new RegistrarCommand<>("A step of a backup or restore", registrar, command, isUndecided));
+        .send(new RegistrarCommand<>(
+            "A step of a backup or restore", registrar, command, isUndecided));
   }
 
   /** Asks all members at once and waits. The reply of a member that fails or leaves is empty. */

@@ -10,7 +10,7 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 1450 to 1499. */
+/** Messages about backup and restore. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
 interface BackupLog extends BasicLogger {
 

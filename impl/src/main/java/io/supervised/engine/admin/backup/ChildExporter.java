@@ -1,9 +1,10 @@
 package io.supervised.engine.admin.backup;
 
-import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.child.ledger.DeliveryLog;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.child.ledger.ReceiptPage;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
@@ -12,7 +13,6 @@ import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.RestoreOrder;
-import io.supervised.engine.codec.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +58,7 @@ final class ChildExporter {
           if (whole.filter(ChildExporter::lacksPage).isEmpty()) {
             return saved(name, segment, entry, whole);
           } else if (attempt == ATTEMPTS) {
-            warnings.accept(DeliveryLog.LOG.pageNotSaved(name));
+            warnings.accept(LedgerLog.LOG.pageNotSaved(name));
             return saved(name, segment, entry, whole);
           }
         } else if (attempt == ATTEMPTS) {

@@ -67,7 +67,8 @@ public final class ClusterBackup {
 
   private static long lastRound(ChildEntry entry) {
     return Math.max(
-        entry.written().grant().round(), entry.history().moveHistory().minToken().round());
+        entry.written().grant().round(),
+        entry.history().moveHistory().minToken().round());
   }
 
   private List<String> constraints() {

@@ -1,11 +1,11 @@
 package io.supervised.engine.admin.backup;
 
-import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.segment.command.ChildOperations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,10 +1,8 @@
 package io.supervised.engine.admin.backup;
 
 import io.supervised.SupervisedException;
-import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.admin.operator.LockTable;
-import io.supervised.engine.segment.command.ChildOperations;
-import io.supervised.engine.segment.placement.PlacementGroups;
+import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
@@ -14,6 +12,8 @@ import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.RestoreOrder;
+import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.placement.PlacementGroups;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

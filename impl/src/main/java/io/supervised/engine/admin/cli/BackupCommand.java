@@ -58,7 +58,8 @@ final class BackupCommand extends BackupFileCommand {
   }
 
   private void download(Path partial) {
-    try (InputStream in = client().withExtraTimeout(PREPARATION).download(Target.of("api", "backup"));
+    try (InputStream in =
+            client().withExtraTimeout(PREPARATION).download(Target.of("api", "backup"));
         FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
       OutputStream out = Channels.newOutputStream(channel);
       byte[] buffer = new byte[BUFFER_BYTES];

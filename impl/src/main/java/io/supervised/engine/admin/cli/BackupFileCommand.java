@@ -1,9 +1,9 @@
 package io.supervised.engine.admin.cli;
 
-import io.supervised.engine.admin.http.Json;
-import io.supervised.engine.admin.http.TextTable;
 import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
+import io.supervised.engine.admin.http.Json;
+import io.supervised.engine.admin.http.TextTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

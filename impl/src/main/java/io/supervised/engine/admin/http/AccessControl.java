@@ -31,11 +31,13 @@ record AccessControl(AdminOptions options) {
   }
 
   private boolean hasToken(Headers headers) {
-    String authorization = Optional.ofNullable(headers.getFirst("Authorization")).orElse("");
+    String authorization =
+        Optional.ofNullable(headers.getFirst("Authorization")).orElse("");
     return options.token().isPresent()
         && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
         && MessageDigest.isEqual(
-            bytes(options.token().get()), bytes(authorization.substring(BEARER.length()).strip()));
+            bytes(options.token().get()),
+            bytes(authorization.substring(BEARER.length()).strip()));
   }
 
   /**

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.admin.AdminLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -64,9 +65,9 @@ final class AdminDispatcher {
       refusal = Response.error(403, denialReason.get());
     } else if (entry.isEmpty()) {
       refusal = Response.error(
-          404, HttpLog.LOG.noRoute(method, exchange.getRequestURI().getRawPath()));
+          404, AdminLog.LOG.noRoute(method, exchange.getRequestURI().getRawPath()));
     } else if (!capacity.tryAcquire()) {
-      refusal = Response.error(503, HttpLog.LOG.busy(MAX_REQUESTS));
+      refusal = Response.error(503, AdminLog.LOG.busy(MAX_REQUESTS));
     } else {
       try {
         serve(entry.get(), exchange);
@@ -95,7 +96,7 @@ final class AdminDispatcher {
       outcome = outcome(response);
     } catch (RuntimeException whileStreaming) {
       outcome = "failed";
-      HttpLog.LOG.failed(exchange.getRequestURI().getRawPath(), whileStreaming);
+      AdminLog.LOG.failed(exchange.getRequestURI().getRawPath(), whileStreaming);
       throw whileStreaming;
     } finally {
       if (privileged) {
@@ -125,7 +126,7 @@ final class AdminDispatcher {
     } else if (failed instanceof IllegalStateException) {
       return 503;
     }
-    HttpLog.LOG.failed(String.valueOf(failed.getMessage()), failed);
+    AdminLog.LOG.failed(String.valueOf(failed.getMessage()), failed);
     return 500;
   }
 
@@ -141,7 +142,7 @@ final class AdminDispatcher {
     String query = Stream.of(Objects.toString(uri.getRawQuery(), "").split("&"))
         .filter(pair -> known.contains(pair.split("=", 2)[0]))
         .collect(Collectors.joining("&"));
-    HttpLog.LOG.audit(
+    AdminLog.LOG.audit(
         exchange.getRequestMethod() + " " + uri.getRawPath() + (query.isEmpty() ? "" : "?" + query),
         exchange.getRemoteAddress().getAddress().getHostAddress(),
         outcome);

@@ -2,6 +2,7 @@ package io.supervised.engine.admin.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.supervised.engine.admin.AdminLog;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public final class AdminRouteTable {
       String value = pair.length == 2 ? URLDecoder.decode(pair[1], UTF_8) : "";
       boolean repeated = parameters.putIfAbsent(name, value) != null;
       if (method.equals("POST") && (repeated || !query.contains(name))) {
-        throw HttpLog.LOG.unexpectedParameter(name, new TreeSet<>(query));
+        throw AdminLog.LOG.unexpectedParameter(name, new TreeSet<>(query));
       }
     }
   }

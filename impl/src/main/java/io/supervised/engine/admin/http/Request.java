@@ -1,5 +1,6 @@
 package io.supervised.engine.admin.http;
 
+import io.supervised.engine.admin.AdminLog;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public record Request(Map<String, String> parameters, InputStream body) {
   public String required(String name) {
     return optional(name)
         .filter(value -> !value.isEmpty())
-        .orElseThrow(() -> HttpLog.LOG.missingParameter(name));
+        .orElseThrow(() -> AdminLog.LOG.missingParameter(name));
   }
 
   public Optional<String> optional(String name) {

@@ -75,8 +75,8 @@ public final class TextTable {
         all.add(members);
         members.forEach((key, member) -> {
           String name = String.valueOf(key);
-          int width =
-              Math.max(title(name).length(), Math.min(MAX_WIDTH, cell(name, member).length()));
+          int width = Math.max(
+              title(name).length(), Math.min(MAX_WIDTH, cell(name, member).length()));
           widths.merge(name, width, Math::max);
           if (member instanceof Number
               && !name.equals(widths.keySet().iterator().next())) {

@@ -1,22 +1,23 @@
 package io.supervised.engine.admin.operator;
 
+import io.supervised.Child;
+import io.supervised.QuorumLostException;
+import io.supervised.WrongTypeException;
+import io.supervised.engine.admin.AdminLog;
+import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.core.State;
 import io.supervised.engine.operator.DeliveryList;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.NodeActivity;
 import io.supervised.engine.operator.NodeOperator;
-import io.supervised.engine.operator.StateChanges;
-import io.supervised.Child;
-import io.supervised.QuorumLostException;
-import io.supervised.WrongTypeException;
-import io.supervised.engine.call.CallRouter;
-import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.core.State;
-import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
-import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.RegistrarNames;
-import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.segment.directory.ChildNames;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -108,7 +109,7 @@ public final class ClusterOperator {
           send(child, (operator, segment) -> operator.editState(segment, child, document, dryRun)));
     } catch (WrongTypeException olderRelease) {
       if (dryRun) {
-        throw OperatorLog.LOG.olderNode(child);
+        throw AdminLog.LOG.olderNode(child);
       }
       var unused =
           askHolder(child, (operator, segment) -> operator.replaceState(segment, child, document));
@@ -143,7 +144,7 @@ public final class ClusterOperator {
     try {
       return send(child, request);
     } catch (WrongTypeException olderRelease) {
-      throw OperatorLog.LOG.olderNode(child);
+      throw AdminLog.LOG.olderNode(child);
     }
   }
 
@@ -152,7 +153,7 @@ public final class ClusterOperator {
     String node = names.nodeIn(child);
     if (child.chars().anyMatch(Character::isISOControl)
         || (node != null && !addresses().containsKey(node))) {
-      throw OperatorLog.LOG.noChild(child);
+      throw AdminLog.LOG.noChild(child);
     }
     long end = System.nanoTime() + TargetChild.WAIT.toNanos();
     long backoff = RETRY_NANOS / 16; // most activations take only milliseconds
@@ -167,12 +168,12 @@ public final class ClusterOperator {
           return answer.get();
         }
       } catch (QuorumLostException lost) {
-        throw OperatorLog.LOG.noQuorum(child);
+        throw AdminLog.LOG.noQuorum(child);
       }
       LockSupport.parkNanos(backoff);
       backoff = Math.min(2 * backoff, RETRY_NANOS);
     } while (System.nanoTime() - end < 0);
-    throw OperatorLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
+    throw AdminLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
   }
 
   private Child<NodeOperator> at(String registrar, Duration timeout) {

@@ -1,13 +1,14 @@
 package io.supervised.engine.admin.operator;
 
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.segment.StateReplacement;
-import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
       return Optional.of(0);
     }
     WriteConfirmation confirmation = new WriteConfirmation(
-        node.store(), reason -> OperatorLog.LOG.parkedUnconfirmed(child.name(), reason));
+        node.store(), reason -> AdminLog.LOG.parkedUnconfirmed(child.name(), reason));
     return inTurn(
             confirmation,
             deliveries -> discard ? deliveries.discardParked() : deliveries.retryParked())
@@ -58,12 +59,12 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
       String id, Function<DeliveryOperations, Optional<CompletableFuture<WriteOutcome>>> change) {
     if (node.host().find(child.name()).isEmpty()
         && list().stream().noneMatch(delivery -> delivery.id().equals(id))) {
-      throw OperatorLog.LOG.noDelivery(child.name(), id);
+      throw AdminLog.LOG.noDelivery(child.name(), id);
     }
     WriteConfirmation confirmation = new WriteConfirmation(
-        node.store(), reason -> OperatorLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
+        node.store(), reason -> AdminLog.LOG.deliveryUnconfirmed(id, child.name(), reason));
     return inTurn(confirmation, change).map(write -> {
-      confirmation.await(write.orElseThrow(() -> OperatorLog.LOG.noDelivery(child.name(), id)));
+      confirmation.await(write.orElseThrow(() -> AdminLog.LOG.noDelivery(child.name(), id)));
       return true;
     });
   }

@@ -1,16 +1,17 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
-import io.supervised.engine.segment.hosting.HeldChild;
-import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.segment.hosting.HeldChild;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
@@ -77,10 +78,10 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
     Method method = methods.stream()
         .filter(each -> each.getName().equals(name))
         .findFirst()
-        .orElseThrow(() -> OperatorLog.LOG.noJob(
+        .orElseThrow(() -> AdminLog.LOG.noJob(
             child.name(), name, methods.stream().map(Method::getName).toList()));
     if (host.isStoreRefusing()) {
-      throw OperatorLog.LOG.storeFailing(child.name());
+      throw AdminLog.LOG.storeFailing(child.name());
     }
     Optional<LiveChild> live = host.find(child.name());
     if (live.isEmpty()) {

@@ -1,13 +1,14 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryLookup;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.StateRules;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.List;
@@ -88,11 +89,12 @@ public record LockTable(
   }
 
   private Map<?, ?> fields(String name, Snapshot state) {
-    StateRules rules = bean.flatMap(SupervisedBean::state).orElseThrow(LockLog.LOG::noLockBean);
+    StateRules rules =
+        bean.flatMap(SupervisedBean::state).orElseThrow(AdminLog.LOCK_LOG::noLockBean);
     try {
       return (Map<?, ?>) rules.value(state, codec);
     } catch (Exception unreadable) {
-      throw LockLog.LOG.unusable(name, unreadable);
+      throw AdminLog.LOCK_LOG.unusable(name, unreadable);
     }
   }
 
@@ -104,12 +106,12 @@ public record LockTable(
    * @throws io.supervised.NotExecutedException if the lock is free or has another fence
    */
   public HeldLock release(String name, OptionalLong fence) {
-    HeldLock lock = find(name).orElseThrow(() -> LockLog.LOG.notHeld(name));
+    HeldLock lock = find(name).orElseThrow(() -> AdminLog.LOCK_LOG.notHeld(name));
     long expected = fence.orElse(lock.fence());
     if (expected != lock.fence() || !callRelease(lock)) {
-      throw LockLog.LOG.otherFence(name, expected);
+      throw AdminLog.LOCK_LOG.otherFence(name, expected);
     }
-    LockLog.LOG.forced(name, lock.fence(), lock.node().name());
+    AdminLog.LOCK_LOG.forced(name, lock.fence(), lock.node().name());
     return lock;
   }
 
@@ -123,7 +125,7 @@ public record LockTable(
     } catch (RuntimeException | Error failed) {
       throw failed;
     } catch (Throwable otherBean) {
-      throw LockLog.LOG.unusable(lock.name(), otherBean);
+      throw AdminLog.LOCK_LOG.unusable(lock.name(), otherBean);
     }
   }
 }

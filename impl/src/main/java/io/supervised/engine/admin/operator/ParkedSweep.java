@@ -1,10 +1,11 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.engine.operator.ParkedChildren;
 import io.supervised.NoSuchChildException;
 import io.supervised.SupervisedException;
 import io.supervised.WrongTypeException;
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.operator.ParkedChildren;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,14 +95,14 @@ public final class ParkedSweep {
           known |= found.knowsBean();
         }
       } catch (WrongTypeException olderRelease) {
-        unreachable.put(node, OperatorLog.LOG.nodeTooOld(node));
+        unreachable.put(node, AdminLog.LOG.nodeTooOld(node));
       } catch (SupervisedException silent) {
         unreachable.put(
-            node, OperatorLog.LOG.nodeNotSearched(node, silent.getClass().getSimpleName()));
+            node, AdminLog.LOG.nodeNotSearched(node, silent.getClass().getSimpleName()));
       }
     }
     if (!known && unreachable.isEmpty() && after.isEmpty()) {
-      throw OperatorLog.LOG.unknownBean(bean);
+      throw AdminLog.LOG.unknownBean(bean);
     }
     unsearched = Math.max(unsearched, segments - searched.size());
     return names.stream().limit(ParkedChildren.PAGE).toList();
@@ -131,7 +132,7 @@ public final class ParkedSweep {
   private synchronized Result result() {
     List<String> warnings = new ArrayList<>(unreachable.values());
     if (unsearched > 0) {
-      warnings.add(OperatorLog.LOG.segmentsNotSearched(unsearched, segments));
+      warnings.add(AdminLog.LOG.segmentsNotSearched(unsearched, segments));
     }
     return new Result(deliveries, children, failed, failures, warnings);
   }

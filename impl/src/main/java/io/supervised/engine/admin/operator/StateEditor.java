@@ -2,19 +2,20 @@ package io.supervised.engine.admin.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.supervised.engine.operator.JsonState;
-import io.supervised.engine.operator.StateChanges;
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.OperatorTask;
 import io.supervised.engine.child.StateOperations;
-import io.supervised.engine.segment.hosting.HeldChild;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
-import io.supervised.engine.segment.StateReplacement;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.operator.JsonState;
+import io.supervised.engine.operator.StateChanges;
+import io.supervised.engine.segment.StateReplacement;
+import io.supervised.engine.segment.hosting.HeldChild;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class StateEditor {
     return child
         .bean()
         .state()
-        .orElseThrow(() -> OperatorLog.LOG.stateless(child.name(), child.bean().name()));
+        .orElseThrow(() -> AdminLog.LOG.stateless(child.name(), child.bean().name()));
   }
 
   Optional<JsonState> read() {
@@ -83,13 +84,13 @@ final class StateEditor {
   Optional<StateChanges> replace(JsonState document) {
     var unused = rules(); // refuses a child without state before anything waits
     WriteConfirmation confirmation = new WriteConfirmation(
-        node.store(), reason -> OperatorLog.LOG.unconfirmed(child.name(), reason));
+        node.store(), reason -> AdminLog.LOG.unconfirmed(child.name(), reason));
     confirmation.requireStore(child.name());
     return active()
         .map(state -> replaceActive(state, document))
         .orElseGet(() -> replaceInactive(document))
         .map(write -> {
-          OperatorLog.LOG.replacing(child.name(), document.revision());
+          AdminLog.LOG.replacing(child.name(), document.revision());
           confirmation.await(write.outcome());
           return write.changes();
         });
@@ -110,7 +111,7 @@ final class StateEditor {
   private <T> Optional<T> inTurn(StateOperations state, Supplier<T> work) {
     OperatorTask<T> task = OperatorTask.submit(state.child(), work);
     if (!child.awaitEnd(task)) {
-      throw OperatorLog.LOG.unconfirmed(child.name(), "its snapshot is still running");
+      throw AdminLog.LOG.unconfirmed(child.name(), "its snapshot is still running");
     }
     return task.result().join();
   }
@@ -118,7 +119,7 @@ final class StateEditor {
   private Snapshot current(StateOperations state) {
     return state
         .current()
-        .orElseThrow(() -> OperatorLog.LOG.noSnapshot(
+        .orElseThrow(() -> AdminLog.LOG.noSnapshot(
             child.name(),
             state.snapshotFailure().orElse("the child is stopping or changing it concurrently")));
   }
@@ -170,7 +171,7 @@ final class StateEditor {
 
   private Edit validated(JsonState document, Snapshot current) {
     if (!revision(current).equals(document.revision())) {
-      throw OperatorLog.LOG.changed(child.name(), document.revision());
+      throw AdminLog.LOG.changed(child.name(), document.revision());
     }
     Snapshot next =
         StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());

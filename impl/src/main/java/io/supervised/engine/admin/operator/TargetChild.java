@@ -1,10 +1,11 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.OperatorTask;
-import io.supervised.engine.segment.hosting.HeldChild;
-import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.hosting.HeldChild;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,13 +27,13 @@ record TargetChild(
   static final Duration WAIT = Duration.ofSeconds(10);
 
   static TargetChild of(HeldChild held) {
-    ChildEntry entry = held.entry().orElseThrow(() -> OperatorLog.LOG.noChild(held.name()));
-    UUID startId = held.startId(entry).orElseThrow(() -> OperatorLog.LOG.noBean(held.name()));
+    ChildEntry entry = held.entry().orElseThrow(() -> AdminLog.LOG.noChild(held.name()));
+    UUID startId = held.startId(entry).orElseThrow(() -> AdminLog.LOG.noBean(held.name()));
     return new TargetChild(held, entry, startId, held.bean(entry));
   }
 
   SupervisedBean bean() {
-    return deployedBean.orElseThrow(() -> OperatorLog.LOG.noBean(name()));
+    return deployedBean.orElseThrow(() -> AdminLog.LOG.noBean(name()));
   }
 
   String name() {
@@ -52,7 +53,7 @@ record TargetChild(
   boolean awaitEnd(OperatorTask<?> task) {
     boolean ended = await(task.result()).isPresent();
     if (!ended && task.withdraw()) {
-      throw OperatorLog.LOG.busy(name(), WAIT.toSeconds());
+      throw AdminLog.LOG.busy(name(), WAIT.toSeconds());
     }
     return ended;
   }

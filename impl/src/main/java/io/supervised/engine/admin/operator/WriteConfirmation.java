@@ -1,6 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.registry.store.Store;
 import java.util.Optional;
@@ -23,7 +24,7 @@ record WriteConfirmation(
   /** Refuses a change that could not be stored. */
   void requireStore(String child) {
     if (hasStoreProblem(STORE_DOWN)) {
-      throw OperatorLog.LOG.storeFailing(child);
+      throw AdminLog.LOG.storeFailing(child);
     }
   }
 

@@ -35,7 +35,8 @@ final class TimeLimit {
    */
   <V> V within(Duration limit, Callable<V> work, Runnable abort) throws Exception {
     late.removeIf(thread -> !thread.isAlive());
-    if (late.size() >= MAX_LATE_THREADS && System.nanoTime() - lastAbortNanos < late.size() * DELAY_NANOS) {
+    if (late.size() >= MAX_LATE_THREADS
+        && System.nanoTime() - lastAbortNanos < late.size() * DELAY_NANOS) {
       throw new SQLTimeoutException(
           "the database has not answered " + late.size() + " earlier requests yet");
     }

@@ -46,8 +46,9 @@ public final class AnnotatedMethods {
   public static void checkCallback(
       Method method, Class<? extends Annotation> annotation, List<String> definitionErrors) {
     if (!isCallback(method)) {
-      definitionErrors.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
-          + ": it must be a non-private instance method without parameters");
+      definitionErrors.add(
+          "its method " + method.getName() + "() has @" + annotation.getSimpleName()
+              + ": it must be a non-private instance method without parameters");
     }
   }
 

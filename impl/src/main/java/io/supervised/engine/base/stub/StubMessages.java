@@ -8,7 +8,7 @@ import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageBundle;
 import org.jspecify.annotations.Nullable;
 
-/** Ids 130 to 149. */
+/** Messages about stubs and recorded calls. {@code message-ranges.txt} lists the ids. */
 @MessageBundle(projectCode = "SUPV", length = 5)
 interface StubMessages {
 

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param method accessible
  * @param expression identifies the schedule
  */
-public record CronMethod(Method method, TickSchedule schedule, Cron.Missed missed, String expression) {
+public record CronMethod(
+    Method method, TickSchedule schedule, Cron.Missed missed, String expression) {
   private static final char SEPARATOR = ' ';
 
   /** A method whose schedule never changes. */

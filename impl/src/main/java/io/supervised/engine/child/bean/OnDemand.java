@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * @param passivates whether it is then passivated, so that the next call finds its state
  * @param maxActive the maximum number of active children per node, above which the least recently used are passivated
  */
-public record OnDemand(Pattern names, Optional<Duration> idleTimeout, boolean passivates, int maxActive) {
+public record OnDemand(
+    Pattern names, Optional<Duration> idleTimeout, boolean passivates, int maxActive) {
 
   /** Creates settings without a limit on active children. */
   public OnDemand(Pattern names, Optional<Duration> idleTimeout, boolean passivates) {

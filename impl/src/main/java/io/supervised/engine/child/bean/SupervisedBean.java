@@ -155,7 +155,8 @@ public record SupervisedBean(
   /** The {@code @Every} methods that run so often that a child never counts as idle. */
   public List<String> timersThatKeepItActive() {
     return policy.onDemand().flatMap(OnDemand::idleTimeout).stream()
-        .flatMap(idleTimeout -> timers.stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
+        .flatMap(idleTimeout ->
+            timers.stream().filter(timed -> timed.period().compareTo(idleTimeout) <= 0))
         .map(timed -> timed.method().getName())
         .toList();
   }

@@ -2,8 +2,9 @@ package io.supervised.engine.child.commit;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +94,7 @@ final class CallChanges {
         && !isExemptFromRollback()) {
       savepoint = keeper.savepoint();
       if (savepoint == null) {
-        throw CommitLog.LOG.noSavepoint(child.childName(), whyUnsaved(keeper));
+        throw ChildLog.LOG.noSavepoint(child.childName(), whyUnsaved(keeper));
       }
     }
   }
@@ -225,7 +226,7 @@ final class CallChanges {
       boolean unsupported = StateKeeper.isUnsupportedValue(failed);
       if (unsupported && reversible) {
         undo(state);
-        throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+        throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
       }
       state.report(failed);
       if (unsupported) {
@@ -241,7 +242,7 @@ final class CallChanges {
     } catch (Exception | Error failed) {
       if (mode.atomic() || receipt != null) {
         undo(state);
-        throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+        throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
       }
       state.freeze();
       child.failState(failed);

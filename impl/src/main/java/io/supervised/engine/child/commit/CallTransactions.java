@@ -1,8 +1,9 @@
 package io.supervised.engine.child.commit;
 
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.state.TransactionalWriter;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +125,7 @@ public final class CallTransactions {
     try {
       state = keeper().snapshot();
     } catch (Exception failed) {
-      throw CommitLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
+      throw ChildLog.LOG.rolledBack(child.childName(), failed.toString(), failed);
     }
     if (keeper().replication().writer() instanceof TransactionalWriter row) {
       keeper()
@@ -150,7 +151,7 @@ public final class CallTransactions {
           ? Transaction.Outcome.COMMITTED
           : reported;
     } catch (RuntimeException unreadable) {
-      CommitLog.LOG.inDoubt(child.childName(), unreadable);
+      ChildLog.LOG.inDoubt(child.childName(), unreadable);
       keeper().discard();
       child.reload();
       return reported;
@@ -163,7 +164,7 @@ public final class CallTransactions {
       Snapshot target = rollbackTarget(null, true);
       if (target != null) {
         if (!keeper().restoreInPlace(target)) {
-          throw CommitLog.LOG.notRestoredInPlace(child.childName());
+          throw ChildLog.LOG.notRestoredInPlace(child.childName());
         }
         open = null;
       }
@@ -189,7 +190,7 @@ public final class CallTransactions {
     } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
       if (savepoint == null) {
         open = null;
-        CommitLog.LOG.notRolledBack(child.childName());
+        ChildLog.LOG.notRolledBack(child.childName());
       }
       return savepoint;
     }

@@ -1,9 +1,10 @@
 package io.supervised.engine.child.commit;
 
+import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.ledger.Ledger;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -115,7 +116,7 @@ public final class CheckpointReplication {
 
   RuntimeException unacknowledged(WriteOutcome outcome) {
     return outcome == WriteOutcome.NOT_STORED
-        ? CommitLog.LOG.notStored(child.childName())
+        ? ChildLog.LOG.notStored(child.childName())
         : child.outcomeUnknown(outcome.description());
   }
 

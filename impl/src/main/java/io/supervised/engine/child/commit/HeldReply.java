@@ -1,6 +1,7 @@
 package io.supervised.engine.child.commit;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,7 @@ public final class HeldReply extends CompletableFuture<@Nullable Object> {
       try {
         return of(keeper.copyOf(result), write, keeper, child.replyExecutor(false));
       } catch (SerializationException shared) {
-        CommitLog.LOG.trace("the next call waits, because it could change this result", shared);
+        ChildLog.LOG.trace("the next call waits, because it could change this result", shared);
       }
     }
     return of(result, write, keeper, child.replyExecutor(true));

@@ -3,15 +3,16 @@ package io.supervised.engine.child.commit;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.codec.Codec;
-import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.InstanceState;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.child.state.StateWriter;
-import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.codec.StateSerialization;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.ConcurrentModificationException;
@@ -142,7 +143,7 @@ public final class StateKeeper {
       }
     } catch (Exception | Error failed) {
       // Nothing is unsaved yet, and a bean may need a first call before it has a snapshot.
-      CommitLog.LOG.tracef(failed, "no initial checkpoint of child '%s'", child.childName());
+      ChildLog.LOG.tracef(failed, "no initial checkpoint of child '%s'", child.childName());
     }
   }
 
@@ -225,7 +226,7 @@ public final class StateKeeper {
       failureLogged = true;
     }
     if (first) {
-      CommitLog.LOG.unsaved(child.childName(), cause);
+      ChildLog.LOG.unsaved(child.childName(), cause);
     }
   }
 
@@ -304,7 +305,7 @@ public final class StateKeeper {
           return true;
         }
       } catch (Exception | Error failed) {
-        CommitLog.LOG.debugf(
+        ChildLog.LOG.debugf(
             failed, "child '%s' needs a new instance for a rollback", child.childName());
       } finally {
         inRollbackCallbacks = null;
@@ -384,7 +385,8 @@ public final class StateKeeper {
    */
   public synchronized Optional<CompletableFuture<WriteOutcome>> replace(
       Snapshot expected, Snapshot next) {
-    if (!expected.hasSameContent(checkpoint) || !setCheckpoint(next.withLineage(checkpoint.lineageRound()))) {
+    if (!expected.hasSameContent(checkpoint)
+        || !setCheckpoint(next.withLineage(checkpoint.lineageRound()))) {
       return Optional.empty();
     }
     freeze();
@@ -423,7 +425,7 @@ public final class StateKeeper {
       StateRules.invoke(requireNonNull(subject), callbacks);
       return true;
     } catch (Exception | Error failed) {
-      CommitLog.LOG.callbackFailed(child.childName(), failed);
+      ChildLog.LOG.callbackFailed(child.childName(), failed);
       return false;
     }
   }

@@ -30,7 +30,11 @@ final class BoundedExecutor implements Executor, AutoCloseable {
    * @param waiting queues or rejects the tasks beyond the limit; guarded by this executor
    */
   BoundedExecutor(
-      ServerThreads threads, Executor fallback, ClassLoader loader, int maxConcurrent, Queue<Runnable> waiting) {
+      ServerThreads threads,
+      Executor fallback,
+      ClassLoader loader,
+      int maxConcurrent,
+      Queue<Runnable> waiting) {
     this.threads = threads;
     this.fallback = fallback;
     this.loader = loader;

@@ -1,7 +1,7 @@
 package io.supervised.engine.child.executor;
 
-import io.supervised.engine.child.executor.ThreadKind.ThreadMaker;
 import io.supervised.engine.child.ChildLog;
+import io.supervised.engine.child.executor.ThreadKind.ThreadMaker;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -85,9 +85,10 @@ public final class ChildThreads implements AutoCloseable {
     this.managedExecutors = serverExecutor.map(each -> new ChildExecutors(
         new ServerThreads(each, loader, submitter, timer), loader, pool, forCalls, forCallbacks));
     int spares = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    this.calls = new ElasticPool(spares, managedExecutors.map(ChildExecutors::calls).orElse(forCalls), timer);
-    this.callbacks =
-        new ElasticPool(spares, managedExecutors.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
+    this.calls = new ElasticPool(
+        spares, managedExecutors.map(ChildExecutors::calls).orElse(forCalls), timer);
+    this.callbacks = new ElasticPool(
+        spares, managedExecutors.map(ChildExecutors::callbacks).orElse(forCallbacks), timer);
   }
 
   private ThreadPoolExecutor threadPerTaskPool(int maxThreads, String name) {
@@ -170,7 +171,8 @@ public final class ChildThreads implements AutoCloseable {
   /** Runs a work loop on a thread that it keeps until it ends. */
   public void executeLoop(String name, InterruptibleTask loop) {
     Executor own = task -> thread(name, task).start();
-    managedExecutors.ifPresentOrElse(managed -> managed.executeLoop(loop, own), () -> own.execute(loop));
+    managedExecutors.ifPresentOrElse(
+        managed -> managed.executeLoop(loop, own), () -> own.execute(loop));
   }
 
   /** A thread that is not started yet, with the application's class loader. */

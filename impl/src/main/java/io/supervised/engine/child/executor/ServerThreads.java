@@ -56,7 +56,8 @@ final class ServerThreads implements AutoCloseable {
   }
 
   private void probe() {
-    InterruptibleTask probe = new InterruptibleTask(() -> usable.set(!closed), loader, finished -> {});
+    InterruptibleTask probe =
+        new InterruptibleTask(() -> usable.set(!closed), loader, finished -> {});
     SubmittedTask submission = new SubmittedTask(probe, task -> {});
     try {
       submitter.execute(() -> {
@@ -140,7 +141,8 @@ final class ServerThreads implements AutoCloseable {
   private void checkTimeouts() {
     checkScheduled.set(false);
     SubmittedTask oldest = oldest();
-    if (oldest != null && oldest.waitingNanos() > TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MILLIS)) {
+    if (oldest != null
+        && oldest.waitingNanos() > TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MILLIS)) {
       markUnusable(new RejectedExecutionException(
           "a task has waited for " + START_TIMEOUT_MILLIS + " ms and has not started"));
       reclaimAll();
@@ -164,7 +166,9 @@ final class ServerThreads implements AutoCloseable {
    */
   private void reclaimAll() {
     List<SubmittedTask> kept = new ArrayList<>();
-    for (SubmittedTask submission = submissions.poll(); submission != null; submission = submissions.poll()) {
+    for (SubmittedTask submission = submissions.poll();
+        submission != null;
+        submission = submissions.poll()) {
       try {
         submission.reclaim();
       } catch (RuntimeException | Error noThread) {

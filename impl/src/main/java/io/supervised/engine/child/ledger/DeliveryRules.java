@@ -10,8 +10,8 @@ import io.supervised.QuorumLostException;
 import io.supervised.StateUnavailableException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
-import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.codec.PendingWork;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.function.Consumer;
@@ -40,12 +40,14 @@ public record DeliveryRules(
             number("maxAttempts", policy.maxAttempts(), 1, Integer.MAX_VALUE, definitionErrors),
             millis("backoff", policy.backoff(), definitionErrors),
             millis("maxBackoff", policy.maxBackoff(), definitionErrors),
-            number("outboxCapacity", policy.outboxCapacity(), 1, Integer.MAX_VALUE, definitionErrors),
+            number(
+                "outboxCapacity", policy.outboxCapacity(), 1, Integer.MAX_VALUE, definitionErrors),
             millis("keyRetention", policy.keyRetention(), definitionErrors),
             number("maxKeyBytes", policy.maxKeyBytes(), 8 << 10, 128 << 20, definitionErrors));
   }
 
-  private static int number(String name, int value, int min, int max, Consumer<String> definitionErrors) {
+  private static int number(
+      String name, int value, int min, int max, Consumer<String> definitionErrors) {
     if (value < min || value > max) {
       definitionErrors.accept(
           "its @DeliveryPolicy has " + name + " = " + value + "; use " + min + " to " + max);

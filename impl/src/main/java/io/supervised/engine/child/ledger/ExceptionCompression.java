@@ -45,8 +45,7 @@ final class ExceptionCompression {
     try (stream) {
       return stream.readAllBytes();
     } catch (IOException damaged) {
-      throw new SerializationException(
-          StoredValueLog.LOG.damagedException(), "unknown", "exception");
+      throw new SerializationException(LedgerLog.LOG.damagedException(), "unknown", "exception");
     } finally {
       release.run();
     }

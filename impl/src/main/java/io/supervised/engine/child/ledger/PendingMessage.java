@@ -1,7 +1,7 @@
 package io.supervised.engine.child.ledger;
 
-import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.Reminder;
+import io.supervised.engine.ledger.PendingDelivery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

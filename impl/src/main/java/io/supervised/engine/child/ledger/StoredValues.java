@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Receive;
 import io.supervised.SerializationException;
+import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.BeanSchema;
@@ -17,8 +19,6 @@ import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
 import io.supervised.engine.codec.tree.StateDocument;
 import io.supervised.engine.codec.tree.TreeNode;
-import io.supervised.engine.base.stub.Declarations;
-import io.supervised.engine.base.stub.MethodTable;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -102,7 +102,8 @@ public final class StoredValues {
     try {
       TreeNode root = tree(value, serialization);
       TreeNode object = objectIn(root);
-      boolean unique = object != null && !serialization.codec().hasOtherClassWithSimpleName(object.type());
+      boolean unique =
+          object != null && !serialization.codec().hasOtherClassWithSimpleName(object.type());
       return new StateDocument(root, unique ? Map.of(UNIQUE, new byte[0]) : Map.of())
           .write(maxBytes(), serialization.allowsLevel(StateDocument.FORMAT));
     } catch (LimitExceededException exceeded) {
@@ -160,7 +161,7 @@ public final class StoredValues {
     Object value = read(stored, fitting.orElse(DeclaredType.ANY), "result");
     if (fitting.isEmpty()) {
       String type = value.getClass().getName();
-      throw new SerializationException(StoredValueLog.LOG.noMethod(type), type, "result");
+      throw new SerializationException(LedgerLog.LOG.noMethod(type), type, "result");
     }
   }
 
@@ -231,7 +232,7 @@ public final class StoredValues {
     if (!ClassNames.isDeclared(written, chosen)
         && !(moved && serialization.load(written.current()).isEmpty())) {
       throw new SerializationException(
-          StoredValueLog.LOG.otherClass(what, written.current(), chosen.current()),
+          LedgerLog.LOG.otherClass(what, written.current(), chosen.current()),
           written.current(),
           what);
     }
@@ -244,8 +245,7 @@ public final class StoredValues {
     Collection<String> unknown = binder.unknownFields().values();
     if (!unknown.isEmpty() && !binder.missingFields().isEmpty()) {
       throw new SerializationException(
-          StoredValueLog.LOG.renamedField(
-              what, type, unknown, binder.missingFields().values()),
+          LedgerLog.LOG.renamedField(what, type, unknown, binder.missingFields().values()),
           type,
           what);
     }
@@ -257,7 +257,7 @@ public final class StoredValues {
     @Override
     public void unknownField(String field) {
       if (logged.add(field)) {
-        StoredValueLog.LOG.unknownField(bean, field);
+        LedgerLog.LOG.unknownField(bean, field);
       }
     }
   }

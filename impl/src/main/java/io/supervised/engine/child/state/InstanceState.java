@@ -1,10 +1,10 @@
 package io.supervised.engine.child.state;
 
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
-import io.supervised.engine.codec.Codec;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.tree.Shape;
 import io.supervised.engine.codec.tree.StateDocument;
@@ -107,7 +107,8 @@ public final class InstanceState {
    *
    * @throws UnreadableStateException if it does not fit this release; the instance is then unchanged
    */
-  public void restore(String child, StateOwner subject, Snapshot state, Codec codec) throws Exception {
+  public void restore(String child, StateOwner subject, Snapshot state, Codec codec)
+      throws Exception {
     if (StateDocument.isDocument(state.bytes())) {
       wasDocument = true;
     }

@@ -37,8 +37,9 @@ public record StateCallbacks(List<Method> afterRestore, List<Method> beforeLastS
       for (Method method : AnnotatedMethods.of(type, annotation)) {
         AnnotatedMethods.checkCallback(method, annotation, definitionErrors);
         if (!hasState) {
-          definitionErrors.add("its method " + method.getName() + "() has @" + annotation.getSimpleName()
-              + ", but the bean has no state: put @Keep on fields, or remove the annotation");
+          definitionErrors.add(
+              "its method " + method.getName() + "() has @" + annotation.getSimpleName()
+                  + ", but the bean has no state: put @Keep on fields, or remove the annotation");
         }
       }
     }

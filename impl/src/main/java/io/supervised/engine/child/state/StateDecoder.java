@@ -1,12 +1,12 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.codec.NewerStateException;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.codec.StateMessages;
-import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.EvolutionLog;
+import io.supervised.engine.codec.NewerStateException;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.StateSerialization;
+import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.mapping.DeclaredType;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.mapping.PlainTree;
@@ -144,7 +144,7 @@ record StateDecoder(StateRules rules, StateSerialization serialization) {
   private void checkVersion(Snapshot state) {
     if (state.version() > rules.version()) {
       throw new NewerStateException(
-          StateMessages.MESSAGES.newer(state.version(), rules.version()), state.version());
+          EvolutionLog.LOG.newer(state.version(), rules.version()), state.version());
     }
   }
 

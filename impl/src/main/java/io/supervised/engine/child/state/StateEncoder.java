@@ -2,9 +2,9 @@ package io.supervised.engine.child.state;
 
 import static io.supervised.engine.child.state.LegacyFormat.STATE;
 
-import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.TreeBuilder;
@@ -64,7 +64,8 @@ final class StateEncoder {
   }
 
   private byte[] writeOversized(Shape root, @Nullable Object[] values, Codec codec) {
-    StateSerialization withHardLimit = new StateSerialization(codec.withMaxBytes(StateRules.HARD_LIMIT));
+    StateSerialization withHardLimit =
+        new StateSerialization(codec.withMaxBytes(StateRules.HARD_LIMIT));
     try {
       return write(root, values, withHardLimit);
     } catch (LimitExceededException exceeded) {

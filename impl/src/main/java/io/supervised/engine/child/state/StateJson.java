@@ -1,12 +1,12 @@
 package io.supervised.engine.child.state;
 
+import io.supervised.SerializationException;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
-import io.supervised.SerializationException;
-import io.supervised.engine.codec.Codec;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.JsonReader;
 import io.supervised.engine.codec.mapping.JsonWriter;
@@ -131,7 +131,9 @@ public final class StateJson {
       return unmigrated != null && !legacy
           ? new Snapshot(version, unmigrated, current.lineageRound())
           : new Snapshot(
-              decoded.version(), encode(decoded, rules.schema(), codec, legacy), current.lineageRound());
+              decoded.version(),
+              encode(decoded, rules.schema(), codec, legacy),
+              current.lineageRound());
     } catch (LimitExceededException exceeded) {
       throw EvolutionLog.LOG.invalidJson(
           exceeded.isDepth() ? "it is nested too deeply" : "it exceeds supervised.state.max-size");

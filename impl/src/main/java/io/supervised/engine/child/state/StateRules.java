@@ -1,12 +1,12 @@
 package io.supervised.engine.child.state;
 
+import io.supervised.Durability;
+import io.supervised.Stateful;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
-import io.supervised.Durability;
-import io.supervised.Stateful;
-import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.tree.Name;
@@ -89,7 +89,9 @@ public final class StateRules {
   }
 
   private static StateForm formOf(Class<?> type) {
-    return Stateful.class.isAssignableFrom(type) ? new StatefulForm(type) : new KeepFieldsForm(type);
+    return Stateful.class.isAssignableFrom(type)
+        ? new StatefulForm(type)
+        : new KeepFieldsForm(type);
   }
 
   /** Whether a class is {@link Stateful} or has kept fields. */
@@ -194,7 +196,8 @@ public final class StateRules {
   static UnreadableStateException unreadable(
       String child, Snapshot state, MismatchException mismatch) {
     UnreadableStateException unreadable = new UnreadableStateException(
-        EvolutionLog.LOG.unreadable(child, String.valueOf(mismatch.getMessage())), state.version());
+        EvolutionLog.LOG.unreadableState(child, String.valueOf(mismatch.getMessage())),
+        state.version());
     Stream.of(mismatch.getSuppressed()).forEach(unreadable::addSuppressed);
     return unreadable;
   }

@@ -1,16 +1,16 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.peer.Inquiry;
 import io.supervised.engine.cluster.peer.PeerNetwork;
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.NodeId;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.base.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

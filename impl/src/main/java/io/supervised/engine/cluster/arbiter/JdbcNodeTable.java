@@ -1,16 +1,16 @@
 package io.supervised.engine.cluster.arbiter;
 
+import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.SharedDatabase;
+import io.supervised.engine.base.jdbc.Tables;
+import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.cluster.peer.NodeTable;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect.Heartbeat;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Input.TableRead;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.NodeRow;
-import io.supervised.engine.base.jdbc.DatabaseRole;
-import io.supervised.engine.base.jdbc.SharedDatabase;
-import io.supervised.engine.base.jdbc.Tables;
-import io.supervised.engine.base.jdbc.TransactionRunner;
-import io.supervised.engine.cluster.peer.NodeTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

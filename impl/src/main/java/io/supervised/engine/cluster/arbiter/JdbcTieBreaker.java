@@ -1,13 +1,13 @@
 package io.supervised.engine.cluster.arbiter;
 
-import io.supervised.engine.core.Acceptor;
-import io.supervised.engine.core.Epoch;
-import io.supervised.engine.core.TieBreakerVote;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.cluster.peer.MessageCodec;
+import io.supervised.engine.core.Acceptor;
+import io.supervised.engine.core.Epoch;
+import io.supervised.engine.core.TieBreakerVote;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

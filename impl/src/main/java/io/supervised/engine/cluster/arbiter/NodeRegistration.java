@@ -1,16 +1,16 @@
 package io.supervised.engine.cluster.arbiter;
 
+import io.supervised.engine.base.jdbc.SqlErrors;
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.cluster.peer.DatabaseDiscovery;
+import io.supervised.engine.cluster.peer.PeerLog;
 import io.supervised.engine.core.Effect.Heartbeat;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.NodeRow;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.base.jdbc.SqlErrors;
-import io.supervised.engine.cluster.peer.DatabaseDiscovery;
-import io.supervised.engine.cluster.peer.MembershipLog;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.base.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +54,11 @@ public final class NodeRegistration implements AutoCloseable {
    */
   public void open(NodeId node, Duration timeout) {
     NodeRow row = new NodeRow(
-        node, discovery.self().lifeAddress(), 0, false, discovery.outageTolerance().toMillis());
+        node,
+        discovery.self().lifeAddress(),
+        0,
+        false,
+        discovery.outageTolerance().toMillis());
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
@@ -64,10 +68,10 @@ public final class NodeRegistration implements AutoCloseable {
         return;
       } catch (InterruptedException stop) {
         Thread.currentThread().interrupt();
-        throw MembershipLog.LOG.notRegistered(timeout, "the start was interrupted", stop);
+        throw PeerLog.LOG.notRegistered(timeout, "the start was interrupted", stop);
       } catch (Exception failed) {
         if (System.nanoTime() + RETRY.toNanos() - deadline >= 0) {
-          throw MembershipLog.LOG.notRegistered(timeout, SqlErrors.describe(failed), failed);
+          throw PeerLog.LOG.notRegistered(timeout, SqlErrors.describe(failed), failed);
         }
         report(failed);
         LockSupport.parkNanos(RETRY.toNanos());
@@ -93,17 +97,17 @@ public final class NodeRegistration implements AutoCloseable {
     registered = Optional.of(heartbeat.row().node());
     if (problem.isPresent()) {
       problem = Optional.empty();
-      MembershipLog.LOG.databaseRecovered();
+      PeerLog.LOG.databaseRecovered();
     }
     return read;
   }
 
   private void report(Exception failed) {
     if (problem.isEmpty()) {
-      String message = MembershipLog.LOG.databaseFails(
+      String message = PeerLog.LOG.databaseFails(
           discovery.self(), SqlErrors.describe(failed), discovery.outageTolerance());
       problem = Optional.of(new Problem("discovery-failing", message, 1, Instant.now()));
-      MembershipLog.LOG.warn(message);
+      PeerLog.LOG.warn(message);
     }
   }
 
@@ -125,7 +129,7 @@ public final class NodeRegistration implements AutoCloseable {
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     } catch (Exception failed) {
-      MembershipLog.LOG.debug("the registration is left to expire", failed);
+      PeerLog.LOG.debug("the registration is left to expire", failed);
     } finally {
       thread.shutdownNow();
     }

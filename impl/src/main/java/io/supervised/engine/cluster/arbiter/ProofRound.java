@@ -4,8 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.base.jdbc.DatabaseLog;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
@@ -13,6 +11,8 @@ import io.supervised.engine.base.jdbc.SqlErrors;
 import io.supervised.engine.cluster.peer.Inquiry.Reply;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.peer.PeerNetwork;
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

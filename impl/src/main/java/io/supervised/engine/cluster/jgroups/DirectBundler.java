@@ -16,7 +16,8 @@ public final class DirectBundler extends TransferQueueBundler {
   private static final int INITIAL_BUFFER_BYTES = 1_024;
 
   private final ReentrantLock sending = new ReentrantLock();
-  private final ByteArrayDataOutputStream buffer = new ByteArrayDataOutputStream(INITIAL_BUFFER_BYTES);
+  private final ByteArrayDataOutputStream buffer =
+      new ByteArrayDataOutputStream(INITIAL_BUFFER_BYTES);
   private final BatchingPolicy policy = new BatchingPolicy(System.nanoTime());
 
   @Override

@@ -27,19 +27,20 @@ public record FixedStack(List<ProtocolConfiguration> protocols)
     implements ProtocolStackConfigurator {
 
   /** The replacements for protocols that the XML names. */
-  private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> REPLACEMENTS = Map.of(
-      TCP.class,
-      GridTransport.class,
-      TCPPING.class,
-      GridDiscovery.class,
-      MERGE3.class,
-      SplitDetector.class,
-      FD_SOCK2.class,
-      SocketFailureDetector.class,
-      VERIFY_SUSPECT2.class,
-      SuspectVerifier.class,
-      GMS.class,
-      GridMembership.class);
+  private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> REPLACEMENTS =
+      Map.of(
+          TCP.class,
+          GridTransport.class,
+          TCPPING.class,
+          GridDiscovery.class,
+          MERGE3.class,
+          SplitDetector.class,
+          FD_SOCK2.class,
+          SocketFailureDetector.class,
+          VERIFY_SUSPECT2.class,
+          SuspectVerifier.class,
+          GMS.class,
+          GridMembership.class);
 
   public static FixedStack of(String xml) throws IOException {
     ByteArrayInputStream bytes = new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8));

@@ -114,7 +114,8 @@ public final class ForkedFrameChannel implements FrameChannel {
   }
 
   /** Forwards incoming frames, preserving the order of each sender. */
-  private record ForwardingReceiver(FrameChannel.Receiver receiver) implements org.jgroups.Receiver {
+  private record ForwardingReceiver(FrameChannel.Receiver receiver)
+      implements org.jgroups.Receiver {
 
     @Override
     public void receive(Message message) {

@@ -1,7 +1,7 @@
 package io.supervised.engine.cluster.jgroups;
 
-import io.supervised.engine.core.Member;
 import io.supervised.engine.cluster.ClusterLog;
+import io.supervised.engine.core.Member;
 import java.io.DataInput;
 import java.time.Duration;
 import java.util.Arrays;
@@ -62,7 +62,8 @@ public final class GridTransport extends TCP {
     srv.connExpireTimeout(SILENT_MILLIS); // no reaper: connections only record their last traffic
     lastCheckNanos = System.nanoTime();
     brokenConnectionCheck = getTimer()
-        .scheduleWithFixedDelay(this::closeBroken, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        .scheduleWithFixedDelay(
+            this::closeBroken, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -170,7 +171,8 @@ public final class GridTransport extends TCP {
   /** Closes broken connections. Skips one check after a pause of this process, so that the data received meanwhile is read first. */
   private void closeBroken() {
     long now = System.nanoTime();
-    boolean paused = now - lastCheckNanos > TimeUnit.MILLISECONDS.toNanos(2 * CHECK_INTERVAL_MILLIS);
+    boolean paused =
+        now - lastCheckNanos > TimeUnit.MILLISECONDS.toNanos(2 * CHECK_INTERVAL_MILLIS);
     lastCheckNanos = now;
     if (!paused) {
       srv.forAllConnections((peer, connection) -> {

@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster.jgroups;
 
-import io.supervised.engine.core.Member;
 import io.supervised.engine.cluster.ClusterLog;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.core.Member;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -88,7 +88,8 @@ final class LinkProbe {
       link.hasTraffic = false;
       link.unanswered = 0;
       link.lastSeenNanos = now;
-    } else if (++link.unanswered >= UNANSWERED_PROBES && now - link.lastSeenNanos > silence.toNanos()) {
+    } else if (++link.unanswered >= UNANSWERED_PROBES
+        && now - link.lastSeenNanos > silence.toNanos()) {
       link.responds = false;
     }
   }

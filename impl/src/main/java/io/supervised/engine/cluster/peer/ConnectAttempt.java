@@ -1,8 +1,8 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
 import io.supervised.engine.cluster.tls.HandshakeFailure;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.core.Address;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -36,7 +36,8 @@ public record HostsDiscovery(NodePorts self, List<NodePorts> endpoints) implemen
 
   private static boolean listens(NodePorts endpoint) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.lifeAddress().port()), TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(endpoint.host(), endpoint.lifeAddress().port()), TIMEOUT_MILLIS);
       return true;
     } catch (IOException unreachable) {
       return false;

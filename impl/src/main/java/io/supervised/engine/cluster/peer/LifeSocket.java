@@ -1,9 +1,9 @@
 package io.supervised.engine.cluster.peer;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.Message;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.tls.HandshakeFailure;
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.Message;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -230,7 +230,8 @@ final class LifeSocket {
   }
 
   /** Serves a peer that has been answered. From this point, an error closes the connection, and the peer reconnects. */
-  private void serveEstablished(Hello remote, Socket socket, DataInputStream in) throws IOException {
+  private void serveEstablished(Hello remote, Socket socket, DataInputStream in)
+      throws IOException {
     try {
       socket.setSoTimeout(0);
       listener.onConnected(remote, socket);

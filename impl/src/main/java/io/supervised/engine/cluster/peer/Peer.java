@@ -274,8 +274,8 @@ final class Peer {
     if (searching) {
       return options.searchMillis();
     }
-    boolean vacant =
-        lastOutcome == ConnectAttempt.Outcome.REFUSED || lastOutcome == ConnectAttempt.Outcome.FOREIGN;
+    boolean vacant = lastOutcome == ConnectAttempt.Outcome.REFUSED
+        || lastOutcome == ConnectAttempt.Outcome.FOREIGN;
     return vacant ? 10L * options.timeoutMillis() : options.timeoutMillis();
   }
 
@@ -293,7 +293,8 @@ final class Peer {
   boolean closeIfLost(boolean delisted) {
     synchronized (this) {
       boolean answers = connection != null
-          && (lastOutcome != ConnectAttempt.Outcome.SILENT || !staleDetector.isStale(System.nanoTime()));
+          && (lastOutcome != ConnectAttempt.Outcome.SILENT
+              || !staleDetector.isStale(System.nanoTime()));
       boolean awaited =
           (everConnected || !delisted) && System.nanoTime() - lastConnected < LOST_NANOS;
       if (answers || awaited) {

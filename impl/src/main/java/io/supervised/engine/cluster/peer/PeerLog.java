@@ -1,11 +1,13 @@
 package io.supervised.engine.cluster.peer;
 
 import io.supervised.StartupException;
-import io.supervised.engine.core.Address;
 import io.supervised.engine.base.text.DurationText;
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.HostList;
 import java.lang.invoke.MethodHandles;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import org.jboss.logging.BasicLogger;
 import org.jboss.logging.Logger;
 import org.jboss.logging.annotations.Cause;
@@ -14,12 +16,14 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 270 to 289, and 1150 to 1159. */
+/** Messages about control connections, membership and TLS. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
-interface PeerLog extends BasicLogger {
+public interface PeerLog extends BasicLogger {
 
   PeerLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), PeerLog.class, "io.supervised.peer");
+  PeerLog TLS_LOG =
+      Logger.getMessageLogger(MethodHandles.lookup(), PeerLog.class, "io.supervised.tls");
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
@@ -110,4 +114,70 @@ interface PeerLog extends BasicLogger {
       value = "Cannot resolve the DNS name '%s', so this node has not discovered any peers yet. If"
           + " this persists, check supervised.transport.dns")
   String unknownService(String name);
+
+  @Message(
+      id = 3100,
+      value = "This node could not register in the database within %s: %s. Check"
+          + " supervised.transport.data-source and the database")
+  StartupException notRegistered(
+      @FormatWith(DurationText.class) Duration timeout, String reason, @Cause Throwable cause);
+
+  @Message(
+      id = 3101,
+      value = "The node at %s cannot update its registration in the database: %s. Children stop"
+          + " when no voter has reached the database for %s. Check the database and the connection"
+          + " pool of supervised.transport.data-source")
+  String databaseFails(
+      NodePorts node, String reason, @FormatWith(DurationText.class) Duration tolerance);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 3102, value = "This node has updated its registration in the database again")
+  void databaseRecovered();
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 3119,
+      value =
+          "This node stops dialling %s, because no node responds there and discovery does not list it")
+  void forgotten(NodePorts node);
+
+  @Message(
+      id = 3103,
+      value = "Two host lists are in force, %s and %s, and children need enough hosts of both."
+          + " Restart the remaining hosts with the new supervised.transport.hosts, one at a time")
+  String listChanging(HostList current, HostList pending);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 3104,
+      value = "This node's address %s is not in supervised.transport.hosts. It can join a running"
+          + " cluster, but cannot bootstrap one")
+  void unlisted(NodePorts node);
+
+  @Message(
+      id = 4700,
+      value = "These running nodes cannot reach each other: %s. One node of each pair stays out of"
+          + " the cluster until the link works, unless the cluster needs both. Check routes and"
+          + " firewalls in both directions, for the listed ports and the ports %d above them")
+  String linksBroken(String pairs, int controlOffset);
+
+  @LogMessage(level = Logger.Level.DEBUG)
+  @Message(id = 380, value = "Node '%s' now presents a new certificate")
+  void renewed(String node);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 381,
+      value = "The new credentials of node '%s' cannot be used, so it keeps the previous ones: %s."
+          + " The node checks them again on new connections")
+  void notRenewed(String node, String why);
+
+  @Message(id = 382, value = "Node '%s' cannot load its TLS credentials: %s. Check %s")
+  StartupException unusable(String node, String why, String keys, @Cause Throwable cause);
+
+  @Message(
+      id = 1140,
+      value =
+          "The %s certificate of node '%s' is valid until %s; after that, new connections fail. Replace its files; no restart is needed")
+  String expires(String use, String node, Instant expiry);
 }

@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.base.thread.DaemonThreads;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -130,7 +130,8 @@ public final class PeerNetwork implements AutoCloseable {
   }
 
   private void every(long millis, Runnable task) {
-    Future<?> unused = scheduler.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+    Future<?> unused =
+        scheduler.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Adds addresses at which nodes may be. */
@@ -191,7 +192,7 @@ public final class PeerNetwork implements AutoCloseable {
     if (gone) {
       everListed.remove(address);
       events.forgotten(address);
-      MembershipLog.LOG.forgotten(NodePorts.of(address));
+      PeerLog.LOG.forgotten(NodePorts.of(address));
     }
     return gone;
   }

@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster.tls;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -33,7 +34,8 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
   private final Thread acceptor;
   private boolean open;
 
-  AuthenticatingServerSocket(Supplier<SSLContext> contexts, String threadPrefix) throws IOException {
+  AuthenticatingServerSocket(Supplier<SSLContext> contexts, String threadPrefix)
+      throws IOException {
     super(contexts);
     this.handshakes = new ThreadPoolExecutor(
         0,
@@ -72,7 +74,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
       try {
         submitHandshake(super.accept());
       } catch (IOException | RuntimeException | Error failed) {
-        TlsLog.LOG.debug("not accepted", failed);
+        PeerLog.TLS_LOG.debug("not accepted", failed);
         LockSupport.parkNanos(ACCEPT_BACKOFF_NANOS);
       }
     }
@@ -82,7 +84,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
     try {
       handshakes.execute(() -> authenticate(socket));
     } catch (RejectedExecutionException tooMany) {
-      TlsLog.LOG.trace("turned away", tooMany);
+      PeerLog.TLS_LOG.trace("turned away", tooMany);
       close(socket);
     }
   }
@@ -94,7 +96,8 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
       socket.setSoTimeout(0);
       authenticated.add(socket);
     } catch (IOException rejected) {
-      TlsLog.LOG.debugf(rejected, "connection from %s refused", socket.getRemoteSocketAddress());
+      PeerLog.TLS_LOG.debugf(
+          rejected, "connection from %s refused", socket.getRemoteSocketAddress());
       close(socket);
     }
   }
@@ -103,7 +106,7 @@ final class AuthenticatingServerSocket extends TlsServerSocket {
     try {
       socket.close();
     } catch (IOException unclean) {
-      TlsLog.LOG.trace("socket", unclean);
+      PeerLog.TLS_LOG.trace("socket", unclean);
     }
   }
 

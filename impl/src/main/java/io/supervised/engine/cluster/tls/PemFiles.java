@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.tls;
 
+import io.supervised.engine.cluster.peer.PeerLog;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -113,7 +114,7 @@ public record PemFiles(Path certificate, Path key, Path trust) implements Certif
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       } catch (InvalidKeySpecException other) {
-        TlsLog.LOG.tracef("%s is no key for %s", key, algorithm);
+        PeerLog.TLS_LOG.tracef("%s is no key for %s", key, algorithm);
       }
     }
     throw new GeneralSecurityException(

@@ -36,7 +36,8 @@ public record ServerCertificate(CertificateFiles.Format format) implements Crede
     return new Contents(format, CredentialFiles.readAll(format.files()));
   }
 
-  private record Contents(CertificateFiles.Format format, List<ByteBuffer> bytes) implements Content {
+  private record Contents(CertificateFiles.Format format, List<ByteBuffer> bytes)
+      implements Content {
 
     private Identity identity() throws GeneralSecurityException, IOException {
       return format.identity(bytes.stream().map(ByteBuffer::array).toList());

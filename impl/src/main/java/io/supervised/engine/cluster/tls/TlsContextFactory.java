@@ -42,7 +42,8 @@ final class TlsContextFactory {
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keyManagers.init(keys, unused);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keyManagers.getKeyManagers(), new TrustManager[] {new RuleTrustManager(trusted)}, null);
+    context.init(
+        keyManagers.getKeyManagers(), new TrustManager[] {new RuleTrustManager(trusted)}, null);
     return context;
   }
 

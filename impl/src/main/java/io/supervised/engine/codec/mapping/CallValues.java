@@ -3,6 +3,7 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.FieldFormat;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.LimitExceededException;
@@ -81,7 +82,7 @@ public final class CallValues implements FieldFormat {
           mismatch.getSuppressed().length == 0 ? mismatch : mismatch.getSuppressed()[0];
       throw cause instanceof SerializationException explained
           ? explained
-          : MappingLog.LOG.unreadable(
+          : EvolutionLog.LOG.unreadable(
               root.values()[0] instanceof TreeNode first ? first.type() : "unknown",
               what,
               String.valueOf(mismatch.getMessage()),

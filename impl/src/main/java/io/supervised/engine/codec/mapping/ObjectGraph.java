@@ -2,6 +2,7 @@ package io.supervised.engine.codec.mapping;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.Fingerprints;
 import io.supervised.engine.codec.tree.TreeNode;
@@ -96,7 +97,7 @@ final class ObjectGraph {
     LiveViews live = new LiveViews(stored);
     views.forEach((view, path) -> {
       if (live.isLive(view)) {
-        throw MappingLog.LOG.liveView(view.getClass().getName(), path.toString());
+        throw EvolutionLog.LOG.liveView(view.getClass().getName(), path.toString());
       }
     });
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.codec.mapping;
 
+import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.mapping.Binding.Slot;
@@ -145,7 +146,7 @@ public final class TreeBinder {
     String bean = schema.bean().getName();
     guessed.forEach((stored, local) -> {
       if (schema.isFirst(stored)) {
-        MappingLog.LOG.guessedClass(bean, stored, local);
+        EvolutionLog.LOG.guessedClass(bean, stored, local);
       }
     });
   }

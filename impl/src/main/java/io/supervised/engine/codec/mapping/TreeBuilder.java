@@ -3,6 +3,7 @@ package io.supervised.engine.codec.mapping;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.SerializationException;
+import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.StateSerialization;
 import io.supervised.engine.codec.tree.LimitExceededException;
@@ -64,12 +65,12 @@ public final class TreeBuilder {
       frame = serialization.codec().encode(values, "value");
     } catch (SerializationException refused) {
       throw cycle == null
-          ? MappingLog.LOG.notSerializableAsWhole(
+          ? EvolutionLog.LOG.notSerializableAsWhole(
               "A value of " + bean, refused.path(), reason, String.valueOf(refused.getMessage()))
-          : MappingLog.LOG.cycle(cycle.target().type(), cycle.path().toString());
+          : EvolutionLog.LOG.cycle(cycle.target().type(), cycle.path().toString());
     }
     if (schema.isFirst("serialized")) {
-      MappingLog.LOG.serializedAsWhole(bean, reason);
+      EvolutionLog.LOG.serializedAsWhole(bean, reason);
     }
     return ofFrame(root, values, frame(frame), 0, 1);
   }
@@ -260,7 +261,7 @@ public final class TreeBuilder {
       values[at] = model.get(at, object);
     }
     if (model.altersComponents(values)) {
-      throw MappingLog.LOG.alteringConstructor(model.type().getName(), path.toString());
+      throw EvolutionLog.LOG.alteringConstructor(model.type().getName(), path.toString());
     }
     return convert(graph().add(object, new TreeNode(model.shape(), values)), path);
   }

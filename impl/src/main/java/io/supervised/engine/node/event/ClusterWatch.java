@@ -38,7 +38,8 @@ public final class ClusterWatch {
     enabled = true;
     registry.watch(
         any -> true,
-        (name, now) -> events.postChildEvent(target -> dispatch(target, watch.changed(name, now.child()))));
+        (name, now) ->
+            events.postChildEvent(target -> dispatch(target, watch.changed(name, now.child()))));
     List<ChildInfo> running = new ArrayList<>();
     registry.forEachResident(
         (key, entry) -> entry.child().filter(ClusterWatch::runs).ifPresent(running::add));

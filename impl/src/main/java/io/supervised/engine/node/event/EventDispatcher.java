@@ -1,8 +1,8 @@
 package io.supervised.engine.node.event;
 
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.segment.OperationLog;
-import io.supervised.engine.base.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.supervised.engine.node.event;
 
-
 /** Detects whether Flight Recorder is available: runtimes can be built without its module, and servers can hide it from applications. */
 public final class FlightRecorder {
 

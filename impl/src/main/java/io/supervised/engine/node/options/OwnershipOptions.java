@@ -35,7 +35,14 @@ public record OwnershipOptions(
       boolean trustsRefusals,
       boolean available,
       Optional<TieBreaker> tieBreaker) {
-    this(lease, quorum, trustsRefusals, available, tieBreaker, DEFAULT_WAIT_FOR_SILENT, FormatGate.CURRENT);
+    this(
+        lease,
+        quorum,
+        trustsRefusals,
+        available,
+        tieBreaker,
+        DEFAULT_WAIT_FOR_SILENT,
+        FormatGate.CURRENT);
   }
 
   /** The options of a node without any configuration. */

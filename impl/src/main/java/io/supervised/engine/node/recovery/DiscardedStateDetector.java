@@ -3,13 +3,13 @@ package io.supervised.engine.node.recovery;
 import io.supervised.ChildInfo;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.node.event.EventDispatcher;
-import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StateSnapshot;
-import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.event.StateEvent;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -95,7 +95,8 @@ public final class DiscardedStateDetector {
     if (states.hasNext()) {
       timer.accept(MAX_CHECK_INTERVAL_MILLIS, () -> {
         List<String> discarded = new ArrayList<>();
-        states.forEachRemaining(state -> isReplaced(new AbstractMap.SimpleEntry<>(state), discarded));
+        states.forEachRemaining(
+            state -> isReplaced(new AbstractMap.SimpleEntry<>(state), discarded));
         log(discarded);
       });
     }

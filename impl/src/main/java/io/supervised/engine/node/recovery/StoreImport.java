@@ -1,10 +1,10 @@
 package io.supervised.engine.node.recovery;
 
-import io.supervised.engine.node.JoinLog;
-import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.registry.EntryRestorer;
-import io.supervised.engine.registry.SharedSignal;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.registry.EntryRestorer;
+import io.supervised.engine.registry.ReplicatedMap;
+import io.supervised.engine.registry.SharedSignal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,7 +56,7 @@ final class StoreImport {
     missing = restorer.restore(missing);
     while (!missing.isEmpty()) {
       if (System.nanoTime() - start > timeout.toNanos()) {
-        throw JoinLog.LOG.notRestored(node, missing.size(), timeout);
+        throw EngineLog.LOG.notRestored(node, missing.size(), timeout);
       }
       Thread.sleep(RETRY_MILLIS);
       missing = restorer.restore(missing);
@@ -102,7 +102,8 @@ final class StoreImport {
 
   /** Long imports end at different times. The first node must neither bootstrap without the others, nor give up on them. */
   void awaitOthers() throws InterruptedException {
-    if (entries > MANY_ENTRIES && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
+    if (entries > MANY_ENTRIES
+        && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
       awaitWhile(() -> signal(false) || map.isTransferring());
     }
   }

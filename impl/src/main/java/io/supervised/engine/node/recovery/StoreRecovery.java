@@ -1,6 +1,6 @@
 package io.supervised.engine.node.recovery;
 
-import io.supervised.engine.node.JoinLog;
+import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
@@ -71,13 +71,17 @@ public record StoreRecovery(
       restored = new Restored(
           lastRound,
           discarded,
-          store.isShared() ? Optional.empty() : Optional.of(mark(present, storedEntries, discarded)));
+          store.isShared()
+              ? Optional.empty()
+              : Optional.of(mark(present, storedEntries, discarded)));
     } finally {
       announcing.shutdown();
     }
     if (!storedEntries.isEmpty()) {
-      JoinLog.LOG.restored(
-          node, storedEntries.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+      EngineLog.LOG.restored(
+          node,
+          storedEntries.size(),
+          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
     }
     storedEntries.clear();
     stored.awaitOthers();

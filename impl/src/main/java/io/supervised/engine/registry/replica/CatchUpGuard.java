@@ -5,6 +5,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.replica.ReplicaRequest.Copy;
 import java.util.Collection;
@@ -98,7 +99,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
-    throw ReplicaLog.LOG.unavailable(segment);
+    throw RegistryLog.REPLICA_LOG.unavailable(segment);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.InSyncTable.Status;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.WriteListener;
@@ -57,7 +58,7 @@ final class InSyncGuard implements ReplicaGuard {
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
-    throw ReplicaLog.LOG.unavailable(segment);
+    throw RegistryLog.REPLICA_LOG.unavailable(segment);
   }
 
   @Override
@@ -115,8 +116,8 @@ final class InSyncGuard implements ReplicaGuard {
     } else if (!now.equals(lost)) {
       Set<String> nodes = new TreeSet<>();
       now.forEach(segment -> table.replicas(segment).forEach(replica -> nodes.add(replica.node())));
-      String message = ReplicaLog.LOG.lost(now.size(), table.rows().size(), nodes);
-      ReplicaLog.LOG.error(message);
+      String message = RegistryLog.REPLICA_LOG.lost(now.size(), table.rows().size(), nodes);
+      RegistryLog.REPLICA_LOG.error(message);
       Instant since = problems.stream().map(Problem::since).findFirst().orElseGet(Instant::now);
       problems = List.of(new Problem("state-unavailable", message, now.size(), since));
     }
@@ -125,7 +126,7 @@ final class InSyncGuard implements ReplicaGuard {
     Set<Integer> recovered = table.segments(Status.AVAILABLE);
     recovered.retainAll(unrecovered);
     if (unrecovered.removeAll(recovered)) {
-      ReplicaLog.LOG.recovered(recovered.size());
+      RegistryLog.REPLICA_LOG.recovered(recovered.size());
       context.recovered().accept(recovered);
     }
   }
@@ -133,7 +134,8 @@ final class InSyncGuard implements ReplicaGuard {
   /** All members know the same lost segments, so only the leader reports them. */
   List<Problem> problems() {
     if (!context.isEnabled()) {
-      return List.of(new Problem("replicas-untracked", ReplicaLog.LOG.untracked(), 1, started));
+      return List.of(
+          new Problem("replicas-untracked", RegistryLog.REPLICA_LOG.untracked(), 1, started));
     }
     return context.state().get().leads() ? problems : List.of();
   }

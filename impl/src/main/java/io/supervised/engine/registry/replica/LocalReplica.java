@@ -78,7 +78,9 @@ final class LocalReplica implements PartitionedCache.Observer {
   synchronized Report prepare(long ballot) {
     boolean highest = ballot > state.promised();
     state = state.promising(ballot, context.self().id());
-    leavers.values().removeIf(lastSeen -> System.nanoTime() - lastSeen > HANDOFF_IDLE_TIMEOUT.toNanos());
+    leavers
+        .values()
+        .removeIf(lastSeen -> System.nanoTime() - lastSeen > HANDOFF_IDLE_TIMEOUT.toNanos());
     return new Report(highest, state, view(), !leavers.isEmpty());
   }
 

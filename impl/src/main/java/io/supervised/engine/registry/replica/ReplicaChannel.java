@@ -2,8 +2,9 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.registry.RegistryLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -121,7 +122,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
       try {
         handlerPool.execute(() -> answer(from, code, id, body));
       } catch (RejectedExecutionException closed) {
-        ReplicaLog.LOG.trace("request after shutdown", closed);
+        RegistryLog.REPLICA_LOG.trace("request after shutdown", closed);
       }
     } else if (reply != null && code == REPLY) {
       reply.complete(body);
@@ -135,7 +136,7 @@ final class ReplicaChannel implements FrameChannel.Receiver {
       send(
           from, REPLY, id, requireNonNull(handlers.get(code), "unknown request").apply(from, body));
     } catch (RuntimeException failed) {
-      ReplicaLog.LOG.debugf(failed, "request %d failed", code);
+      RegistryLog.REPLICA_LOG.debugf(failed, "request %d failed", code);
       send(from, FAILURE, id, new byte[0]);
     }
   }

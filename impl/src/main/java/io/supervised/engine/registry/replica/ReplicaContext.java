@@ -1,8 +1,8 @@
 package io.supervised.engine.registry.replica;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.Optional;

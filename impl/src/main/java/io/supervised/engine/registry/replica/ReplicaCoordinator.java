@@ -2,6 +2,7 @@ package io.supervised.engine.registry.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.InSyncTable.Status;
@@ -9,7 +10,7 @@ import io.supervised.engine.core.ReplicaRound;
 import io.supervised.engine.core.ReplicaRound.Outcome;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
-import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.registry.RegistryLog;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ final class ReplicaCoordinator {
         try {
           busy = attemptIfDue();
         } catch (RuntimeException | Error failed) { // without rounds, no write is acknowledged
-          ReplicaLog.LOG.debug("round failed", failed);
+          RegistryLog.REPLICA_LOG.debug("round failed", failed);
         }
         local.awaitChange(busy ? RETRY_MILLIS : IDLE_MILLIS);
       }
@@ -95,7 +96,7 @@ final class ReplicaCoordinator {
     outcome = round.attempt(
         current, promised, segment -> context.acceptsLoss() || accepted.contains(segment));
     attempted = System.nanoTime();
-    ReplicaLog.LOG.debugf(
+    RegistryLog.REPLICA_LOG.debugf(
         "node '%s': round in topology %d is %s", context.node(), view.topology(), outcome);
     return true;
   }
@@ -108,7 +109,7 @@ final class ReplicaCoordinator {
     try {
       while (!local.state().active().segments(Status.AVAILABLE).containsAll(lost)) {
         if (System.nanoTime() - deadline > 0 || !context.state().get().hasQuorum()) {
-          throw ReplicaLog.LOG.lossNotAccepted(context.node());
+          throw RegistryLog.REPLICA_LOG.lossNotAccepted(context.node());
         }
         local.awaitChange(IDLE_MILLIS);
       }
@@ -116,7 +117,7 @@ final class ReplicaCoordinator {
       expendable = Set.of();
     }
     if (!lost.isEmpty()) {
-      ReplicaLog.LOG.lossAccepted(lost);
+      RegistryLog.REPLICA_LOG.lossAccepted(lost);
     }
     return lost;
   }

@@ -4,6 +4,7 @@ import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.InSyncTable.Status;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaState;
+import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.replica.ReplicaRequest.Successor;
 import java.time.Duration;
 import java.util.Comparator;
@@ -55,7 +56,7 @@ final class ReplicaHandoff {
       Thread.sleep(POLL_MILLIS);
     }
     if (!remaining.isEmpty() && !candidates.isEmpty()) {
-      ReplicaLog.LOG.handoffIncomplete(context.node(), remaining.size());
+      RegistryLog.REPLICA_LOG.handoffIncomplete(context.node(), remaining.size());
     }
   }
 

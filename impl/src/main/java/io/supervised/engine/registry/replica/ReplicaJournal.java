@@ -1,5 +1,6 @@
 package io.supervised.engine.registry.replica;
 
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaState;
@@ -8,7 +9,6 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.store.Store;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,7 +87,8 @@ public final class ReplicaJournal {
 
   private static void addSegments(ReplicaState previous, Map<Integer, Set<ReplicaId>> inherited) {
     for (int segment = 0; segment < previous.recorded().rows().size(); segment++) {
-      if (previous.retained().containsKey(segment) || previous.isListedIn(previous.recorded(), segment)) {
+      if (previous.retained().containsKey(segment)
+          || previous.isListedIn(previous.recorded(), segment)) {
         inherited
             .computeIfAbsent(segment, none -> new HashSet<>())
             .addAll(previous.identities(segment));

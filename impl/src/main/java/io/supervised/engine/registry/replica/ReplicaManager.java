@@ -4,6 +4,7 @@ import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.replica.ReplicaRequest.Successor;
 import java.time.Duration;
@@ -136,7 +137,7 @@ public final class ReplicaManager implements FrameChannel.Receiver {
       return coordinator.acceptLoss();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw ReplicaLog.LOG.lossNotAccepted(context.node());
+      throw RegistryLog.REPLICA_LOG.lossNotAccepted(context.node());
     } finally {
       guard.activated(); // the caller may be faster than the thread that activated the table
     }

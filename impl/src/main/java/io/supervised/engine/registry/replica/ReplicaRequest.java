@@ -61,7 +61,8 @@ record ReplicaRequest<Q, R>(
       new ReplicaRequest<>(5, INT.set(), FLAG, BULK);
 
   /** The sender is leaving, and says whether it still has copies to hand over. */
-  static final ReplicaRequest<Boolean, Successor> LEAVING = new ReplicaRequest<>(6, FLAG, SUCCESSOR, CONTROL);
+  static final ReplicaRequest<Boolean, Successor> LEAVING =
+      new ReplicaRequest<>(6, FLAG, SUCCESSOR, CONTROL);
 
   /** Entries of a leaving node. */
   static final ReplicaRequest<Map<String, byte[]>, Boolean> ENTRIES =

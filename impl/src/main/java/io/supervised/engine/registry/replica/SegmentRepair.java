@@ -2,6 +2,7 @@ package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.core.ReplicaPeers.Digest;
 import io.supervised.engine.registry.EntryRestorer;
+import io.supervised.engine.registry.RegistryLog;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.spill.EntryDigest;
 import io.supervised.engine.registry.store.Store;
@@ -24,7 +25,7 @@ record SegmentRepair(ReplicaContext context, LocalReplica local) {
   }
 
   boolean push(Set<Integer> segments) {
-    ReplicaLog.LOG.debugf("node '%s' rewrites segments %s", context.node(), segments);
+    RegistryLog.REPLICA_LOG.debugf("node '%s' rewrites segments %s", context.node(), segments);
     return write(action -> {
       for (int segment : segments) {
         Map<String, byte[]> served = local.cache().entries(segment);

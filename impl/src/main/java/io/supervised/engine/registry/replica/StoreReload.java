@@ -1,7 +1,8 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.registry.RegistryLog;
+import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -42,9 +43,9 @@ final class StoreReload {
       return loaded && requested.containsAll(segments);
     } catch (ExecutionException failed) {
       running = null;
-      ReplicaLog.LOG.debug("segments not reloaded", failed);
+      RegistryLog.REPLICA_LOG.debug("segments not reloaded", failed);
     } catch (TimeoutException slow) {
-      ReplicaLog.LOG.debug("segments not reloaded yet");
+      RegistryLog.REPLICA_LOG.debug("segments not reloaded yet");
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
@@ -57,7 +58,7 @@ final class StoreReload {
           store.read(key -> segments.contains(context.segmentOf().applyAsInt(key)));
       boolean written = repair.write(entries::forEach);
       if (written) {
-        ReplicaLog.LOG.reloaded(segments.size(), entries.size());
+        RegistryLog.REPLICA_LOG.reloaded(segments.size(), entries.size());
       }
       entries.clear();
       return written;

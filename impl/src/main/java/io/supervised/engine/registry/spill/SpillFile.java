@@ -3,6 +3,7 @@ package io.supervised.engine.registry.spill;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.store.StoreLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -85,7 +86,7 @@ public final class SpillFile implements AutoCloseable {
     } catch (IOException failed) {
       if (unwritable == null && !closed) {
         unwritable =
-            report("spill-failing", SpillLog.LOG.notWritable(directory, failed.toString()));
+            report("spill-failing", StoreLog.LOG.notWritable(directory, failed.toString()));
       }
       throw failed;
     }
@@ -113,7 +114,7 @@ public final class SpillFile implements AutoCloseable {
 
   /** Reports a failed read, and returns the exception for the reader. */
   synchronized UncheckedIOException damaged(IOException cause) {
-    String message = SpillLog.LOG.notReadable(directory, cause.toString());
+    String message = StoreLog.LOG.notReadable(directory, cause.toString());
     if (damaged == null && !closed) {
       damaged = report("spill-damaged", message);
     }
@@ -121,7 +122,7 @@ public final class SpillFile implements AutoCloseable {
   }
 
   private static Problem report(String kind, String message) {
-    SpillLog.LOG.warn(message);
+    StoreLog.LOG.warn(message);
     return new Problem(kind, message, 1, Instant.now());
   }
 
@@ -160,7 +161,7 @@ public final class SpillFile implements AutoCloseable {
         Files.deleteIfExists(linked);
       }
     } catch (IOException failed) {
-      SpillLog.LOG.debug("spill file not removed", failed);
+      StoreLog.LOG.debug("spill file not removed", failed);
     }
   }
 }

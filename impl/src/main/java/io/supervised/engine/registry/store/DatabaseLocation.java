@@ -99,7 +99,8 @@ final class DatabaseLocation implements StoreLocation {
     private final RowWriter writer = new RowWriter(table, timeline);
 
     /** Separate, so that checks which hang do not count against the writes. */
-    private final TransactionRunner checks = new TransactionRunner(dataSource, EntryTable.DEFINITION);
+    private final TransactionRunner checks =
+        new TransactionRunner(dataSource, EntryTable.DEFINITION);
 
     private volatile boolean unreachable;
 

@@ -38,7 +38,11 @@ final class JournalBackend implements StoreBackend {
   private boolean broken;
   private boolean closed;
 
-  JournalBackend(JournalDirectory directory, JournalNames names, PreviousJournals previousJournals, SpillFile spill) {
+  JournalBackend(
+      JournalDirectory directory,
+      JournalNames names,
+      PreviousJournals previousJournals,
+      SpillFile spill) {
     this.appended = new RecentAppends(spill);
     this.directory = directory;
     this.names = names;

@@ -65,7 +65,8 @@ final class JournalNames {
   /** Whether a journal has no writer: it belongs to a previous incarnation of this node, or has not been modified recently. */
   boolean isAbandoned(Path journal) {
     String name = String.valueOf(journal.getFileName()).replace(temporary, "");
-    boolean ours = name.startsWith(node) && name.substring(node.length()).matches(INCARNATION_SUFFIX);
+    boolean ours =
+        name.startsWith(node) && name.substring(node.length()).matches(INCARNATION_SUFFIX);
     return ours || isIdle(journal);
   }
 

@@ -69,7 +69,9 @@ public final class Store {
   public static Store in(
       Supplier<DataSource> dataSource, String cluster, int segments, Clock clock) {
     return new Store(
-        new DatabaseLocation(dataSource, new Origin(cluster, segments)), FailurePolicy.DEFAULT, clock);
+        new DatabaseLocation(dataSource, new Origin(cluster, segments)),
+        FailurePolicy.DEFAULT,
+        clock);
   }
 
   /** An unopened store at the same location with another policy. */
@@ -113,8 +115,8 @@ public final class Store {
    * @param registry distinguishes a newer row of this cluster from a row of a second cluster
    */
   public void start(Entries present, Lookup registry) {
-    StoreWriter created =
-        new StoreWriter(node, requireNonNull(backend, "not open"), policy, present, registry, clock);
+    StoreWriter created = new StoreWriter(
+        node, requireNonNull(backend, "not open"), policy, present, registry, clock);
     writer = created;
     created.start(eviction::catchUp);
   }
@@ -200,7 +202,9 @@ public final class Store {
 
   /** The database that all members must share; empty for a directory. */
   public Optional<SharedDatabase> database() {
-    return location instanceof DatabaseLocation database ? Optional.of(database.shared()) : Optional.empty();
+    return location instanceof DatabaseLocation database
+        ? Optional.of(database.shared())
+        : Optional.empty();
   }
 
   /** Direct access to the rows of a database store; empty for a directory. */

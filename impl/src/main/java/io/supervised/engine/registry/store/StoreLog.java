@@ -10,9 +10,9 @@ import org.jboss.logging.annotations.LogMessage;
 import org.jboss.logging.annotations.Message;
 import org.jboss.logging.annotations.MessageLogger;
 
-/** Ids 420 to 439, 1000 to 1049 and 4600 to 4699. */
+/** Messages about the store and the spill file. {@code message-ranges.txt} lists the ids. */
 @MessageLogger(projectCode = "SUPV", length = 5)
-interface StoreLog extends BasicLogger {
+public interface StoreLog extends BasicLogger {
 
   StoreLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), StoreLog.class, "io.supervised.store");
@@ -177,4 +177,17 @@ interface StoreLog extends BasicLogger {
 
   @Message(id = Message.NONE, value = "another transaction has locked the row")
   String rowLocked();
+
+  @Message(
+      id = 3300,
+      value =
+          "The spill file in %s cannot be written: %s. Passivated children stay in the heap."
+              + " Free space there, or make the directory writable; with a database store, it is java.io.tmpdir")
+  String notWritable(Path directory, String reason);
+
+  @Message(
+      id = 3301,
+      value = "The spill file in %s cannot be read: %s. The affected children are unavailable,"
+          + " but the store has them. Check the disk, and restart this node")
+  String notReadable(Path directory, String reason);
 }

@@ -102,7 +102,8 @@ final class StoreSynchronizer {
   }
 
   private void repair() throws Exception {
-    Consumer<EntryChange> queue = queue(backlog::awaitCatchUp).andThen(change -> status.repairing());
+    Consumer<EntryChange> queue =
+        queue(backlog::awaitCatchUp).andThen(change -> status.repairing());
     backend.synchronize(all, queue);
     backend.read((key, stored) -> all.purgedBy(key, stored).ifPresent(newer -> {
       queue.accept(new EntryChange(key, newer, true));

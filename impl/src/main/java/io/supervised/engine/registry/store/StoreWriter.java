@@ -1,11 +1,11 @@
 package io.supervised.engine.registry.store;
 
+import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.store.DirtyEntry.Waiter;
 import io.supervised.engine.registry.store.Store.Entries;
-import io.supervised.engine.base.text.Durations;
-import io.supervised.engine.base.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.supervised.engine.segment.command;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.BeanLog;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.placement.BeanLabels;
 import java.util.HashSet;
 import java.util.List;
@@ -38,13 +38,14 @@ public final class BeanComparison {
     others.forEach((remote, nodes) -> logDifference(state.self().name(), nodes, remote, local));
   }
 
-  private void logDifference(String self, List<String> nodes, Set<String> remote, Set<String> local) {
+  private void logDifference(
+      String self, List<String> nodes, Set<String> remote, Set<String> local) {
     Set<String> onlyRemote = without(remote, local);
     Set<String> onlyLocal = without(local, remote);
     if (onlyRemote.size() == remote.size() && !remote.isEmpty() && !local.isEmpty()) {
-      BeanLog.LOG.otherApplication(nodes, cluster, self, onlyRemote, onlyLocal);
+      OperationLog.LOG.otherApplication(nodes, cluster, self, onlyRemote, onlyLocal);
     } else {
-      BeanLog.LOG.otherBeans(nodes, self, onlyRemote, onlyLocal);
+      OperationLog.LOG.otherBeans(nodes, self, onlyRemote, onlyLocal);
     }
   }
 

@@ -7,10 +7,10 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.NearTo;
 import io.supervised.StartResult;
 import io.supervised.StartResult.Rejected;
-import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.segment.command.StartBatches.Item;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
+import io.supervised.engine.segment.command.StartBatches.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +133,7 @@ final class BulkStart {
       permits.acquire();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw EngineLog.LOG.commandInterrupted(DESCRIPTION);
+      throw OperationLog.LOG.commandInterrupted(DESCRIPTION);
     }
   }
 
@@ -146,7 +146,7 @@ final class BulkStart {
       throw new IllegalStateException(impossible);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw EngineLog.LOG.commandInterrupted(DESCRIPTION);
+      throw OperationLog.LOG.commandInterrupted(DESCRIPTION);
     }
   }
 
@@ -161,7 +161,8 @@ final class BulkStart {
     return CompletableFuture.allOf(concluded);
   }
 
-  private boolean recordResult(int index, @Nullable StartResult result, @Nullable Throwable failure) {
+  private boolean recordResult(
+      int index, @Nullable StartResult result, @Nullable Throwable failure) {
     results[index] = result == null
         ? new Rejected(specs.get(index).name(), ChildOperations.reason(failure))
         : result;

@@ -2,13 +2,12 @@ package io.supervised.engine.segment.command;
 
 import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
-import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.segment.OperationLog;
-import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
-import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,11 @@ import java.util.concurrent.CompletableFuture;
  * @param description describes the operation in messages
  */
 record ChildMove(
-    ChildOperations operations, String description, String child, Constraint target, UUID operation) {
+    ChildOperations operations,
+    String description,
+    String child,
+    Constraint target,
+    UUID operation) {
 
   /**
    * Moves the child.
@@ -53,14 +56,14 @@ record ChildMove(
 
   /** The child must not be stopped before the target segment can receive it. */
   private CompletableFuture<Reply> isReady(RegistrarClient client, int segment) {
-    return client.send(
-        new RegistrarCommand<>(description, RegistrarNames.of(segment), Registrar::ready, ChildOperations::isUnsettled));
+    return client.send(new RegistrarCommand<>(
+        description, RegistrarNames.of(segment), Registrar::ready, ChildOperations::isUnsettled));
   }
 
   private Reply accepted(Reply reply) {
     return switch (reply.kind()) {
       case DONE -> reply;
-      case ABSENT -> throw EngineLog.LOG.noSuchChild(child);
+      case ABSENT -> throw OperationLog.LOG.noSuchChild(child);
       case CONFLICT ->
         throw reply.detail().isEmpty()
             ? OperationLog.LOG.givenUpDoesNotMove(child)
@@ -73,8 +76,9 @@ record ChildMove(
     Duration limit = client.deadline();
     return operations
         .follow(client, description, child, registrar -> registrar.moved(child, operation))
-        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-            EngineLog.LOG.commandOutcomeUnknown(description, limit, ChildOperations.reason(failure))))
+        .exceptionallyCompose(
+            failure -> CompletableFuture.failedFuture(OperationLog.LOG.commandOutcomeUnknown(
+                description, limit, ChildOperations.reason(failure))))
         .thenCompose(this::start);
   }
 
@@ -85,7 +89,8 @@ record ChildMove(
   private CompletableFuture<Reply> start(Reply arrived) {
     return target instanceof OnNode there
         ? operations
-            .arrival(description, child, there.node(), registrar -> registrar.moved(child, operation))
+            .arrival(
+                description, child, there.node(), registrar -> registrar.moved(child, operation))
             .exceptionally(late -> arrived)
         : CompletableFuture.completedFuture(arrived);
   }

@@ -9,19 +9,18 @@ import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.StartResult.Rejected;
 import io.supervised.StartResult.Started;
 import io.supervised.engine.call.CallOptions;
-import io.supervised.engine.segment.directory.ChildSpecConverter;
-import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.segment.OperationLog;
-import io.supervised.engine.segment.hosting.MemoryGuard;
-import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
-import io.supervised.engine.segment.placement.BeanLabels;
-import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.directory.ChildSpecConverter;
+import io.supervised.engine.segment.hosting.MemoryGuard;
+import io.supervised.engine.segment.placement.BeanLabels;
+import io.supervised.engine.segment.placement.ConstraintText;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -141,7 +140,8 @@ public record ChildOperations(
     return command;
   }
 
-  CompletableFuture<List<Reply>> start(String registrar, String description, List<StartOrder> commands) {
+  CompletableFuture<List<Reply>> start(
+      String registrar, String description, List<StartOrder> commands) {
     return registrars.send(new RegistrarCommand<>(
         description,
         registrar,
@@ -160,7 +160,7 @@ public record ChildOperations(
       case CONFLICT ->
         new Rejected(
             spec.name(),
-            EngineLog.LOG.conflict(
+            OperationLog.LOG.conflict(
                 spec.name(),
                 reply.detail(),
                 context.specifications().text(context.specifications().stored(spec))));
@@ -173,7 +173,8 @@ public record ChildOperations(
   StartResult rejectPlacementChange(ChildSpec<?> spec, Reply reply) {
     String before = reply.kind() == Kind.ELSEWHERE ? placeOf(spec.name(), reply) : reply.detail();
     String wanted = spec.constraint().map(Object::toString).orElse("anywhere");
-    return new Rejected(spec.name(), EngineLog.LOG.placementConflict(spec.name(), wanted, before));
+    return new Rejected(
+        spec.name(), OperationLog.LOG.placementConflict(spec.name(), wanted, before));
   }
 
   /** Describes where the first start placed a name; if that child was terminated, only its segment is known. */
@@ -190,7 +191,8 @@ public record ChildOperations(
     if (context.terminatesItself().test(child)) {
       return true;
     }
-    StopCommand command = (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
+    StopCommand command =
+        (registrar, operation, stopped) -> registrar.terminate(child, operation, stopped);
     return ask(describeTermination(child), child, command).kind() == Kind.DONE;
   }
 
@@ -208,11 +210,12 @@ public record ChildOperations(
   }
 
   private void restartAlone(String child) {
-    StopCommand command = (registrar, operation, stopped) -> registrar.restart(child, operation, stopped);
+    StopCommand command =
+        (registrar, operation, stopped) -> registrar.restart(child, operation, stopped);
     String description = "The restart of child '" + child + "'";
     Reply reply = ask(description, child, command);
     if (reply.kind() == Kind.ABSENT) {
-      throw EngineLog.LOG.noSuchChild(child);
+      throw OperationLog.LOG.noSuchChild(child);
     } else if (reply.kind() == Kind.CONFLICT) {
       throw OperationLog.LOG.wouldLoseState(description, child, reply.detail());
     }
@@ -272,8 +275,8 @@ public record ChildOperations(
       String description,
       String child,
       Function<Registrar, CompletionStage<Reply>> request) {
-    return client.send(
-        new RegistrarCommand<>(description, context.names().registrarOf(child), request, ChildOperations::isUnsettled));
+    return client.send(new RegistrarCommand<>(
+        description, context.names().registrarOf(child), request, ChildOperations::isUnsettled));
   }
 
   /** Polls until a moved child runs on a node or is not expected to soon, for at most the duration of a call. */
@@ -314,10 +317,10 @@ public record ChildOperations(
     } catch (ExecutionException failed) {
       throw asUnchecked(failed.getCause());
     } catch (TimeoutException late) {
-      throw EngineLog.LOG.commandOutcomeUnknown(description, limit, null);
+      throw OperationLog.LOG.commandOutcomeUnknown(description, limit, null);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw EngineLog.LOG.commandInterrupted(description);
+      throw OperationLog.LOG.commandInterrupted(description);
     }
   }
 
@@ -339,6 +342,8 @@ public record ChildOperations(
   }
 
   static RuntimeException asUnchecked(@Nullable Throwable failure) {
-    return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
+    return failure instanceof RuntimeException unchecked
+        ? unchecked
+        : new IllegalStateException(failure);
   }
 }

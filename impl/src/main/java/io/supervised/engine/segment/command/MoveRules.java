@@ -4,15 +4,14 @@ import io.supervised.Constraint;
 import io.supervised.Constraint.OnNode;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.directory.ChildNames;
 import io.supervised.engine.segment.directory.Directory;
-import io.supervised.engine.segment.BeanLog;
-import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.engine.segment.placement.StateLabel;
-import io.supervised.engine.registry.StoredSpec;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -65,7 +64,7 @@ public record MoveRules(
         .memberNamed(node)
         .filter(target -> BeanLabels.lacks(target, bean))
         .ifPresent(target -> {
-          throw BeanLog.LOG.nodeWithoutBean(child, node, bean);
+          throw OperationLog.LOG.nodeWithoutBean(child, node, bean);
         });
   }
 
@@ -77,7 +76,7 @@ public record MoveRules(
         .ifPresent(release -> {
           int stored = directory.stateVersion(child);
           if (stored > release.version()) {
-            throw ReleaseMessages.MESSAGES.olderNode(child, stored, node, release.version());
+            throw OperationLog.LOG.olderNode(child, stored, node, release.version());
           }
         });
   }

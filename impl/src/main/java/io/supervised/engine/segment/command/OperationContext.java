@@ -1,9 +1,9 @@
 package io.supervised.engine.segment.command;
 
 import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.NodeNameValidator;
-import io.supervised.engine.segment.directory.ChildSpecConverter;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import java.time.Duration;
 import java.util.concurrent.Executor;

@@ -6,18 +6,17 @@ import io.supervised.Constraint.NearTo;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.StartResult;
 import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.segment.directory.ChildNames;
-import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.segment.OperationLog;
-import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
-import io.supervised.engine.segment.placement.ConstraintText;
-import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
+import io.supervised.engine.segment.directory.ChildNames;
+import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.segment.placement.PlacementGroups;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,7 +79,7 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
             registrar -> registrar.group(text, PlacementGroups.MAX_GROUPS))
         .thenApply(reply -> {
           if (reply.kind() != Kind.DONE) {
-            throw EngineLog.LOG.tooManyGroups(PlacementGroups.MAX_GROUPS, reply.detail());
+            throw OperationLog.LOG.tooManyGroups(PlacementGroups.MAX_GROUPS, reply.detail());
           }
           context.placement().settled(text, reply.asNumber());
           return PlacementGroups.segment(context.hashSegments(), reply.asNumber(), name);
@@ -90,7 +89,7 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
   private int near(String name, String other) {
     int segment = context.directory().segmentOf(other);
     if (segment == HeldSegments.LOCAL || other.equals(name)) {
-      throw EngineLog.LOG.notNear(name, other);
+      throw OperationLog.LOG.notNear(name, other);
     }
     if (!context.directory().isPlaced(other)) {
       throw OperationLog.LOG.nearUnknownChild(name, other);
@@ -112,7 +111,8 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
   /** Assigns a name to a segment, unless it belongs elsewhere. */
   CompletableFuture<Reply> place(String description, String child, int segment) {
     ChildNames names = context.names();
-    return ask(description, names.homeRegistrarOf(child), registrar -> registrar.place(child, segment))
+    return ask(
+            description, names.homeRegistrarOf(child), registrar -> registrar.place(child, segment))
         .thenApply(reply -> {
           if (reply.kind() == Kind.DONE) {
             names.placed().learn(child, segment);
@@ -125,6 +125,7 @@ record PlacedStart(ChildOperations operations, OperationContext context) {
       String description, String registrar, Function<Registrar, CompletionStage<Reply>> request) {
     return operations
         .registrars()
-        .send(new RegistrarCommand<>(description, registrar, request, ChildOperations::isUnsettled));
+        .send(
+            new RegistrarCommand<>(description, registrar, request, ChildOperations::isUnsettled));
   }
 }

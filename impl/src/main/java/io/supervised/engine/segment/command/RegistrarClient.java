@@ -8,11 +8,11 @@ import io.supervised.StateUnavailableException;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
+import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.ChildReference;
-import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar;
-import io.supervised.engine.base.stub.StubClass;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -114,7 +114,8 @@ public final class RegistrarClient {
     void next() {
       Duration left = Duration.ofNanos(end - clock.getAsLong());
       if (left.isNegative() || left.isZero()) {
-        result.completeExceptionally(EngineLog.LOG.commandOutcomeUnknown(command.description(), deadline, null));
+        result.completeExceptionally(
+            OperationLog.LOG.commandOutcomeUnknown(command.description(), deadline, null));
         return;
       }
       try {
@@ -162,16 +163,16 @@ public final class RegistrarClient {
         return failure;
       }
       if (inDoubt) {
-        return EngineLog.LOG.commandOutcomeUnknown(command.description(), deadline, reason);
+        return OperationLog.LOG.commandOutcomeUnknown(command.description(), deadline, reason);
       }
       if (reason instanceof QuorumLostException) {
-        return EngineLog.LOG.commandWithoutQuorum(command.description());
+        return OperationLog.LOG.commandWithoutQuorum(command.description());
       }
       if (reason instanceof OverloadedException) {
-        return EngineLog.LOG.commandOverloaded(command.description());
+        return OperationLog.LOG.commandOverloaded(command.description());
       }
       return reason instanceof NotExecutedException
-          ? EngineLog.LOG.commandNotAccepted(command.description(), deadline, reason)
+          ? OperationLog.LOG.commandNotAccepted(command.description(), deadline, reason)
           : reason;
     }
   }

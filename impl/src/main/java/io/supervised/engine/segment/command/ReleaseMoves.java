@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.command;
 
-import io.supervised.engine.segment.placement.StateLabel;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.placement.StateLabel;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

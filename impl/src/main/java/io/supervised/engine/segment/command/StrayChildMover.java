@@ -3,17 +3,16 @@ package io.supervised.engine.segment.command;
 import io.supervised.Constraint;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.BeanLog;
-import io.supervised.engine.node.EngineLog;
-import io.supervised.engine.segment.placement.BeanLabels;
-import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.Registrar.StartOrder;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.WantedChild;
+import io.supervised.engine.segment.placement.BeanLabels;
+import io.supervised.engine.segment.placement.ConstraintText;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -105,7 +104,8 @@ public final class StrayChildMover {
 
   private CompletableFuture<?> start(DeclaredChild child) {
     String name = child.name();
-    String description = "The start of child '" + name + "', whose segment is on a node without its bean,";
+    String description =
+        "The start of child '" + name + "', whose segment is on a node without its bean,";
     Constraint where = BeanLabels.where(child.spec().bean());
     PlacedStart placed = operations.placedStart();
     StartOrder command = new StartOrder(
@@ -128,11 +128,11 @@ public final class StrayChildMover {
       return; // it is bound to specific nodes
     } else if (anyMemberHas(bean)) {
       String description = "The move of child '" + child.name() + "' to a node with its bean";
-      ChildMove move =
-          new ChildMove(operations, description, child.name(), BeanLabels.where(bean), UUID.randomUUID());
+      ChildMove move = new ChildMove(
+          operations, description, child.name(), BeanLabels.where(bean), UUID.randomUUID());
       begin(child.name(), () -> move.decide(operations.clientFor(child.name())));
     } else if (!child.isDeclared() && missingBeans.add(bean)) {
-      BeanLog.LOG.noMemberWithBean(bean, child.name());
+      OperationLog.LOG.noMemberWithBean(bean, child.name());
     }
   }
 
@@ -157,7 +157,7 @@ public final class StrayChildMover {
       var unused = sent.whenComplete((reply, failure) -> {
         inFlight.remove(child);
         if (failure != null) {
-          EngineLog.LOG.debugf(failure, "child %s is still on a node without its bean", child);
+          OperationLog.LOG.debugf(failure, "child %s is still on a node without its bean", child);
         }
       });
     }

@@ -2,9 +2,9 @@ package io.supervised.engine.segment.directory;
 
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.HeldSegments;
-import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.DeclaredChild;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.RegistrarNames;
 import java.util.ArrayList;
@@ -33,8 +33,11 @@ public record ChildNames(
    * @throws IllegalArgumentException if no child can have it
    */
   static String checkedName(@Nullable String name) {
-    if (name == null || name.isEmpty() || name.length() > MAX_NAME_LENGTH || !hasValidCharacters(name)) {
-      throw EngineLog.LOG.invalidName(name, MAX_NAME_LENGTH);
+    if (name == null
+        || name.isEmpty()
+        || name.length() > MAX_NAME_LENGTH
+        || !hasValidCharacters(name)) {
+      throw OperationLog.LOG.invalidName(name, MAX_NAME_LENGTH);
     }
     return name;
   }
@@ -72,7 +75,8 @@ public record ChildNames(
   }
 
   /** The children of {@link #declaredOn} that any node may run, which excludes per-node children. */
-  public static List<DeclaredChild> withoutPerNodeChildren(Map<Integer, List<DeclaredChild>> declared) {
+  public static List<DeclaredChild> withoutPerNodeChildren(
+      Map<Integer, List<DeclaredChild>> declared) {
     return declared.entrySet().stream()
         .filter(segment -> segment.getKey() != HeldSegments.LOCAL)
         .flatMap(segment -> segment.getValue().stream())

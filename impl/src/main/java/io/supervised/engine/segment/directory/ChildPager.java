@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.directory;
 
-import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.OperationLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ record ChildPager(int segments, IntFunction<Map<String, ChildEntry>> source) {
       View<T> view,
       BiFunction<List<T>, Optional<String>, P> page) {
     if (limit < 1) {
-      throw EngineLog.LOG.invalidPageSize(limit);
+      throw OperationLog.LOG.invalidPageSize(limit);
     }
     Cursor begin = from == null ? new Cursor(0, "") : parseCursor(from);
     List<T> found = new ArrayList<>();
@@ -74,6 +74,6 @@ record ChildPager(int segments, IntFunction<Map<String, ChildEntry>> source) {
     } catch (NumberFormatException other) {
       // reported below
     }
-    throw EngineLog.LOG.invalidCursor(from);
+    throw OperationLog.LOG.invalidCursor(from);
   }
 }

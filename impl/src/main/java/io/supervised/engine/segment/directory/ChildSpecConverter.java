@@ -7,15 +7,15 @@ import io.supervised.Constraint.OnNode;
 import io.supervised.Constraint.OnlyOn;
 import io.supervised.Constraint.WithLabels;
 import io.supervised.RestartLimit;
+import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
-import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
-import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,10 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
         bean.name(),
         policy.restart(),
         policy.limit(),
-        policy.shutdownTimeout().map(ChildSpecConverter::stopMillis).orElse(StoredSpec.DEFAULT_STOP),
+        policy
+            .shutdownTimeout()
+            .map(ChildSpecConverter::stopMillis)
+            .orElse(StoredSpec.DEFAULT_STOP),
         StoredSpec.ANYWHERE,
         NO_ARGUMENTS);
   }
@@ -104,7 +107,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
             bean.type() == type || (type.isInterface() && type.isAssignableFrom(bean.type())))
         .toList();
     if (matching.size() != 1) {
-      throw EngineLog.LOG.noUniqueBean(
+      throw OperationLog.LOG.noUniqueBean(
           type.getName(),
           matching.isEmpty() ? "no supervised bean" : "several supervised beans",
           (matching.isEmpty() ? beans : matching)
@@ -176,7 +179,7 @@ public record ChildSpecConverter(List<SupervisedBean> beans, Codec codec) {
       return one.equalsIgnoringArguments(other)
           && values().equal(one.arguments(), other.arguments());
     } catch (RuntimeException | LinkageError | StackOverflowError unreadable) {
-      EngineLog.LOG.debugf(unreadable, "arguments of a '%s' not compared by value", one.bean());
+      OperationLog.LOG.debugf(unreadable, "arguments of a '%s' not compared by value", one.bean());
       return false;
     }
   }

@@ -11,16 +11,16 @@ import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.segment.group.ChildGroup;
-import io.supervised.engine.segment.group.ChildGroups;
-import io.supervised.engine.segment.placement.BeanLabels;
-import io.supervised.engine.segment.placement.ConstraintText;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.group.ChildGroup;
+import io.supervised.engine.segment.group.ChildGroups;
+import io.supervised.engine.segment.placement.BeanLabels;
+import io.supervised.engine.segment.placement.ConstraintText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,7 +60,8 @@ public final class Directory {
     this.specifications = specifications;
     this.groups = groups;
     this.segments = segments;
-    this.pages = new ChildPager(segments, segment -> registry.list(segment, false).decoded());
+    this.pages =
+        new ChildPager(segments, segment -> registry.list(segment, false).decoded());
   }
 
   public List<ClusterNode> nodes() {
@@ -89,7 +90,9 @@ public final class Directory {
       return home;
     }
     OptionalInt registered = registry.segmentOf(name);
-    return registered.isPresent() ? registered.getAsInt() : names.placed().segmentOf(name).orElse(home);
+    return registered.isPresent()
+        ? registered.getAsInt()
+        : names.placed().segmentOf(name).orElse(home);
   }
 
   /**
@@ -218,7 +221,8 @@ public final class Directory {
 
   /** One page of the children that match the filter. */
   public ChildPage children(@Nullable String from, int limit, Predicate<ChildInfo> wanted) {
-    return pages.read(from, limit, (key, entry) -> describe(key, entry).filter(wanted), ChildPage::new);
+    return pages.read(
+        from, limit, (key, entry) -> describe(key, entry).filter(wanted), ChildPage::new);
   }
 
   public long countChildren(Predicate<ChildInfo> wanted) {
@@ -232,8 +236,8 @@ public final class Directory {
   public boolean exists(String name) {
     return registry
         .of(name)
-        .filter(
-            entry -> entry.isPassivated() || describe(name, entry, segmentOf(name)).isPresent())
+        .filter(entry ->
+            entry.isPassivated() || describe(name, entry, segmentOf(name)).isPresent())
         .isPresent();
   }
 

@@ -7,9 +7,9 @@ import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
+import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.placement.BeanLabels;
 import io.supervised.engine.segment.placement.ConstraintText;
-import io.supervised.engine.registry.StoredSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  *
  * @param pinnedBeans the names of beans whose children are not moved for rebalancing
  */
-public record RebalancePlanner(Supplier<State> state, Directory directory, Set<String> pinnedBeans) {
+public record RebalancePlanner(
+    Supplier<State> state, Directory directory, Set<String> pinnedBeans) {
 
   /** The planned moves, sorted by the full names of the children. */
   public List<PlannedMove> plan() {
@@ -75,7 +76,9 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
     }
 
     private boolean stays(int segment, Member holder) {
-      return pinnedSegments.contains(segment) && !now.isDraining(holder.id()) && !now.isLeaving(holder.id());
+      return pinnedSegments.contains(segment)
+          && !now.isDraining(holder.id())
+          && !now.isLeaving(holder.id());
     }
 
     private String reason(ChildInfo child, int segment, Member from, Member to) {
@@ -96,7 +99,8 @@ public record RebalancePlanner(Supplier<State> state, Directory directory, Set<S
 
     /** Whether the segment would stay if its destination node were not a member. */
     private boolean isShare(int segment, Member from, Member to) {
-      Map<Integer, NodeId> without = destinationsWithoutNode.computeIfAbsent(to.id(), now::destinationsWithout);
+      Map<Integer, NodeId> without =
+          destinationsWithoutNode.computeIfAbsent(to.id(), now::destinationsWithout);
       return from.id().equals(without.get(segment));
     }
   }

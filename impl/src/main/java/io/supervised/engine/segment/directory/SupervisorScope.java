@@ -2,7 +2,7 @@ package io.supervised.engine.segment.directory;
 
 import io.supervised.ChildSpec;
 import io.supervised.Constraint.NearTo;
-import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.segment.OperationLog;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
   /** The names of a named supervisor. */
   public SupervisorScope named(String supervisor) {
     if (!supervisors.contains(supervisor)) {
-      throw EngineLog.LOG.noSupervisor(supervisor, supervisors);
+      throw OperationLog.LOG.noSupervisor(supervisor, supervisors);
     }
     return new SupervisorScope(supervisor + COLON, supervisors);
   }
@@ -57,7 +57,7 @@ public record SupervisorScope(String prefix, Set<String> supervisors) {
   public String full(@Nullable String name) {
     String full = prefix + ChildNames.checkedName(name);
     if (!has(full)) {
-      throw EngineLog.LOG.reservedName(full, String.valueOf(owner(full)));
+      throw OperationLog.LOG.reservedName(full, String.valueOf(owner(full)));
     }
     return full;
   }

@@ -25,7 +25,8 @@ public final class GroupDependencies {
   private final GroupRoster roster;
   private final Predicate<ClusterNode> isMember;
 
-  GroupDependencies(ChildGroup group, String child, GroupRoster roster, Predicate<ClusterNode> isMember) {
+  GroupDependencies(
+      ChildGroup group, String child, GroupRoster roster, Predicate<ClusterNode> isMember) {
     this.group = group;
     this.child = child;
     this.roster = roster;

@@ -25,7 +25,9 @@ public final class GroupRoster {
   /** Records an entry; false if it is not newer, or its child belongs to no group. */
   public boolean learn(String child, ChildEntry entry) {
     ChildEntry before = newest.get(child);
-    if (!groups.has(child) || !entry.describesChild() || (before != null && !isNewer(entry, before))) {
+    if (!groups.has(child)
+        || !entry.describesChild()
+        || (before != null && !isNewer(entry, before))) {
       return false;
     }
     newest.merge(child, entry, (known, received) -> isNewer(received, known) ? received : known);

@@ -50,7 +50,8 @@ public final class GroupRules {
     }
   }
 
-  private static void checkSize(String group, List<SupervisedBean> members, List<String> violations) {
+  private static void checkSize(
+      String group, List<SupervisedBean> members, List<String> violations) {
     int children = members.stream().mapToInt(SupervisedBean::instances).sum();
     if (children > MAX_CHILDREN) {
       violations.add(prefix(group) + "it has " + children + " children: at most " + MAX_CHILDREN

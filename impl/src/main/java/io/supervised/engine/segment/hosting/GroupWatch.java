@@ -1,12 +1,12 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.segment.group.ChildGroup;
-import io.supervised.engine.segment.group.ChildGroups;
-import io.supervised.engine.segment.group.GroupRoster;
-import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.segment.group.ChildGroup;
+import io.supervised.engine.segment.group.ChildGroups;
+import io.supervised.engine.segment.group.GroupDependencies;
+import io.supervised.engine.segment.group.GroupRoster;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,7 +25,10 @@ final class GroupWatch {
    * @param reconcile reconciles a child that runs here or should; called on the thread of the segments
    */
   GroupWatch(
-      ChildGroups groups, ChildRegistry registry, SegmentThreads threads, Consumer<String> reconcile) {
+      ChildGroups groups,
+      ChildRegistry registry,
+      SegmentThreads threads,
+      Consumer<String> reconcile) {
     this.roster = new GroupRoster(groups);
     this.registry = registry;
     this.threads = threads;

@@ -16,11 +16,13 @@ record HandoffSender(SegmentCommandSender commands, SegmentReader reader, Segmen
    */
   void send(Handover handover, SegmentHint to, Consumer<Boolean> arrived) {
     int home = reader.homeOf(handover.child());
-    CompletionStage<Reply> received = commands.send(to.segment(), registrar -> registrar.receive(handover));
+    CompletionStage<Reply> received =
+        commands.send(to.segment(), registrar -> registrar.receive(handover));
     CompletionStage<Reply> referred = home == handover.from()
         ? received
         : received.thenCompose(reply -> reply.kind() == Kind.DONE
-            ? commands.send(home, registrar -> registrar.refer(handover.child(), to.segment(), to.moves()))
+            ? commands.send(
+                home, registrar -> registrar.refer(handover.child(), to.segment(), to.moves()))
             : received);
     var unused = referred.whenComplete((reply, failure) -> {
       boolean done = failure == null && reply.kind() == Kind.DONE;

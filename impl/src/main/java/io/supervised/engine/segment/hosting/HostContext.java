@@ -1,15 +1,14 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.StateFlush;
 import io.supervised.engine.child.StateOperations;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.WriteRule;
-import io.supervised.engine.segment.group.GroupDependencies;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
@@ -18,6 +17,7 @@ import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.SegmentContext;
 import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -103,7 +103,8 @@ abstract class HostContext implements SegmentContext {
 
   @Override
   public boolean canRunHere(StoredSpec spec) {
-    return host.plan().beans().containsKey(spec.bean()) && host.plan().canRunHere().test(spec);
+    return host.plan().beans().containsKey(spec.bean())
+        && host.plan().canRunHere().test(spec);
   }
 
   @Override
@@ -129,7 +130,8 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int segment, String child) {
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(
+      int segment, String child) {
     CompletableFuture<Optional<DesiredState.SavedState>> state = new CompletableFuture<>();
     host.threads()
         .read(

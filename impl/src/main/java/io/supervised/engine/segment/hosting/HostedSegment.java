@@ -2,10 +2,11 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.StateUnavailableException;
 import io.supervised.Token;
-import io.supervised.engine.child.bean.OnDemand;
-import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.ActivationOutcome;
+import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.State;
@@ -21,7 +22,6 @@ import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.StartRequest;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,11 @@ final class HostedSegment extends HostContext {
 
   /** Whether this node still holds the segment, even if it currently runs nothing. */
   boolean isHeld() {
-    return host.state().heldSegments().grant(number).filter(supervisor::isUnderGrant).isPresent();
+    return host.state()
+        .heldSegments()
+        .grant(number)
+        .filter(supervisor::isUnderGrant)
+        .isPresent();
   }
 
   private boolean staysHere() {
@@ -291,7 +295,8 @@ final class HostedSegment extends HostContext {
   public void handOff(String child, ChildEntry next, SegmentHint to) {
     if (states.pendingWrites().inFlight(child).isPresent()) {
       host.threads()
-          .execute(() -> supervisor.onHandoffResult(child, to.moves(), false)); // not replicated yet
+          .execute(
+              () -> supervisor.onHandoffResult(child, to.moves(), false)); // not replicated yet
       return;
     }
     var unused = next.storedSpec()

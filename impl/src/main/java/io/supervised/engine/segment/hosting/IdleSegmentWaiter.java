@@ -89,7 +89,8 @@ final class IdleSegmentWaiter {
     attempting = true;
     attempts++;
     long attempt = attempts;
-    preReplication.begin(preReplicate, () -> inAttempt(attempt, () -> hold(attempt, clock.getAsLong(), onIdle)));
+    preReplication.begin(
+        preReplicate, () -> inAttempt(attempt, () -> hold(attempt, clock.getAsLong(), onIdle)));
   }
 
   private boolean isAnyChildBusy(Duration busyFor) {

@@ -1,8 +1,9 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.segment.hosting.HeapGauge.Level;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.SharedSignal;
+import io.supervised.engine.segment.OperationLog;
+import io.supervised.engine.segment.hosting.HeapGauge.Level;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ public final class MemoryGuard {
 
   /** Whether the reason for a rejected start comes from a guard. */
   public static boolean isRefusal(String reason) {
-    return reason.startsWith(MemoryLog.LOW_ID);
+    return reason.startsWith(OperationLog.LOW_ID);
   }
 
   /** May block. */
@@ -83,7 +84,7 @@ public final class MemoryGuard {
       }
       announced = cluster.poll();
     } catch (RuntimeException gridBusy) {
-      MemoryLog.LOG.trace("memory not checked", gridBusy);
+      OperationLog.LOG.trace("memory not checked", gridBusy);
     }
   }
 
@@ -135,17 +136,17 @@ public final class MemoryGuard {
     scope = next;
     if (next == Scope.NONE) {
       local = Optional.empty();
-      MemoryLog.LOG.recovered(node);
+      OperationLog.LOG.recovered(node);
       return;
     }
-    String message = MemoryLog.LOG.low(
+    String message = OperationLog.LOG.low(
         node,
         (heap.heapMax() - heap.heapFree()) >> 20,
         heap.heapMax() >> 20,
         next == Scope.CLUSTER ? "the cluster" : "this node");
     Instant since = local.map(Problem::since).orElseGet(Instant::now);
     local = Optional.of(new Problem("memory-low", message, 1, since));
-    MemoryLog.LOG.warn(message);
+    OperationLog.LOG.warn(message);
   }
 
   /** Why new children are refused, if they are. */

@@ -1,7 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.segment.hosting.DueTimes.Due;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.segment.hosting.DueTimes.Due;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

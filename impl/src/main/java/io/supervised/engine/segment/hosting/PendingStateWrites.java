@@ -1,10 +1,10 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,10 +1,10 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.child.bean.InstanceFactory.Instance;
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;
 import io.supervised.engine.child.Refusal;
+import io.supervised.engine.child.bean.InstanceFactory.Instance;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.segment.Registrar;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -104,8 +104,8 @@ final class RegistrarEndpoint implements Callee {
     return false; // commands never run on the caller's thread
   }
 
-  private record RegistrarInstance(Registrar registrar, PendingOperations pending, Executor replying)
-      implements Instance {
+  private record RegistrarInstance(
+      Registrar registrar, PendingOperations pending, Executor replying) implements Instance {
 
     @Override
     public @Nullable Object invoke(Method method, @Nullable Object[] arguments)

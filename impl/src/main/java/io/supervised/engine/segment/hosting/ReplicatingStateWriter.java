@@ -1,14 +1,14 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.StateWriter;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -110,7 +110,9 @@ final class ReplicatingStateWriter implements StateWriter {
         WriteOutcome.LEASE_LOST,
         holder -> holder
             .reserveState(
-                activation.child(), activation.token(), new Snapshot(0, content).withOldestLineage())
+                activation.child(),
+                activation.token(),
+                new Snapshot(0, content).withOldestLineage())
             .map(entry -> states.pendingWrites().write(name, entry))
             .orElseGet(WriteOutcome.ACTIVATION_ENDED::completed));
   }

@@ -1,9 +1,9 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.Token;
+import io.supervised.engine.child.ActivationListener;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.ActivationListener;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
@@ -221,8 +221,9 @@ public final class SegmentHost implements AutoCloseable {
   public void forEachWithoutBean(Consumer<WantedChild> consumer) {
     threads.execute(() -> segments
         .values()
-        .forEach(segment ->
-            segment.supervisor().forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
+        .forEach(segment -> segment
+            .supervisor()
+            .forEachWantedMatching(spec -> !plan.beans().containsKey(spec.bean()), consumer)));
   }
 
   /** Visits the children that should run, whether or not they can, on the thread of the segments. */

@@ -2,16 +2,16 @@ package io.supervised.engine.segment.hosting;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ChildPlan;
-import io.supervised.engine.segment.group.ChildGroups;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.store.TransactionalRows;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.StartRequest;
-import io.supervised.engine.child.state.StateWriter;
-import io.supervised.engine.registry.store.TransactionalRows;
+import io.supervised.engine.segment.group.ChildGroups;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,9 @@ public record SegmentPlan(
    * data grid.
    */
   public static Duration stateWriteTimeout(Duration stopTimeout) {
-    return stopTimeout.compareTo(MIN_STATE_WRITE_TIMEOUT) < 0 ? MIN_STATE_WRITE_TIMEOUT : stopTimeout;
+    return stopTimeout.compareTo(MIN_STATE_WRITE_TIMEOUT) < 0
+        ? MIN_STATE_WRITE_TIMEOUT
+        : stopTimeout;
   }
 
   /** The plan for a child that is to start in a segment; this node must have its bean. */

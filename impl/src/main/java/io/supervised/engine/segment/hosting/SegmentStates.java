@@ -1,10 +1,14 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.ledger.Ledger;
+import io.supervised.engine.child.ledger.LedgerLog;
+import io.supervised.engine.child.state.StateWriter;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.PendingWork;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
-import io.supervised.engine.child.ledger.DeliveryLog;
-import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -12,10 +16,6 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
-import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.StateWriter;
-import io.supervised.engine.child.state.WriteOutcome;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -126,7 +126,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     withRecordBefore(version, child, record -> {
       host.children().deliveries().dropped(child, PendingWork.of(record).messages());
       if (Ledger.losesReminders(record)) {
-        DeliveryLog.LOG.remindersDeleted(child);
+        LedgerLog.LOG.remindersDeleted(child);
       }
       delete(child, spec, version, record, remainderOf(record));
     });
@@ -148,14 +148,15 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
                 .orElse(Snapshot.NONE),
             record -> host.threads().execute(() -> action.accept(record)),
             failed -> {
-              DeliveryLog.LOG.outboxUnknown(child, failed);
+              LedgerLog.LOG.outboxUnknown(child, failed);
               host.threads().execute(() -> action.accept(Snapshot.NONE));
             });
   }
 
   private void delete(
       String child, StoredSpec spec, Version version, Snapshot record, Ledger remainder) {
-    boolean startedAgain = pendingWrites.inFlight(child)
+    boolean startedAgain = pendingWrites
+        .inFlight(child)
         .filter(entry -> entry.written().compareTo(version) > 0)
         .isPresent();
     if (startedAgain || (record.isNone() && isStateless(spec))) {
@@ -164,7 +165,8 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     DesiredState left = remainder.isEmpty()
         ? new DesiredState.SavedState(DesiredState.NO_OPERATION, Snapshot.DROPPED)
         : new DesiredState.SavedState(NO_START_ID, remainder.replaceIn(Snapshot.DROPPED));
-    var unused = pendingWrites.write(child, new ChildEntry(left, version, version, null))
+    var unused = pendingWrites
+        .write(child, new ChildEntry(left, version, version, null))
         .thenAccept(outcome -> {
           if (outcome.isSafe()) {
             new StoredPages(host, segment, child).removeBefore(version);

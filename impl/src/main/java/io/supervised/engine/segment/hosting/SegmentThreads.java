@@ -1,8 +1,8 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.base.thread.SerialExecutor;
+import io.supervised.engine.segment.SegmentLog;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

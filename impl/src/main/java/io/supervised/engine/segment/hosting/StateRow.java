@@ -1,13 +1,13 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.codec.NewerStateException;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.segment.SegmentLog;
-import io.supervised.engine.codec.NewerStateException;
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.store.TransactionalRows;
+import io.supervised.engine.segment.SegmentLog;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.stream.Stream;

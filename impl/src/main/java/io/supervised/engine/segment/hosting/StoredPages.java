@@ -24,7 +24,8 @@ record StoredPages(SegmentHost host, int segment, String child) {
 
   /** The state with all its receipts, for another segment. */
   DesiredState.SavedState inline(DesiredState.SavedState kept) {
-    return new DesiredState.SavedState(kept.startId(), ReceiptPage.inline(kept.state(), this::read));
+    return new DesiredState.SavedState(
+        kept.startId(), ReceiptPage.inline(kept.state(), this::read));
   }
 
   /** Removes the pages that were written before a version, in the background. One that remains is never used again. */

@@ -1,11 +1,11 @@
 package io.supervised.engine.segment.passivation;
 
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.segment.hosting.PassivatedSegments;
-import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentPassivation;
+import io.supervised.engine.segment.command.ChildOperations;
+import io.supervised.engine.segment.hosting.PassivatedSegments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

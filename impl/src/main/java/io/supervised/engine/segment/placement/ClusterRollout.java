@@ -1,13 +1,14 @@
 package io.supervised.engine.segment.placement;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.Rollout;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.ReleaseMoves;
-import io.supervised.engine.child.state.Rollout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ public final class ClusterRollout implements Rollout {
     try {
       return moves.movableConstraint(child);
     } catch (RuntimeException unavailable) {
-      RolloutLog.LOG.debugf(unavailable, "Cannot read the entry of child '%s'", child);
+      OperationLog.CHILD_LOG.debugf(unavailable, "Cannot read the entry of child '%s'", child);
       return Optional.empty();
     }
   }
@@ -125,7 +126,7 @@ public final class ClusterRollout implements Rollout {
         .whenComplete((reply, failure) -> {
           if (failure != null) {
             offers.remove(offer);
-            RolloutLog.LOG.debugf(
+            OperationLog.CHILD_LOG.debugf(
                 failure, "Child '%s' is moved after its next failed start", offer.child());
           }
           moving.remove(offer.child());

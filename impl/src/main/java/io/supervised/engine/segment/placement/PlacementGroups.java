@@ -67,7 +67,8 @@ public record PlacementGroups(
       for (int i = 0; i < SEGMENTS_IN_GROUP && constraint != null; i++) {
         int segment = hashed + group * SEGMENTS_IN_GROUP + i;
         if (matchesAny(constraint, candidates) || !matchesAny(constraint, last)) {
-          owner(constraint, segment, candidates, owners).ifPresent(node -> owners.put(segment, node));
+          owner(constraint, segment, candidates, owners)
+              .ifPresent(node -> owners.put(segment, node));
         }
       }
     }
@@ -78,7 +79,8 @@ public record PlacementGroups(
    * Reassigns the segments of ineligible nodes one by one. A hash computed without those nodes would be a different one
    * each time that a node joins or leaves.
    */
-  private static Map<Integer, NodeId> reassignIneligible(Map<Integer, NodeId> hashed, List<Member> candidates) {
+  private static Map<Integer, NodeId> reassignIneligible(
+      Map<Integer, NodeId> hashed, List<Member> candidates) {
     Set<NodeId> ids = candidates.stream().map(Member::id).collect(Collectors.toSet());
     Map<Integer, NodeId> owners = new TreeMap<>();
     hashed.forEach((segment, node) -> {
@@ -101,18 +103,21 @@ public record PlacementGroups(
         .or(() -> Optional.ofNullable(owners.get(segment % hashed)));
   }
 
-  private static Optional<NodeId> matchingNode(Constraint constraint, int segment, List<Member> candidates) {
+  private static Optional<NodeId> matchingNode(
+      Constraint constraint, int segment, List<Member> candidates) {
     if (constraint instanceof OnlyOn only) {
       return named(only.node(), candidates);
     } else if (constraint instanceof OnNode on) {
       return named(on.node(), candidates);
     }
     return preferred(
-        segment, candidates.stream().filter(member -> suits(constraint, member.name(), member.labels())));
+        segment,
+        candidates.stream().filter(member -> suits(constraint, member.name(), member.labels())));
   }
 
   private static Optional<NodeId> preferred(int segment, Stream<Member> candidates) {
-    return candidates.max(Comparator.comparingInt((Member member) -> weight(segment, member))
+    return candidates
+        .max(Comparator.comparingInt((Member member) -> weight(segment, member))
             .thenComparing(Member::id))
         .map(Member::id);
   }

@@ -1,17 +1,18 @@
 package io.supervised.engine.segment.placement;
 
 import io.supervised.ChildInfo;
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.codec.LedgerSection;
+import io.supervised.engine.segment.OperationLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -72,7 +73,8 @@ public final class UnclaimedStates {
       report(now.members().get(0).id().equals(now.self().id()) ? scan(now.members()) : Map.of());
       scannedFor = now.members();
     } catch (RuntimeException unavailable) {
-      RolloutLog.LOG.debug("The scan for unclaimed states failed, and is repeated", unavailable);
+      OperationLog.CHILD_LOG.debug(
+          "The scan for unclaimed states failed, and is repeated", unavailable);
     } finally {
       scanning.set(false);
     }
@@ -124,10 +126,10 @@ public final class UnclaimedStates {
   private void report(Map<String, Unclaimed> found) {
     Map<String, Problem> current = new TreeMap<>();
     found.forEach((bean, states) -> {
-      String message = RolloutLog.LOG.unclaimed(bean, states.count(), states.example());
+      String message = OperationLog.CHILD_LOG.unclaimed(bean, states.count(), states.example());
       Problem before = problems.get(bean);
       if (before == null) {
-        RolloutLog.LOG.warn(message);
+        OperationLog.CHILD_LOG.warn(message);
       }
       current.put(
           bean,

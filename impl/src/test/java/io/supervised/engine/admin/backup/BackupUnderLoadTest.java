@@ -7,14 +7,14 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.testing.BackupCluster;
 import io.supervised.engine.testing.TestNodes;
-import io.supervised.Supervisor;
-import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.registry.store.Store;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

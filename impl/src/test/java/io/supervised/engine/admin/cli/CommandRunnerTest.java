@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.AdminServer;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
-import io.supervised.engine.admin.http.AdminRouteTable;
-import io.supervised.engine.node.options.AdminOptions;
-import io.supervised.engine.cluster.tls.TestCertificateAuthority;
 import io.supervised.engine.cluster.tls.PemFiles;
 import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.cluster.tls.ServerCertificate;
+import io.supervised.engine.cluster.tls.TestCertificateAuthority;
+import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.testing.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -203,6 +203,8 @@ class CommandRunnerTest {
   private static PemFiles filesOfNewAuthority(Path folder) throws Exception {
     TestCertificateAuthority authority = new TestCertificateAuthority("company");
     return authority.files(
-        folder, authority.issue("localhost", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
+        folder,
+        authority.issue(
+            "localhost", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
   }
 }

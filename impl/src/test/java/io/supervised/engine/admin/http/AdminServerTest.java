@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

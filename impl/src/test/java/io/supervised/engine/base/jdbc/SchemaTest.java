@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.testing.LogCapture;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.sql.Connection;

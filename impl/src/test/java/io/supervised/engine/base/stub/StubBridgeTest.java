@@ -43,8 +43,7 @@ class StubBridgeTest {
   }
 
   @Test
-  void a_bridge_that_calls_super_is_routed_despite_a_similar_overload()
-      throws Exception {
+  void a_bridge_that_calls_super_is_routed_despite_a_similar_overload() throws Exception {
     assertThat(Narrow.class.getDeclaredMethod("take", Number.class).isBridge()).isTrue();
     RecordingHandler answers = RecordingHandler.from(new Narrow());
     Takes stub = StubClass.of(Narrow.class).create(answers);

@@ -78,7 +78,8 @@ class StubCreationTest {
 
   @Test
   void works_for_a_private_nested_class() {
-    assertThat(StubClass.of(Private.class).create(RecordingHandler.with("routed")).name())
+    assertThat(
+            StubClass.of(Private.class).create(RecordingHandler.with("routed")).name())
         .isEqualTo("routed");
   }
 

@@ -33,7 +33,8 @@ class StubLoadingTest {
 
     @Test
     void that_does_not_see_this_library_gets_a_stub_in_that_loader() throws Exception {
-      try (URLClassLoader loader = CompiledClasses.into(folder, "Cart.java", BEAN).isolatedLoader()) {
+      try (URLClassLoader loader =
+          CompiledClasses.into(folder, "Cart.java", BEAN).isolatedLoader()) {
         assertThatThrownBy(() -> loader.loadClass(StubHandler.class.getName()))
             .isInstanceOf(ClassNotFoundException.class);
         assertStubbed(loader);
@@ -42,8 +43,8 @@ class StubLoadingTest {
 
     @Test
     void that_is_a_child_of_ours_gets_a_stub_in_that_loader() throws Exception {
-      try (URLClassLoader loader =
-          CompiledClasses.into(folder, "Cart.java", BEAN).loader(StubClass.class.getClassLoader())) {
+      try (URLClassLoader loader = CompiledClasses.into(folder, "Cart.java", BEAN)
+          .loader(StubClass.class.getClassLoader())) {
         assertStubbed(loader);
       }
     }
@@ -131,7 +132,8 @@ class StubLoadingTest {
       String base = "package shop; public class Base { void mine() {} final void mineToo() {} }";
       String cart = "package shop; public class Cart extends Base { void own() {} }";
       CompiledClasses parentClasses = CompiledClasses.into(parentFolder, "Base.java", base);
-      CompiledClasses childClasses = CompiledClasses.into(childFolder, "Base.java", base, "Cart.java", cart);
+      CompiledClasses childClasses =
+          CompiledClasses.into(childFolder, "Base.java", base, "Cart.java", cart);
       Files.delete(childFolder.resolve("shop/Base.class"));
       try (URLClassLoader parent = parentClasses.isolatedLoader();
           URLClassLoader child = childClasses.loader(parent)) {

@@ -37,8 +37,7 @@ class StubModuleTest {
   }
 
   @Test
-  void a_class_in_a_package_that_is_only_exported_is_refused_with_the_remedy()
-      throws Exception {
+  void a_class_in_a_package_that_is_only_exported_is_refused_with_the_remedy() throws Exception {
     Class<?> bean = inModule("exports shop;");
     assertThatThrownBy(() -> StubClass.of(bean))
         .isInstanceOf(SupervisedException.class)

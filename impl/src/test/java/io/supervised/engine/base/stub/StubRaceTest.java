@@ -40,7 +40,8 @@ class StubRaceTest {
     try (BarrierClassLoader loader = new BarrierClassLoader(classes)) {
       Class<?> bean = loader.loadClass("shop.Cart");
       Set<Class<?>> generated = new HashSet<>();
-      for (Object stub : concurrently(() -> StubClass.of(bean).create(RecordingHandler.with("routed")))) {
+      for (Object stub :
+          concurrently(() -> StubClass.of(bean).create(RecordingHandler.with("routed")))) {
         generated.add(stub.getClass());
         assertThat(((Supplier<?>) stub).get()).isEqualTo("routed");
       }

@@ -36,8 +36,8 @@ class StubTypesTest {
 
   @Test
   void a_result_of_the_wrong_type_is_refused() {
-    assertThatThrownBy(
-            () -> StubClass.of(Kinds.class).create(RecordingHandler.with("text")).echo(1))
+    assertThatThrownBy(() ->
+            StubClass.of(Kinds.class).create(RecordingHandler.with("text")).echo(1))
         .isInstanceOf(ClassCastException.class);
     assertThatThrownBy(
             () -> StubClass.of(Kinds.class).create(RecordingHandler.with(null)).echo(1))

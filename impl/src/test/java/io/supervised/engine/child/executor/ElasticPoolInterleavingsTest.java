@@ -60,7 +60,9 @@ class ElasticPoolInterleavingsTest {
 
     @Validate
     public void allTasksHaveRun() {
-      for (Runnable thread = requestedWorkers.poll(); thread != null; thread = requestedWorkers.poll()) {
+      for (Runnable thread = requestedWorkers.poll();
+          thread != null;
+          thread = requestedWorkers.poll()) {
         thread.run();
       }
       if (done.get() != submitted.get()) {

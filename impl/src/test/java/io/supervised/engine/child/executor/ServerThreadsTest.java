@@ -35,7 +35,8 @@ class ServerThreadsTest {
   private final ExecutorService submitter =
       Executors.newSingleThreadExecutor(task -> new Thread(task, "handing"));
   private final AtomicInteger fallbackThreads = new AtomicInteger();
-  private final Executor fallback = task -> new Thread(task, "own-" + fallbackThreads.incrementAndGet()).start();
+  private final Executor fallback =
+      task -> new Thread(task, "own-" + fallbackThreads.incrementAndGet()).start();
   private final CountDownLatch end = new CountDownLatch(1);
 
   @AfterEach
@@ -195,7 +196,8 @@ class ServerThreadsTest {
         }
         server.execute(task);
       };
-      Supplier<ServerThreads> factory = () -> serverThreads(new ServerExecutor("keeping", blocking, blocking));
+      Supplier<ServerThreads> factory =
+          () -> serverThreads(new ServerExecutor("keeping", blocking, blocking));
       ServerThreads threads = CompletableFuture.supplyAsync(factory)
           .orTimeout(SOON.toSeconds(), TimeUnit.SECONDS)
           .join();
@@ -228,7 +230,8 @@ class ServerThreadsTest {
   void a_bounded_executor_submits_no_more_tasks_than_its_limit() {
     try (FakeServer server = FakeServer.started(6)) {
       ServerThreads threads = usableServerThreads(server);
-      BoundedExecutor bounded = new BoundedExecutor(threads, fallback, LOADER, 2, new ArrayDeque<>());
+      BoundedExecutor bounded =
+          new BoundedExecutor(threads, fallback, LOADER, 2, new ArrayDeque<>());
       AtomicInteger running = new AtomicInteger();
       AtomicInteger maxRunning = new AtomicInteger();
       CountDownLatch all = new CountDownLatch(5);
@@ -251,7 +254,8 @@ class ServerThreadsTest {
   @Test
   void a_bounded_executor_runs_queued_tasks_in_order() {
     try (FakeServer server = FakeServer.started(1)) {
-      BoundedExecutor bounded = new BoundedExecutor(usableServerThreads(server), fallback, LOADER, 1, new ArrayDeque<>());
+      BoundedExecutor bounded =
+          new BoundedExecutor(usableServerThreads(server), fallback, LOADER, 1, new ArrayDeque<>());
       List<Integer> order = new CopyOnWriteArrayList<>();
       for (int number = 0; number < 5; number++) {
         int each = number;
@@ -264,8 +268,8 @@ class ServerThreadsTest {
   @Test
   void a_bounded_executor_without_a_queue_rejects_tasks_while_at_its_limit() {
     try (FakeServer server = FakeServer.started(2)) {
-      BoundedExecutor bounded =
-          new BoundedExecutor(usableServerThreads(server), fallback, LOADER, 1, new SynchronousQueue<>());
+      BoundedExecutor bounded = new BoundedExecutor(
+          usableServerThreads(server), fallback, LOADER, 1, new SynchronousQueue<>());
       bounded.execute(this::keepBusy);
       assertThatThrownBy(() -> bounded.execute(() -> {}))
           .isInstanceOf(RejectedExecutionException.class);

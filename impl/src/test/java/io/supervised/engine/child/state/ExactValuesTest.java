@@ -5,10 +5,10 @@ import static io.supervised.engine.child.state.Release.save;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.Keep;
 import io.supervised.SerializationException;
 import io.supervised.engine.codec.Codec;
+import io.supervised.engine.codec.Snapshot;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;

@@ -6,12 +6,12 @@ import static io.supervised.engine.child.state.Release.save;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.codec.Snapshot;
 import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.Secret;
 import io.supervised.Stateful;
+import io.supervised.engine.codec.Snapshot;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ByReference;
 import io.supervised.Child;
 import io.supervised.ChildContext;
@@ -17,8 +14,11 @@ import io.supervised.Durability;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Stateful;
 import io.supervised.Supervisor;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +63,7 @@ class StateHandoffTest {
   }
 
   @Test
-  void
-      a_leaving_node_takes_snapshots_while_children_run_and_again_when_they_stop() {
+  void a_leaving_node_takes_snapshots_while_children_run_and_again_when_they_stop() {
     ClusterSupervisor a = nodes.start("a", counters(Durability.HANDOFF));
     ClusterSupervisor b = nodes.start("b", counters(Durability.HANDOFF));
     startAll(a);

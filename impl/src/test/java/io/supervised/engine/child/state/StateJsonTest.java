@@ -6,13 +6,13 @@ import static io.supervised.engine.child.state.Release.save;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.state.Exchange;
 import io.supervised.Keep;
 import io.supervised.Migration;
 import io.supervised.engine.child.state.StateValuesTest.Box;
 import io.supervised.engine.child.state.StateValuesTest.Link;
 import io.supervised.engine.child.state.StateValuesTest.Ok;
+import io.supervised.engine.codec.Snapshot;
+import io.supervised.engine.state.Exchange;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.nio.file.Files;

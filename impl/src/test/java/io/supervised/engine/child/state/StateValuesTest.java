@@ -5,9 +5,9 @@ import static io.supervised.engine.child.state.Release.save;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.Keep;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
-import io.supervised.Keep;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;

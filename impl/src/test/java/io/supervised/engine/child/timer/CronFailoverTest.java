@@ -4,14 +4,14 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ClusterNode;
 import io.supervised.Cron.Missed;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -4,13 +4,13 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.Every;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -41,8 +41,8 @@ final class ConcurrentProposers implements AutoCloseable {
   }
 
   /** Acts as a proposer: proposes a previously accepted value again, and follows a lost ballot with a higher one. */
-  private static EpochRecord decide(ClusterHalf half, JdbcTieBreaker tieBreaker, CyclicBarrier together)
-      throws Exception {
+  private static EpochRecord decide(
+      ClusterHalf half, JdbcTieBreaker tieBreaker, CyclicBarrier together) throws Exception {
     together.await();
     for (long ballot = half.number(); ; ballot += 2) {
       long now = ballot;

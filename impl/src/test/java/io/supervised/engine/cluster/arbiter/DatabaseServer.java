@@ -2,8 +2,8 @@ package io.supervised.engine.cluster.arbiter;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -191,8 +191,10 @@ public final class DatabaseServer implements AutoCloseable {
     Stream<Path> directories = Stream.concat(
         Stream.of(System.getenv("PATH").split(File.pathSeparator, -1)).map(Path::of),
         Stream.concat(Stream.of(Path.of("/usr/sbin")), postgresqls()));
-    List<Path> found =
-        directories.map(directory -> directory.resolve(name)).filter(Files::isExecutable).toList();
+    List<Path> found = directories
+        .map(directory -> directory.resolve(name))
+        .filter(Files::isExecutable)
+        .toList();
     assumeTrue(!found.isEmpty(), name + " is not installed");
     return found.get(0);
   }

@@ -4,24 +4,24 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.cluster.peer.HostsDiscovery;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Proposal;
 import io.supervised.engine.core.TieBreakerVote;
-import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeFaults;
 import io.supervised.engine.node.NodePlan;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
-import io.supervised.engine.cluster.peer.FreeEndpoints;
-import io.supervised.engine.cluster.peer.HostsDiscovery;
-import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.testing.LogCapture;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -43,8 +43,9 @@ class EvenSplitTest {
   private static final Duration AFTER_LEASE_EXPIRY = LEASE.plusSeconds(10);
 
   private static final int CHILDREN = 12;
-  private static final SupervisedBean CARTS =
-      SupervisedBean.of("cart", Object.class, InstanceFactory.of(Object::new)).withInstances(CHILDREN);
+  private static final SupervisedBean CARTS = SupervisedBean.of(
+          "cart", Object.class, InstanceFactory.of(Object::new))
+      .withInstances(CHILDREN);
 
   private final List<NodePorts> places = FreeEndpoints.draw(2);
   private final List<Node> nodes = new CopyOnWriteArrayList<>();

@@ -3,7 +3,7 @@ package io.supervised.engine.cluster.arbiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.testing.TestTimeouts;
+import io.supervised.engine.cluster.peer.NodeTable;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Epoch;
@@ -11,7 +11,7 @@ import io.supervised.engine.core.Input.TableRead;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.NodeRow;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.cluster.peer.NodeTable;
+import io.supervised.engine.testing.TestTimeouts;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;

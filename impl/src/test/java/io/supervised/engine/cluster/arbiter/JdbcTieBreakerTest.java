@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.Tables;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.Message;
@@ -13,8 +15,6 @@ import io.supervised.engine.core.Message.Promise;
 import io.supervised.engine.core.Message.Reject;
 import io.supervised.engine.core.Proposal;
 import io.supervised.engine.core.TieBreakerVote;
-import io.supervised.engine.base.jdbc.Dialect;
-import io.supervised.engine.base.jdbc.Tables;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -82,7 +82,8 @@ class JdbcTieBreakerTest {
     ask(largeHalf.prepare(1));
     ask(largeHalf.accept(1));
     TieBreakerVote vote = client().ask(row -> new TieBreakerVote(row, null));
-    assertThat(vote.row().accepted()).isEqualTo(new Proposal(largeHalf.ballot(1), largeHalf.record(1)));
+    assertThat(vote.row().accepted())
+        .isEqualTo(new Proposal(largeHalf.ballot(1), largeHalf.record(1)));
   }
 
   @Test
@@ -122,8 +123,7 @@ class JdbcTieBreakerTest {
   }
 
   @Test
-  void a_hanging_database_times_out_and_is_used_again_once_it_responds()
-      throws Exception {
+  void a_hanging_database_times_out_and_is_used_again_once_it_responds() throws Exception {
     CountDownLatch back = new CountDownLatch(1);
     DataSource hanging = TestDatabase.sourceOf(() -> {
       while (back.getCount() > 0) {

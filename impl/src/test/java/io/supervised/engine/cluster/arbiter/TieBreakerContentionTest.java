@@ -43,7 +43,8 @@ class TieBreakerContentionTest {
   }
 
   @Test
-  void no_update_is_lost_if_the_database_supports_only_serializable_transactions() throws Exception {
+  void no_update_is_lost_if_the_database_supports_only_serializable_transactions()
+      throws Exception {
     nodes.assertNoLostUpdate(TestDatabase.sourceOf(() -> {
       Connection connection = database.connect();
       connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);

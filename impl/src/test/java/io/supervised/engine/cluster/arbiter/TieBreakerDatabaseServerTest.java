@@ -22,8 +22,8 @@ class TieBreakerDatabaseServerTest {
 
   @ParameterizedTest
   @EnumSource
-  void two_halves_agree_on_one_winner_and_cluster_names_are_case_sensitive(
-      DatabaseServer.Kind kind) throws Exception {
+  void two_halves_agree_on_one_winner_and_cluster_names_are_case_sensitive(DatabaseServer.Kind kind)
+      throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind);
         ConcurrentProposers nodes = new ConcurrentProposers()) {
       nodes.assertSameDecision(server.source());
@@ -39,8 +39,8 @@ class TieBreakerDatabaseServerTest {
 
   @ParameterizedTest
   @EnumSource
-  void a_hanging_server_times_out_and_is_used_again_once_it_resumes(
-      DatabaseServer.Kind kind) throws Exception {
+  void a_hanging_server_times_out_and_is_used_again_once_it_resumes(DatabaseServer.Kind kind)
+      throws Exception {
     try (DatabaseServer server = new DatabaseServer(kind)) {
       JdbcTieBreaker asking = new JdbcTieBreaker(server::source, "shop", Duration.ofMillis(500));
       new JdbcTieBreaker(server::source, "shop", SOON).check();

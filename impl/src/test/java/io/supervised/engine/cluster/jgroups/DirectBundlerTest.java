@@ -77,7 +77,8 @@ class DirectBundlerTest {
 
   private GroupChannel channel(int index) throws Exception {
     return new GroupChannel(
-        JGroupsStack.xml(new HostsDiscovery(endpoints.get(index), endpoints), endpoints.get(index), endpoints),
+        JGroupsStack.xml(
+            new HostsDiscovery(endpoints.get(index), endpoints), endpoints.get(index), endpoints),
         "grid-" + index,
         NodeSocketFactory.PLAIN);
   }

@@ -2,10 +2,10 @@ package io.supervised.engine.cluster.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.cluster.JGroupsStack;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.testing.TestPorts;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +81,7 @@ class FixedStackTest {
 
   private static JChannel channel() throws Exception {
     LocalDiscovery discovery = new LocalDiscovery(PORT, 2);
-    return new JChannel(
-        FixedStack.of(JGroupsStack.xml(discovery, new NodePorts("127.0.0.1", PORT), discovery.endpoints())));
+    return new JChannel(FixedStack.of(
+        JGroupsStack.xml(discovery, new NodePorts("127.0.0.1", PORT), discovery.endpoints())));
   }
 }

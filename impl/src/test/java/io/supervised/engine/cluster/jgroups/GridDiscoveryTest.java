@@ -22,7 +22,9 @@ class GridDiscoveryTest {
     NodePorts endpoint = FreeEndpoints.draw(1).get(0);
     List<NodePorts> endpoints = List.of(endpoint);
     GroupChannel channel = new GroupChannel(
-        JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints), "asking", NodeSocketFactory.PLAIN);
+        JGroupsStack.xml(new HostsDiscovery(endpoint, endpoints), endpoint, endpoints),
+        "asking",
+        NodeSocketFactory.PLAIN);
     try {
       channel.raw().connect("grid-discovery-test");
       GridDiscovery discovery = channel.raw().getProtocolStack().findProtocol(GridDiscovery.class);

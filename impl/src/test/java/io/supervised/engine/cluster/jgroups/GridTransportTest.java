@@ -26,7 +26,8 @@ class GridTransportTest {
   private final IpAddress neighbour =
       new IpAddress(InetAddress.getLoopbackAddress(), endpoints.get(1).port());
   private final GroupChannel channel = new GroupChannel(
-      JGroupsStack.xml(new HostsDiscovery(endpoints.get(0), endpoints), endpoints.get(0), endpoints),
+      JGroupsStack.xml(
+          new HostsDiscovery(endpoints.get(0), endpoints), endpoints.get(0), endpoints),
       "grid",
       NodeSocketFactory.PLAIN);
 
@@ -39,8 +40,7 @@ class GridTransportTest {
   }
 
   @Test
-  void a_silent_connection_is_closed_and_the_next_message_reconnects()
-      throws Exception {
+  void a_silent_connection_is_closed_and_the_next_message_reconnects() throws Exception {
     GridTransport transport = (GridTransport) channel.raw().getProtocolStack().getTransport();
     channel.raw().connect("grid-transport-test");
     transport.send(neighbour, new byte[1], 0, 1);

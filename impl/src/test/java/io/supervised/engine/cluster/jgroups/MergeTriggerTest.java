@@ -1,11 +1,11 @@
 package io.supervised.engine.cluster.jgroups;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
 import static io.supervised.engine.cluster.GridPartitions.heal;
 import static io.supervised.engine.cluster.GridPartitions.isolate;
 import static io.supervised.engine.cluster.GridPartitions.split;
 import static io.supervised.engine.cluster.GridPartitions.stack;
-import static io.supervised.engine.cluster.GridPartitions.awaitCommonTopology;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -152,7 +152,8 @@ class MergeTriggerTest {
     Address silent = UUID.randomUUID();
     channel.down(new Event(
         Event.ADD_PHYSICAL_ADDRESS,
-        new Tuple<>(silent, new IpAddress(endpoints.get(1).host(), endpoints.get(1).port()))));
+        new Tuple<>(
+            silent, new IpAddress(endpoints.get(1).host(), endpoints.get(1).port()))));
     Event view = new Event(
         Event.VIEW_CHANGE, View.create(channel.getAddress(), 9, channel.getAddress(), silent));
 

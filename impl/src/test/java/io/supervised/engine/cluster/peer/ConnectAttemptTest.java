@@ -2,10 +2,10 @@ package io.supervised.engine.cluster.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.core.Address;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.cluster.peer.ConnectAttempt.Outcome;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.core.Address;
+import io.supervised.engine.core.NodeId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -66,7 +66,10 @@ class ConnectAttemptTest {
       theirs.writeTo(new DataOutputStream(socket.getOutputStream()));
     })) {
       ConnectAttempt dial = ConnectAttempt.to(
-          new InetSocketAddress(address.host(), address.port()), ours, LONG, NodeSocketFactory.PLAIN);
+          new InetSocketAddress(address.host(), address.port()),
+          ours,
+          LONG,
+          NodeSocketFactory.PLAIN);
       assertThat(dial.outcome()).isEqualTo(Outcome.ANSWERED);
       assertThat(dial.hello()).isEqualTo(theirs);
       assertThat(dial.socket())
@@ -92,7 +95,8 @@ class ConnectAttemptTest {
   void a_late_disconnect_is_inconclusive() throws Exception {
     int timeout = 1_000;
     assertThat(dialled(timeout, socket -> {
-          Hello.readFrom(new DataInputStream(socket.getInputStream())); // the client's timeout is running
+          Hello.readFrom(
+              new DataInputStream(socket.getInputStream())); // the client's timeout is running
           long begun = System.nanoTime();
           while (System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(timeout / 2)) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
@@ -149,7 +153,10 @@ class ConnectAttemptTest {
 
   private Outcome dial(int timeout) {
     ConnectAttempt dial = ConnectAttempt.to(
-        new InetSocketAddress(address.host(), address.port()), ours, timeout, NodeSocketFactory.PLAIN);
+        new InetSocketAddress(address.host(), address.port()),
+        ours,
+        timeout,
+        NodeSocketFactory.PLAIN);
     if (dial.socket() != null) {
       ConnectAttempt.close(dial.socket());
     }

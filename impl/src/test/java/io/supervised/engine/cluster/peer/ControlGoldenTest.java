@@ -1,10 +1,10 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.NodeId;
-import io.supervised.engine.base.format.GoldenFile;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,13 +1,14 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.core.Address;
+import io.supervised.engine.core.ClusterHosts;
 import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.EpochRecord;
 import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.GridView;
-import io.supervised.engine.core.ClusterHosts;
 import io.supervised.engine.core.Input;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Message;
@@ -20,7 +21,6 @@ import io.supervised.engine.core.State;
 import io.supervised.engine.core.Step;
 import io.supervised.engine.core.Time;
 import io.supervised.engine.core.Timing;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.node.options.RebalanceOptions;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -142,7 +142,8 @@ final class ControlTraffic {
   private void gridChanged() {
     GridView view = new GridView(
         now, nodes.keySet().stream().map(NodeId::incarnation).collect(Collectors.toSet()));
-    Placement placement = eligible -> placements.computeIfAbsent(eligible, ControlTraffic::placeSegments);
+    Placement placement =
+        eligible -> placements.computeIfAbsent(eligible, ControlTraffic::placeSegments);
     nodes.keySet().forEach(node -> post(node, new Input.GridChanged(placement, view)));
   }
 

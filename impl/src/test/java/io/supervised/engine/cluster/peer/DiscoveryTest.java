@@ -97,13 +97,15 @@ class DiscoveryTest {
       NodePorts found = discovery.selectEndpoint(TIMEOUT, endpoint -> endpoint);
       assertThat(found).isEqualTo(self);
       assertThat(discovery.defaultQuorum()).isEqualTo(3);
-      assertThat(new HostsDiscovery(self, endpoints.subList(0, 3)).defaultQuorum()).isEqualTo(2);
+      assertThat(new HostsDiscovery(self, endpoints.subList(0, 3)).defaultQuorum())
+          .isEqualTo(2);
       assertThat(new HostsDiscovery(self, List.of(self)).defaultQuorum()).isEqualTo(1);
     }
 
     @Test
     void the_description_does_not_depend_on_the_order_of_the_list() {
-      List<NodePorts> reordered = List.of(endpoints.get(3), endpoints.get(1), endpoints.get(0), endpoints.get(2));
+      List<NodePorts> reordered =
+          List.of(endpoints.get(3), endpoints.get(1), endpoints.get(0), endpoints.get(2));
       assertThat(new HostsDiscovery(endpoints.get(3), reordered).describe())
           .isEqualTo(discovery.describe());
     }

@@ -4,10 +4,10 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.Message.Leaving;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.testing.LogCapture;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -80,8 +80,7 @@ class ForeignConnectionTest {
   }
 
   @Test
-  void malformed_messages_close_their_connection_and_are_logged_once()
-      throws IOException {
+  void malformed_messages_close_their_connection_and_are_logged_once() throws IOException {
     for (int round = 0; round < 3; round++) {
       try (Socket socket = connectAs(elsewhere)) {
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -111,7 +110,8 @@ class ForeignConnectionTest {
   }
 
   @Test
-  void a_node_of_another_version_is_logged_once_and_is_neither_connected_nor_absent() throws Exception {
+  void a_node_of_another_version_is_logged_once_and_is_neither_connected_nor_absent()
+      throws Exception {
     int version = MessageCodec.VERSION + 1;
     try (RawListener newer = new RawListener(elsewhere.lifeAddress(), socket -> {
       Hello.readFrom(new DataInputStream(socket.getInputStream()));
@@ -172,7 +172,8 @@ class ForeignConnectionTest {
     });
     assertThat(a.received).containsOnly(farewell);
     assertThat(a.events)
-        .doesNotContain(TestNetwork.refused(endpoints.get(1)), TestNetwork.foreign(endpoints.get(1)));
+        .doesNotContain(
+            TestNetwork.refused(endpoints.get(1)), TestNetwork.foreign(endpoints.get(1)));
   }
 
   private Socket connect() throws IOException {

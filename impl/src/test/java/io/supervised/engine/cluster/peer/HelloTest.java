@@ -27,8 +27,7 @@ class HelloTest {
   }
 
   @Test
-  void a_hello_of_another_cluster_or_version_is_readable()
-      throws IOException {
+  void a_hello_of_another_cluster_or_version_is_readable() throws IOException {
     Hello foreign = new Hello("làden", 99, OURS.node(), OURS.address());
     assertThat(Hello.readFrom(in(bytes(foreign)))).isEqualTo(foreign);
   }
@@ -44,7 +43,8 @@ class HelloTest {
   @Test
   void another_protocol_is_rejected_as_foreign() {
     byte[] page = "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    assertThatThrownBy(() -> Hello.readFrom(in(page))).isInstanceOf(Hello.ForeignProtocolException.class);
+    assertThatThrownBy(() -> Hello.readFrom(in(page)))
+        .isInstanceOf(Hello.ForeignProtocolException.class);
   }
 
   @Test

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import io.supervised.engine.cluster.tls.SharedSecret;
+import io.supervised.engine.cluster.tls.TlsSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.cluster.tls.SharedSecret;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
-import io.supervised.engine.cluster.tls.TlsSocketFactory;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.LogCapture;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -41,15 +41,20 @@ class LifeSocketTest {
   private final NodePorts here = endpoints.get(0);
   private final NodePorts there = endpoints.get(1);
   private final Hello remoteHello = new Hello(
-      TestNetwork.CLUSTER, MessageCodec.VERSION, new NodeId(UUID.randomUUID()), there.lifeAddress());
+      TestNetwork.CLUSTER,
+      MessageCodec.VERSION,
+      new NodeId(UUID.randomUUID()),
+      there.lifeAddress());
 
   @Test
   void it_answers_while_open_and_refuses_once_closed() throws IOException {
     TestNetwork node = new TestNetwork(here, endpoints, TestNetwork.LONG);
-    ConnectAttempt before = ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN);
+    ConnectAttempt before =
+        ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN);
     assertThat(before.outcome()).isEqualTo(ConnectAttempt.Outcome.ANSWERED);
     node.close();
-    assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN)
+    assertThat(ConnectAttempt.to(
+                socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN)
             .outcome())
         .isEqualTo(ConnectAttempt.Outcome.REFUSED);
     if (before.socket() != null) {
@@ -80,12 +85,12 @@ class LifeSocketTest {
   }
 
   @Test
-  void a_node_that_is_out_of_memory_appears_silent_and_not_dead()
-      throws IOException {
+  void a_node_that_is_out_of_memory_appears_silent_and_not_dead() throws IOException {
     LifeSocket node = lifeSocket(LifeSocketTest::noMemory, LifeSocketTest::start);
     try {
       node.open();
-      assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 500, NodeSocketFactory.PLAIN)
+      assertThat(ConnectAttempt.to(
+                  socket(here.lifeAddress()), remoteHello, 500, NodeSocketFactory.PLAIN)
               .outcome())
           .isEqualTo(ConnectAttempt.Outcome.SILENT);
     } finally {
@@ -105,12 +110,14 @@ class LifeSocketTest {
     });
     try {
       node.open();
-      assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 500, NodeSocketFactory.PLAIN)
+      assertThat(ConnectAttempt.to(
+                  socket(here.lifeAddress()), remoteHello, 500, NodeSocketFactory.PLAIN)
               .outcome())
           .isEqualTo(ConnectAttempt.Outcome.SILENT);
       await().atMost(SOON).untilAsserted(() -> assertThat(log.with("SUPV00277")).hasSize(1));
       full.set(false);
-      assertThat(ConnectAttempt.to(socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN)
+      assertThat(ConnectAttempt.to(
+                  socket(here.lifeAddress()), remoteHello, 20_000, NodeSocketFactory.PLAIN)
               .outcome())
           .isEqualTo(ConnectAttempt.Outcome.ANSWERED);
     } finally {
@@ -148,7 +155,8 @@ class LifeSocketTest {
   }
 
   private LifeSocket lifeSocket(Supplier<Hello> self, Executor serving) throws IOException {
-    return new LifeSocket(options(NodeSocketFactory.PLAIN, there.lifeAddress()), self, new NoOpListener(), serving);
+    return new LifeSocket(
+        options(NodeSocketFactory.PLAIN, there.lifeAddress()), self, new NoOpListener(), serving);
   }
 
   private PeerOptions options(NodeSocketFactory sockets, Address other) {

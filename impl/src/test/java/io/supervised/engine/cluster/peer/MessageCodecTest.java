@@ -3,7 +3,6 @@ package io.supervised.engine.cluster.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.testing.SimulationSize;
 import io.supervised.engine.core.Acceptor;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterSettings;
@@ -40,6 +39,7 @@ import io.supervised.engine.core.Message.Table;
 import io.supervised.engine.core.Message.Yield;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Proposal;
+import io.supervised.engine.testing.SimulationSize;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -152,8 +152,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void a_kind_from_a_newer_version_is_ignored_without_an_error()
-      throws IOException {
+  void a_kind_from_a_newer_version_is_ignored_without_an_error() throws IOException {
     byte[] frame = MessageCodec.encode(new Message.Exclude(EPOCH, NODE, List.of()));
     frame[1]++;
     assertThat(MessageCodec.decode(frame)).isEmpty();

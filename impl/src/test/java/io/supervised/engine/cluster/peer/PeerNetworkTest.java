@@ -4,7 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.ForkLock;
 import io.supervised.engine.core.Epoch;
 import io.supervised.engine.core.GrantId;
 import io.supervised.engine.core.Message;
@@ -12,6 +11,7 @@ import io.supervised.engine.core.Message.Leaving;
 import io.supervised.engine.core.Message.Refuse;
 import io.supervised.engine.core.Message.Report;
 import io.supervised.engine.core.NodeId;
+import io.supervised.engine.testing.ForkLock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,15 +87,16 @@ class PeerNetworkTest {
 
   @Test
   void a_stopped_node_is_reported_as_a_refusal() throws IOException {
-    // a closing node may answer once more; with a short lease, its silence soon causes another attempt
+    // a closing node may answer once more; with a short lease, its silence soon causes another
+    // attempt
     TestNetwork a = start(here, Duration.ofSeconds(3));
     TestNetwork b = start(there);
     awaitConnected(a, b);
     b.close();
     await()
         .atMost(SOON)
-        .untilAsserted(() ->
-            assertThat(a.events).containsSubsequence(TestNetwork.met(b), TestNetwork.refused(there)));
+        .untilAsserted(() -> assertThat(a.events)
+            .containsSubsequence(TestNetwork.met(b), TestNetwork.refused(there)));
   }
 
   @Test

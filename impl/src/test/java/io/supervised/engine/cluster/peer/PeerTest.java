@@ -3,11 +3,11 @@ package io.supervised.engine.cluster.peer;
 import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -33,9 +33,10 @@ class PeerTest {
         NodeSocketFactory.PLAIN,
         Optional.empty(),
         false);
-    Hello hello =
-        new Hello(TestNetwork.CLUSTER, MessageCodec.VERSION, self, endpoints.get(0).lifeAddress());
-    Peer peer = new Peer(endpoints.get(1).lifeAddress(), options, new NoOpEvents(), () -> hello, Runnable::run);
+    Hello hello = new Hello(
+        TestNetwork.CLUSTER, MessageCodec.VERSION, self, endpoints.get(0).lifeAddress());
+    Peer peer = new Peer(
+        endpoints.get(1).lifeAddress(), options, new NoOpEvents(), () -> hello, Runnable::run);
     synchronized (peer) { // as while it replaces its connection
       assertThat(CompletableFuture.supplyAsync(() -> peer.send(self, new byte[1])))
           .succeedsWithin(SOON)

@@ -4,12 +4,12 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
 import io.supervised.engine.core.Message.Leaving;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Time;
-import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -117,12 +117,11 @@ class ReconnectTest {
   }
 
   @Test
-  void a_node_that_distrusts_refusals_ignores_a_proxy_that_answers_for_a_host()
-      throws Exception {
+  void a_node_that_distrusts_refusals_ignores_a_proxy_that_answers_for_a_host() throws Exception {
     listener.close();
     byte[] proxy = "HTTP/1.1 502 Bad Gateway\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    try (RawListener between =
-            new RawListener(there.lifeAddress(), socket -> socket.getOutputStream().write(proxy));
+    try (RawListener between = new RawListener(
+            there.lifeAddress(), socket -> socket.getOutputStream().write(proxy));
         TestNetwork node =
             new TestNetwork(TestNetwork.CLUSTER, here, endpoints, TestNetwork.SHORT, false)) {
       await().atMost(SOON).until(() -> between.accepted().size() > 4);
@@ -135,7 +134,8 @@ class ReconnectTest {
     listener.close();
     Hello other = new Hello("other", MessageCodec.VERSION, neighbour, there.lifeAddress());
     try (RawListener between = new RawListener(
-            there.lifeAddress(), socket -> other.writeTo(new DataOutputStream(socket.getOutputStream())));
+            there.lifeAddress(),
+            socket -> other.writeTo(new DataOutputStream(socket.getOutputStream())));
         TestNetwork node =
             new TestNetwork(TestNetwork.CLUSTER, here, endpoints, TestNetwork.SHORT, false)) {
       await().atMost(SOON).until(() -> between.accepted().size() > 4);

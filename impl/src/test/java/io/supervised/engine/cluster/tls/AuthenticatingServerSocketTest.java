@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 @Tag("proves:trust")
 class AuthenticatingServerSocketTest {
 
-  private final NodeSocketFactory sockets =
-      TlsSocketFactory.of(SharedSecret.of("known-to-both-of-them", "shop", Clock.systemUTC()), "node");
+  private final NodeSocketFactory sockets = TlsSocketFactory.of(
+      SharedSecret.of("known-to-both-of-them", "shop", Clock.systemUTC()), "node");
   private final List<Socket> open = new ArrayList<>();
   private final ExecutorService node = Executors.newSingleThreadExecutor();
 

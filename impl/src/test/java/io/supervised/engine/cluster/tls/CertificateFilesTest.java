@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.StartupException;
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.cluster.tls.TestCertificateAuthority.Issued;
+import io.supervised.engine.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -47,13 +47,15 @@ class CertificateFilesTest {
   }
 
   private static TlsSocketFactory node(CertificateFiles.Format files, List<String> peers) {
-    return TlsSocketFactory.of(new CertificateFiles(files, peers, List.of("host-1", "host-2")), "node");
+    return TlsSocketFactory.of(
+        new CertificateFiles(files, peers, List.of("host-1", "host-2")), "node");
   }
 
   /** A node on that host. */
   private TlsSocketFactory on(String host) throws GeneralSecurityException, IOException {
     Path own = Files.createDirectories(folder.resolve(host));
-    return node(company.files(own, company.issue(host, keys, TestCertificateAuthority.A_DAY)), List.of());
+    return node(
+        company.files(own, company.issue(host, keys, TestCertificateAuthority.A_DAY)), List.of());
   }
 
   @Test
@@ -68,13 +70,16 @@ class CertificateFilesTest {
 
   @Test
   void a_certificate_of_the_same_authority_for_another_name_is_refused() throws Exception {
-    assertThat(TlsExchange.between(on("payroll"), on("host-2")).acceptor()).contains("[payroll, payroll]");
+    assertThat(TlsExchange.between(on("payroll"), on("host-2")).acceptor())
+        .contains("[payroll, payroll]");
   }
 
   @Test
   void peers_can_be_named_by_patterns() throws Exception {
-    PemFiles files = company.files(folder, company.issue("a.shop.svc", keys, TestCertificateAuthority.A_DAY));
-    assertThat(TlsExchange.between(node(files, List.of("*.shop.svc")), node(files, List.of("*.SHOP.*"))))
+    PemFiles files =
+        company.files(folder, company.issue("a.shop.svc", keys, TestCertificateAuthority.A_DAY));
+    assertThat(TlsExchange.between(
+            node(files, List.of("*.shop.svc")), node(files, List.of("*.SHOP.*"))))
         .isEqualTo(GOOD);
     assertThatThrownBy(() -> node(files, List.of("*.bank.svc")))
         .isInstanceOf(StartupException.class)
@@ -84,11 +89,14 @@ class CertificateFilesTest {
 
   @Test
   void a_new_certificate_applies_from_the_next_connection() throws Exception {
-    PemFiles files = company.files(folder, company.issue("shop", keys, TestCertificateAuthority.A_DAY));
+    PemFiles files =
+        company.files(folder, company.issue("shop", keys, TestCertificateAuthority.A_DAY));
     CertificateFiles credentials = new CertificateFiles(files, List.of(), List.of());
     Credentials.Content before = credentials.read();
     assertThat(credentials.read()).isEqualTo(before);
-    company.files(folder, company.issue("shop", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
+    company.files(
+        folder,
+        company.issue("shop", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY));
     assertThat(credentials.read()).isNotEqualTo(before);
   }
 
@@ -96,14 +104,16 @@ class CertificateFilesTest {
   @ValueSource(strings = {"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"})
   void keys_are_read_in_each_pem_format(String label) throws Exception {
     KeyPair pair = TestCertificateAuthority.pair(label.startsWith("EC") ? "EC" : "RSA");
-    PemFiles files = company.files(folder, company.issue("shop", pair, TestCertificateAuthority.A_DAY));
+    PemFiles files =
+        company.files(folder, company.issue("shop", pair, TestCertificateAuthority.A_DAY));
     byte[] key = pair.getPrivate().getEncoded();
     if (!label.equals("PRIVATE KEY")) {
       key = label.startsWith("EC") ? Sec1.of(pair) : inner(key);
     }
     String text = TestCertificateAuthority.pem(label, key).replace("\n", "\r\n");
     Files.writeString(files.key(), "\uFEFFBag Attributes\r\n" + text);
-    assertThat(TlsExchange.between(node(files, List.of()), node(files, List.of()))).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(node(files, List.of()), node(files, List.of())))
+        .isEqualTo(GOOD);
   }
 
   /** Extracts the key that PKCS #8 wraps. */
@@ -127,11 +137,13 @@ class CertificateFilesTest {
     trust.setCertificateEntry("company", company.certificate);
     KeyStoreFiles stores =
         new KeyStoreFiles(stored(own, "keys", "one"), "one", stored(trust, "trust", "two"), "two");
-    assertThat(TlsExchange.between(node(stores, List.of()), node(stores, List.of()))).isEqualTo(GOOD);
+    assertThat(TlsExchange.between(node(stores, List.of()), node(stores, List.of())))
+        .isEqualTo(GOOD);
     KeyStore jks = KeyStore.getInstance("JKS");
     jks.load(null, null);
     jks.setCertificateEntry("company", company.certificate);
-    KeyStoreFiles noPassword = new KeyStoreFiles(stores.keys(), "one", stored(jks, "jks", "two"), "");
+    KeyStoreFiles noPassword =
+        new KeyStoreFiles(stores.keys(), "one", stored(jks, "jks", "two"), "");
     assertThat(TlsExchange.between(node(noPassword, List.of()), node(stores, List.of())))
         .isEqualTo(GOOD);
     KeyStoreFiles wrong = new KeyStoreFiles(stores.keys(), "three", stores.trust(), "two");
@@ -152,19 +164,24 @@ class CertificateFilesTest {
 
   @Test
   void an_unusable_certificate_is_refused_at_startup_with_the_reason() throws Exception {
-    assertRefused(company.issue("shop", keys, TestCertificateAuthority.A_DAY.negated()), "NotAfter");
     assertRefused(
-        company.issue("shop", keys, TestCertificateAuthority.A_DAY, List.of(X500.OID_KP_SERVER_AUTH)),
+        company.issue("shop", keys, TestCertificateAuthority.A_DAY.negated()), "NotAfter");
+    assertRefused(
+        company.issue(
+            "shop", keys, TestCertificateAuthority.A_DAY, List.of(X500.OID_KP_SERVER_AUTH)),
         "client authentication");
     assertRefused(
         new Issued(
             company.issue("shop", keys, TestCertificateAuthority.A_DAY).certificate(),
             TestCertificateAuthority.pair("EC").getPrivate()),
         "the key does not belong to the certificate");
-    assertRefused(new TestCertificateAuthority("other").issue("shop", keys, TestCertificateAuthority.A_DAY), "certification path");
+    assertRefused(
+        new TestCertificateAuthority("other").issue("shop", keys, TestCertificateAuthority.A_DAY),
+        "certification path");
   }
 
-  private void assertRefused(Issued issued, String reason) throws IOException, GeneralSecurityException {
+  private void assertRefused(Issued issued, String reason)
+      throws IOException, GeneralSecurityException {
     PemFiles files = company.files(folder, issued);
     assertThatThrownBy(() -> node(files, List.of()))
         .isInstanceOf(StartupException.class)
@@ -173,8 +190,10 @@ class CertificateFilesTest {
 
   @Test
   void the_error_names_a_missing_or_unsuitable_file() throws Exception {
-    PemFiles files = company.files(folder, company.issue("shop", keys, TestCertificateAuthority.A_DAY));
-    Files.writeString(files.key(), TestCertificateAuthority.pem("ENCRYPTED PRIVATE KEY", new byte[9]));
+    PemFiles files =
+        company.files(folder, company.issue("shop", keys, TestCertificateAuthority.A_DAY));
+    Files.writeString(
+        files.key(), TestCertificateAuthority.pem("ENCRYPTED PRIVATE KEY", new byte[9]));
     assertThatThrownBy(() -> node(files, List.of()))
         .hasMessageContaining("the key in " + files.key() + " is encrypted");
     Files.writeString(files.key(), "nothing");
@@ -187,7 +206,8 @@ class CertificateFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"::1", "[::1]", "0:0:0:0:0:0:0:0001"})
   void ipv6_addresses_match_in_any_spelling(String peer) throws Exception {
-    PemFiles files = company.files(folder, company.issue("0:0:0:0:0:0:0:1", keys, TestCertificateAuthority.A_DAY));
+    PemFiles files = company.files(
+        folder, company.issue("0:0:0:0:0:0:0:1", keys, TestCertificateAuthority.A_DAY));
     assertThat(node(files, List.of(peer)).isSecure()).isTrue();
     assertThatThrownBy(() -> node(files, List.of("::2"))).hasMessageContaining("SUPV00382");
   }

@@ -4,15 +4,15 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.ChildContext;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.ChildContext;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -113,7 +113,8 @@ class SecureClusterTest {
     ClusterSupervisor host = a.localChildren().contains("door") ? a : b;
     ClusterSupervisor other = host == a ? b : a;
     String name = other.localNode().name();
-    assertThat(other.child(Door.class, "door").call(Door::describeCaller)).isEqualTo(name + " as " + name);
+    assertThat(other.child(Door.class, "door").call(Door::describeCaller))
+        .isEqualTo(name + " as " + name);
     assertThat(host.child(Door.class, "door").call(Door::describeCaller))
         .isEqualTo(host.localNode().name() + " as itself");
   }
@@ -148,11 +149,14 @@ class SecureClusterTest {
         () -> trust(files, next));
   }
 
-  private static TestCertificateAuthority.Issued issued(TestCertificateAuthority authority) throws GeneralSecurityException {
-    return authority.issue("shop", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY);
+  private static TestCertificateAuthority.Issued issued(TestCertificateAuthority authority)
+      throws GeneralSecurityException {
+    return authority.issue(
+        "shop", TestCertificateAuthority.pair("EC"), TestCertificateAuthority.A_DAY);
   }
 
-  private static void trust(PemFiles files, TestCertificateAuthority... authorities) throws Exception {
+  private static void trust(PemFiles files, TestCertificateAuthority... authorities)
+      throws Exception {
     StringBuilder all = new StringBuilder();
     for (TestCertificateAuthority authority : authorities) {
       all.append(TestCertificateAuthority.pem("CERTIFICATE", authority.certificate.getEncoded()));

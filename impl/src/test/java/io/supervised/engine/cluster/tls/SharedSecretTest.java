@@ -50,7 +50,8 @@ class SharedSecretTest {
 
   @Test
   void a_node_without_tls_is_refused_with_the_reason() throws Exception {
-    assertThat(TlsExchange.between(NodeSocketFactory.PLAIN, MEMBER).acceptor()).isEqualTo("it does not use TLS");
+    assertThat(TlsExchange.between(NodeSocketFactory.PLAIN, MEMBER).acceptor())
+        .isEqualTo("it does not use TLS");
   }
 
   @Test

@@ -39,7 +39,8 @@ class TlsSocketTest {
     CompletableFuture<Boolean> refused =
         CompletableFuture.supplyAsync(this::handshakeFails, threads);
     assertThat(other.getInputStream().read()).isNotNegative(); // the handshake has begun
-    CompletableFuture.runAsync(this::closeSocket, threads).get(SOON.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture.runAsync(this::closeSocket, threads)
+        .get(SOON.toMillis(), TimeUnit.MILLISECONDS);
     assertThat(refused.get(SOON.toMillis(), TimeUnit.MILLISECONDS)).isTrue();
     other.close();
   }

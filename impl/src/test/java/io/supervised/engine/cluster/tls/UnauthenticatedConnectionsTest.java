@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.testing.TestNodes.RecordingListener;
-import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.cluster.peer.NodePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -65,7 +65,9 @@ class UnauthenticatedConnectionsTest {
     start("third", new RecordingListener());
     await().atMost(SOON).until(() -> first.nodes().size() == 3);
     assertThat(recorder.entries()).noneMatch(entry -> entry.startsWith("down"));
-    await().atMost(SOON).until(() -> sockets.stream().allMatch(UnauthenticatedConnectionsTest::isClosedByPeer));
+    await()
+        .atMost(SOON)
+        .until(() -> sockets.stream().allMatch(UnauthenticatedConnectionsTest::isClosedByPeer));
     assertThat(log.with("SUPV00280")).as("one for each reason").hasSizeBetween(1, 10);
   }
 

@@ -103,7 +103,9 @@ class EventDispatcherTest {
         .singleElement(as(STRING))
         .contains("WARN", "10s", "1 events", EventDispatcherTest.class.getName() + ".");
     release.countDown();
-    await().atMost(SOON).untilAsserted(() -> assertThat(recorder.entries()).containsExactly("up a"));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(recorder.entries()).containsExactly("up a"));
     now.addAndGet(EventDispatcher.BLOCKED_THRESHOLD.toNanos());
     dispatcher.checkBlocked();
     assertThat(log.with("SUPV00053")).hasSize(1);

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.Lamp;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.engine.testing.TestPorts;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.options.AdminOptions;
+import io.supervised.engine.testing.Lamp;
+import io.supervised.engine.testing.TestNodes;
+import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

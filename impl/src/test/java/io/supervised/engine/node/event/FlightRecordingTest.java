@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

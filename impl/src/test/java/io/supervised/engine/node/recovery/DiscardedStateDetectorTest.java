@@ -10,11 +10,12 @@ import io.supervised.ClusterNode;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.Token;
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -23,8 +24,7 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.testing.LogCapture;
 import io.supervised.event.StateEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -237,7 +237,8 @@ class DiscardedStateDetectorTest {
 
   /** Saves a state in one round, with a lineage that began in another. */
   private void saveState(String child, int coins, long round, long originRound) {
-    Snapshot state = new Snapshot(2, codec.encode(new Object[] {"coins", coins}, "state"), originRound);
+    Snapshot state =
+        new Snapshot(2, codec.encode(new Object[] {"coins", coins}, "state"), originRound);
     Version when = new Version(new Token(round, "p", 1, 0), 1);
     DesiredState kept = new DesiredState.SavedState(DesiredState.NO_OPERATION, state);
     grid.put(RegistryKey.stateOf(child), EntryCodec.of(new ChildEntry(kept, when, when, null)));

@@ -2,13 +2,13 @@ package io.supervised.engine.registry.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.ReplicaId;
 import io.supervised.engine.core.ReplicaPeers;
 import io.supervised.engine.core.ReplicaState;
-import io.supervised.engine.base.format.GoldenFile;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +45,8 @@ class ReplicaGoldenTest {
                     Set.of(13),
                     Map.of(13, new ReplicaPeers.Digest(14, 15))),
                 lines(ReplicaRequest.PUSH, Set.of(16), true),
-                lines(ReplicaRequest.LEAVING, true, new ReplicaRequest.Successor(true, false, TABLE)),
+                lines(
+                    ReplicaRequest.LEAVING, true, new ReplicaRequest.Successor(true, false, TABLE)),
                 lines(ReplicaRequest.ENTRIES, Map.of("cart", new byte[] {17}), true),
                 lines(ReplicaRequest.INHERIT, Map.of(18, Set.of(REPLICA)), true),
                 lines(ReplicaRequest.COPY, false, new ReplicaRequest.Copy(true, VIEW)))

@@ -4,9 +4,9 @@ import static io.supervised.engine.testing.TestTimeouts.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.cluster.peer.FreeEndpoints;
+import io.supervised.engine.testing.ForkLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,22 +1,22 @@
 package io.supervised.engine.registry.store;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.testing.StoredCounter.add;
 import static io.supervised.engine.testing.StoredCounter.read;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;

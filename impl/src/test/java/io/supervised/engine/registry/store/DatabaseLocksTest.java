@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
-import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.testing.LogCapture;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;

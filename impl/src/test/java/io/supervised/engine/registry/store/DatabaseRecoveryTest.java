@@ -4,7 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -12,7 +12,7 @@ import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.testing.LogCapture;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.registry.TestFrames;
+import io.supervised.engine.testing.LogCapture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.StartupException;
-import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.registry.TestFrames;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.supervised.engine.registry.store;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.testing.StoredCounter.add;
 import static io.supervised.engine.testing.StoredCounter.read;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Durability;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import io.supervised.event.StateEvent;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -4,8 +4,8 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
+import io.supervised.engine.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -2,10 +2,10 @@ package io.supervised.engine.registry.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -4,10 +4,10 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.StartupException;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -85,7 +85,9 @@ class StoreFaultsTest {
     forEachOperation(fault, run -> {
       try (TestDatabase database = new TestDatabase()) {
         DataSource faulty = Intercepted.of(DataSource.class, database.source(), run);
-        run.execute(new DatabaseLocation(database::source, ORIGIN), new DatabaseLocation(() -> faulty, ORIGIN));
+        run.execute(
+            new DatabaseLocation(database::source, ORIGIN),
+            new DatabaseLocation(() -> faulty, ORIGIN));
       }
     });
   }

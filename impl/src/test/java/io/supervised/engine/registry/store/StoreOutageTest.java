@@ -1,24 +1,24 @@
 package io.supervised.engine.registry.store;
 
-import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static io.supervised.engine.testing.StoredCounter.add;
 import static io.supervised.engine.testing.StoredCounter.read;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.StoreUnavailableException;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,19 +4,19 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.StrictCounter;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.Token;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.testing.StrictCounter;
+import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -118,8 +118,9 @@ class StoredChildrenTest {
             false,
             false,
             self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self))
-        .withState(StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+        .withState(
+            StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+                .orElseThrow());
     Configuration configuration = nodes.configuration();
     return nodes.start(configuration.in(options.with(store)).named(name), counters);
   }

@@ -3,9 +3,9 @@ package io.supervised.engine.segment.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.testing.Desk;
 import io.supervised.ChildSpec;
 import io.supervised.engine.segment.placement.ConstraintText;
+import io.supervised.engine.testing.Desk;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

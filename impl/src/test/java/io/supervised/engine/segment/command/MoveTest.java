@@ -5,11 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.Guard;
-import io.supervised.engine.testing.StrictCounter;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
@@ -20,10 +15,15 @@ import io.supervised.NoSuchChildException;
 import io.supervised.Run;
 import io.supervised.StartResult.AlreadyStarted;
 import io.supervised.Supervisor;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.segment.placement.PlacementOptions;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.testing.Guard;
+import io.supervised.engine.testing.StrictCounter;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -272,8 +272,8 @@ class MoveTest {
     var unused = b.drain();
     await()
         .atMost(SOON)
-        .untilAsserted(
-            () -> assertRefused(a, "x", "b", IllegalArgumentException.class, "SUPV00058", "resume"));
+        .untilAsserted(() ->
+            assertRefused(a, "x", "b", IllegalArgumentException.class, "SUPV00058", "resume"));
     a.terminateChild("x");
     assertRefused(a, "x", "a", NoSuchChildException.class, "x");
     b.resume();
@@ -340,8 +340,9 @@ class MoveTest {
     InstanceFactory factory =
         self -> InstanceFactory.of(() -> new StrictCounter(self, released)).create(self);
     return new SupervisedBean(name, StrictCounter.class, instances, false, autoStart, factory)
-        .withState(StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
-            .orElseThrow());
+        .withState(
+            StateRules.of(StrictCounter.class, Durability.EACH_CALL, Duration.ofSeconds(1), 0)
+                .orElseThrow());
   }
 
   private static List<Integer> sequence(int size) {

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.ProcessCluster;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.NoSuchChildException;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.ProcessCluster;
 import io.supervised.engine.testing.RecordingProcess.Ledger;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -35,8 +35,8 @@ class OperationsUnderKillTest {
   private static final int KILLS = 2;
 
   @Test
-  void acknowledged_starts_and_terminations_survive_the_node_that_executed_them(@TempDir Path folder)
-      throws Exception {
+  void acknowledged_starts_and_terminations_survive_the_node_that_executed_them(
+      @TempDir Path folder) throws Exception {
     try (ProcessCluster cluster = new ProcessCluster(folder, 3, 0)) {
       User user = new User(cluster.localNode());
       user.start();

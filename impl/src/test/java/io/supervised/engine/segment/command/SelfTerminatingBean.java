@@ -81,7 +81,8 @@ class SelfTerminatingBean {
 
   /** Asks another child to terminate this one, and waits for the result. */
   boolean terminateVia(String other) {
-    return node.child(SelfTerminatingBean.class, other).call(helper -> helper.terminate(self.name()));
+    return node.child(SelfTerminatingBean.class, other)
+        .call(helper -> helper.terminate(self.name()));
   }
 
   long restarts() {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.LogCapture;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.NoSuchChildException;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.testing.LogCapture;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +35,8 @@ class SelfTerminationTest {
   @BeforeAll
   void start_a_node() {
     CallOptions calls = new CallOptions(DEADLINE, 1_000, 4 << 20, List.of());
-    a = nodes.create("a", calls, SelfTerminatingBean.bean(() -> a), SelfTerminatingBean.withWorkLoop(() -> a));
+    a = nodes.create(
+        "a", calls, SelfTerminatingBean.bean(() -> a), SelfTerminatingBean.withWorkLoop(() -> a));
     a.start();
   }
 
@@ -96,9 +97,12 @@ class SelfTerminationTest {
 
   @Test
   void a_work_loop_may_terminate_its_child() {
-    a.startChild(ChildSpec.of(SelfTerminatingBean.WithWorkLoop.class).named("worker").build());
+    a.startChild(
+        ChildSpec.of(SelfTerminatingBean.WithWorkLoop.class).named("worker").build());
     awaitTerminated("worker");
-    await().atMost(SOON).untilAsserted(() -> assertThat(SelfTerminatingBean.EVENTS).contains("worker true"));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(SelfTerminatingBean.EVENTS).contains("worker true"));
   }
 
   @Test
@@ -108,7 +112,9 @@ class SelfTerminationTest {
         .argument("end in the constructor")
         .build());
     awaitTerminated("stillborn");
-    await().atMost(SOON).untilAsserted(() -> assertThat(SelfTerminatingBean.EVENTS).contains("stillborn true"));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(SelfTerminatingBean.EVENTS).contains("stillborn true"));
   }
 
   @Test

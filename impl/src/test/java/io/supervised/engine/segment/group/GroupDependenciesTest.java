@@ -67,7 +67,10 @@ class GroupDependenciesTest {
     assertThat(dependenciesOf("second").mayBegin())
         .as("first follows no end of second yet")
         .isFalse();
-    learn("first", ChildState.ACTIVE, GroupStatus.NONE.following(dependenciesOf("first").endsDigest()));
+    learn(
+        "first",
+        ChildState.ACTIVE,
+        GroupStatus.NONE.following(dependenciesOf("first").endsDigest()));
     assertThat(dependenciesOf("second").mayBegin()).isTrue();
   }
 
@@ -127,6 +130,7 @@ class GroupDependenciesTest {
 
   private static SupervisedBean bean(String name, int order) {
     return SupervisedBean.of(name, Object.class, InstanceFactory.of(Object::new))
-        .withPolicy(BeanPolicy.DEFAULT.withGroupPosition(new GroupPosition("g", Strategy.ONE_FOR_ALL, order)));
+        .withPolicy(BeanPolicy.DEFAULT.withGroupPosition(
+            new GroupPosition("g", Strategy.ONE_FOR_ALL, order)));
   }
 }

@@ -5,23 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.ForkLock;
-import io.supervised.engine.testing.StoredCounter;
-import io.supervised.engine.testing.TestPorts;
-import io.supervised.engine.testing.TestTimeouts;
 import io.supervised.ActivationFailedException;
 import io.supervised.ChildSpec;
 import io.supervised.Durability;
 import io.supervised.OverloadedException;
 import io.supervised.Stateful;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.child.state.StateRules;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.engine.cluster.peer.LocalDiscovery;
-import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.testing.ForkLock;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestPorts;
+import io.supervised.engine.testing.TestTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,7 +113,11 @@ class MemoryLimitTest {
 
   private static ClusterSupervisor start(String name, int port) {
     ClusterOptions options = new ClusterOptions(
-        "memory-limit-test", new LocalDiscovery(port, TestPorts.NODES), 8, false, TestTimeouts.START);
+        "memory-limit-test",
+        new LocalDiscovery(port, TestPorts.NODES),
+        8,
+        false,
+        TestTimeouts.START);
     ClusterSupervisor node = new ClusterSupervisor(
         Configuration.defaults().in(options).with(TestTimeouts.LONG_DEADLINE).named(name),
         List.of(

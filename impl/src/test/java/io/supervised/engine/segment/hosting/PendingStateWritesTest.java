@@ -2,14 +2,14 @@ package io.supervised.engine.segment.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.Version;
-import io.supervised.engine.segment.SegmentFixture;
 import io.supervised.engine.segment.SampleEntries;
-import io.supervised.engine.codec.Snapshot;
-import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.segment.SegmentFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -131,7 +131,8 @@ class PendingStateWritesTest {
   }
 
   private CompletableFuture<WriteOutcome> write(int number) {
-    DesiredState kept = new DesiredState.SavedState(new UUID(0, 1), new Snapshot(number, new byte[] {1}));
+    DesiredState kept =
+        new DesiredState.SavedState(new UUID(0, 1), new Snapshot(number, new byte[] {1}));
     ChildEntry state = new ChildEntry(kept, version(number), version(number), null);
     return states.write("x", state).toCompletableFuture();
   }

@@ -3,13 +3,13 @@ package io.supervised.engine.segment.hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.Token;
+import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.InFlightWrites;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentFixture;
-import io.supervised.engine.codec.Snapshot;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +36,8 @@ class SegmentClosingTest {
 
   @BeforeEach
   void stopWithStateInFlight() {
-    DesiredState state = new DesiredState.SavedState(UUID.randomUUID(), new Snapshot(0, new byte[1]));
+    DesiredState state =
+        new DesiredState.SavedState(UUID.randomUUID(), new Snapshot(0, new byte[1]));
     assertThat(states.write("x", new ChildEntry(state, LAST, LAST, null))).isNotNull();
     closing.stopped(true);
     assertThat(releases).isZero();

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.ChildInfo;
 import io.supervised.Cron.Missed;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.NoSuchChildException;
 import io.supervised.Supervisor;
+import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.CronMethod;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
+import io.supervised.engine.testing.TestNodes;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,7 +105,8 @@ class OnDemandTest {
             "diary", Diary.class, 1, false, false, InstanceFactory.of(Diary::new))
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
             new OnDemand(Pattern.compile("diary-\\d+"), Optional.of(IDLE_TIMEOUT), true)))
-        .withState(StateRules.of(Diary.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
+        .withState(
+            StateRules.of(Diary.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
     a = nodes.start("a", ORDERS, bean, diary);
     b = nodes.start("b", ORDERS, bean, diary);
     await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
@@ -173,7 +174,8 @@ class OnDemandTest {
         .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
             new OnDemand(Pattern.compile("bell"), Optional.of(IDLE_TIMEOUT), true)))
         .withCrons(List.of(new CronMethod(ring, OnDemandTest::nextRound, Missed.RUN_ONCE)))
-        .withState(StateRules.of(Bell.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
+        .withState(
+            StateRules.of(Bell.class, Durability.HANDOFF, IDLE_TIMEOUT, 0).orElseThrow());
     ClusterSupervisor c = nodes.start("c", ORDERS, bean);
     c.child(Bell.class, "bell").run(Bell::rung);
     await().atMost(SOON).untilAsserted(() -> assertThat(activations).hasValueGreaterThan(3));

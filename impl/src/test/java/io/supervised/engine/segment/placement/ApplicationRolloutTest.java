@@ -5,14 +5,14 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.ChildInfo;
+import io.supervised.ChildState;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.child.bean.InstanceFactory;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.testing.RecordingBean;
 import io.supervised.engine.testing.StreamingCaller;
 import io.supervised.engine.testing.TestNodes;
-import io.supervised.ChildInfo;
-import io.supervised.ChildState;
-import io.supervised.engine.child.bean.InstanceFactory;
-import io.supervised.engine.child.bean.SupervisedBean;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,7 +87,8 @@ class ApplicationRolloutTest {
   }
 
   private void start(String name, List<SupervisedBean> release) {
-    ClusterSupervisor node = nodes.create(name, LONG_DEADLINE, release.toArray(SupervisedBean[]::new));
+    ClusterSupervisor node =
+        nodes.create(name, LONG_DEADLINE, release.toArray(SupervisedBean[]::new));
     node.start();
     running.put(name, node);
     StreamingCaller streamer = new StreamingCaller(node, RecordingBean.names());

@@ -4,14 +4,14 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.ClusterNode;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.FaultInjection;
-import io.supervised.engine.testing.Desk;
-import io.supervised.engine.testing.TestNodes;
-import io.supervised.ClusterNode;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
+import io.supervised.engine.testing.Desk;
+import io.supervised.engine.testing.TestNodes;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -4,13 +4,13 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.ClusterSupervisor;
-import io.supervised.engine.testing.TestNodes;
 import io.supervised.PlannedMove;
+import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.testing.TestNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
