@@ -42,6 +42,7 @@ final class RawChannel implements AutoCloseable {
           .replace("@bind@", "127.0.0.1")
           .replace("@port@", Integer.toString(PORT + index))
           .replace("@hosts@", "127.0.0.1[" + PORT + "],127.0.0.1[" + (PORT + 1) + "]")
+          .replace("@partial@", "false")
           .replace("@offset@", "100")
           .replace("@join@", "1s");
     }

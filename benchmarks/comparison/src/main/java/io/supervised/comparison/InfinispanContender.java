@@ -2,7 +2,9 @@ package io.supervised.comparison;
 
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletionStage;
 import org.infinispan.Cache;
 import org.infinispan.configuration.cache.CacheMode;
@@ -10,7 +12,10 @@ import org.infinispan.configuration.cache.ConfigurationBuilder;
 import org.infinispan.configuration.global.GlobalConfigurationBuilder;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.manager.DefaultCacheManager;
+import org.infinispan.remoting.transport.jgroups.AbstractJGroupsChannelConfigurator;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
+import org.jgroups.JChannel;
+import org.jgroups.conf.ProtocolConfiguration;
 
 /** An entry of a distributed cache for each counter, with two owners. Nothing runs there: it is what a child could not cost less than. */
 final class InfinispanContender implements Contender {
@@ -22,11 +27,9 @@ final class InfinispanContender implements Contender {
 
   InfinispanContender() {
     GlobalConfigurationBuilder global = GlobalConfigurationBuilder.defaultClusteredBuilder();
-    try {
-      global.transport().transport(new JGroupsTransport(JGroupsContender.channel()));
-    } catch (Exception failed) {
-      throw new IllegalStateException(failed);
-    }
+    Properties transport = new Properties();
+    transport.put(JGroupsTransport.CHANNEL_CONFIGURATOR, new LoopbackChannel());
+    global.transport().withProperties(transport);
     manager = new DefaultCacheManager(global.build());
     ConfigurationBuilder counters = new ConfigurationBuilder();
     counters.clustering().cacheMode(CacheMode.DIST_SYNC).hash().numOwners(2);
@@ -74,5 +77,29 @@ final class InfinispanContender implements Contender {
   @Override
   public void leave() {
     manager.stop();
+  }
+
+  /** Infinispan ignores a channel that is passed to the constructor of its transport, and starts its default multicast stack instead. */
+  private static final class LoopbackChannel extends AbstractJGroupsChannelConfigurator {
+
+    @Override
+    public JChannel createChannel(String name) throws Exception {
+      return JGroupsContender.channel();
+    }
+
+    @Override
+    public String getName() {
+      return "loopback";
+    }
+
+    @Override
+    public String getProtocolStackString() {
+      return "loopback";
+    }
+
+    @Override
+    public List<ProtocolConfiguration> getProtocolStack() {
+      return List.of();
+    }
   }
 }

@@ -55,7 +55,7 @@ final class JGroupsContender implements Contender, RequestHandler {
     questions = new MessageDispatcher(channel, this);
   }
 
-  /** One that takes the first free port. */
+  /** Creates a channel on the first free port of the loopback interface. */
   static JChannel channel() throws Exception {
     TCP transport = new TCP();
     transport.setBindAddress(InetAddress.getLoopbackAddress());
@@ -73,7 +73,7 @@ final class JGroupsContender implements Contender, RequestHandler {
         transport,
         discovery,
         new MERGE3(),
-        new FD_SOCK2(),
+        new FD_SOCK2().setBindAddress(InetAddress.getLoopbackAddress()),
         new FD_ALL3(),
         new VERIFY_SUSPECT2(),
         new NAKACK2(),

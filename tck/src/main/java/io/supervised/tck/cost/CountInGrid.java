@@ -13,16 +13,32 @@ import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 @ApplicationScoped
 public class CountInGrid implements VisitorCount {
 
+  /** A TCP stack on the loopback interface. Infinispan's default TCP stack discovers members by multicast. */
+  private static final String STACK = """
+      <config xmlns="urn:org:jgroups">
+        <TCP bind_addr="127.0.0.1" bind_port="${supervised.transport.port}" port_range="0"/>
+        <RED/>
+        <TCPPING initial_hosts="127.0.0.1[${supervised.transport.port}]" port_range="0"/>
+        <MERGE3/>
+        <FD_SOCK2 bind_addr="127.0.0.1"/>
+        <FD_ALL3/>
+        <VERIFY_SUSPECT2/>
+        <pbcast.NAKACK2 use_mcast_xmit="false"/>
+        <UNICAST3/>
+        <pbcast.STABLE/>
+        <pbcast.GMS print_local_addr="false" join_timeout="1s"/>
+        <UFC/>
+        <MFC/>
+        <FRAG4/>
+      </config>
+      """;
+
   private final DefaultCacheManager grid = grid();
   private final Cache<String, Long> visitors = grid.getCache("visitors");
 
   private static DefaultCacheManager grid() {
     GlobalConfigurationBuilder global = GlobalConfigurationBuilder.defaultClusteredBuilder();
-    global
-        .transport()
-        .addProperty(
-            JGroupsTransport.CONFIGURATION_FILE,
-            "org/infinispan/configuration/default-jgroups-tcp.xml");
+    global.transport().addProperty(JGroupsTransport.CONFIGURATION_XML, STACK);
     DefaultCacheManager grid = new DefaultCacheManager(global.build());
     grid.defineConfiguration(
         "visitors",

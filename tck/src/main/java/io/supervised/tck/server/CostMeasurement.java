@@ -118,10 +118,7 @@ public final class CostMeasurement {
         java,
         new Archives(folder.resolve("archives"), List.of(), false),
         Optional.empty(),
-        Map.of(
-            "supervised.transport.port", Integer.toString(ports.transport()),
-            "jgroups.bind.address", "127.0.0.1",
-            "jgroups.join_timeout", "1000"));
+        Map.of("supervised.transport.port", Integer.toString(ports.transport())));
     Launch launch = server.prepare(plan);
     Files.copy(
         archive(application),
