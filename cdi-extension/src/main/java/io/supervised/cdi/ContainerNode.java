@@ -13,7 +13,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 
 /** The node of one container: the engine, and the thread of asynchronous observers. Start and stop are idempotent. */
 final class ContainerNode {
@@ -32,7 +31,7 @@ final class ContainerNode {
       BeanManager container,
       ContainerAdapter adapter,
       Executor contexts,
-      UnaryOperator<SupervisorListener> traced,
+      SupervisorListener telemetry,
       ClassLoader loader) {
     this.asynchronous = new ThreadPoolExecutor(
         1,
@@ -46,7 +45,8 @@ final class ContainerNode {
     this.supervisor = new ClusterSupervisor(
         configuration.in(configuration.cluster().withDataGrid(dataGrid)),
         beans,
-        traced.apply(new EventPublisher(container, adapter, asynchronous, contexts)),
+        SupervisorListener.all(
+            telemetry, new EventPublisher(container, adapter, asynchronous, contexts)),
         loader);
   }
 

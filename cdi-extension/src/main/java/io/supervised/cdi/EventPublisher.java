@@ -3,7 +3,7 @@ package io.supervised.cdi;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.cdi.log.ExtensionLog;
-import io.supervised.engine.node.event.ChildArrival;
+import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildCrashed;
 import io.supervised.event.ChildEvent;
@@ -13,17 +13,14 @@ import io.supervised.event.ChildStarted;
 import io.supervised.event.ChildStopped;
 import io.supervised.event.ClusterWide;
 import io.supervised.event.CrashEvent;
-import io.supervised.event.DuplicateEvent;
 import io.supervised.event.DuplicateResolved;
 import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
 import io.supervised.event.NodeDown;
 import io.supervised.event.NodeUp;
-import io.supervised.event.QuorumEvent;
 import io.supervised.event.QuorumLost;
 import io.supervised.event.QuorumRegained;
 import io.supervised.event.StateDiscarded;
-import io.supervised.event.StateEvent;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.annotation.Annotation;
 import java.util.List;
@@ -64,58 +61,46 @@ final class EventPublisher implements SupervisorListener {
   }
 
   @Override
-  public void nodeUp(ClusterNode node) {
-    tell(node, NodeUp.Literal.INSTANCE);
+  public void onEvent(SupervisorEvent event) {
+    if (event instanceof SupervisorEvent.NodeUp up) {
+      publish(up.node(), NodeUp.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.NodeDown down) {
+      publish(down.node(), NodeDown.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.QuorumLost lost) {
+      publish(lost.quorum(), QuorumLost.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.QuorumRegained regained) {
+      publish(regained.quorum(), QuorumRegained.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.DuplicateResolved resolved) {
+      publish(resolved.duplicate(), DuplicateResolved.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.StateDiscarded discarded) {
+      publish(discarded.state(), StateDiscarded.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.ChildStarted started) {
+      publish(started.child(), ChildStarted.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.ChildStopped stopped) {
+      publish(stopped.child(), ChildStopped.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.ChildCrashed crashed) {
+      publish(crashed.crash(), ChildCrashed.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.ChildGivenUp ended) {
+      publish(ended.givenUp(), ChildGivenUp.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.ChildMoved moved) {
+      publish(moved.move(), ChildMoved.Literal.INSTANCE);
+    } else {
+      onClusterWideEvent(event);
+    }
   }
 
-  @Override
-  public void nodeDown(ClusterNode node) {
-    tell(node, NodeDown.Literal.INSTANCE);
-  }
-
-  @Override
-  public void quorumLost(QuorumEvent event) {
-    tell(event, QuorumLost.Literal.INSTANCE);
-  }
-
-  @Override
-  public void quorumRegained(QuorumEvent event) {
-    tell(event, QuorumRegained.Literal.INSTANCE);
-  }
-
-  @Override
-  public void duplicateResolved(DuplicateEvent event) {
-    tell(event, DuplicateResolved.Literal.INSTANCE);
-  }
-
-  @Override
-  public void stateDiscarded(StateEvent event) {
-    tell(event, StateDiscarded.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childStarted(ChildEvent event) {
-    tell(event, ChildStarted.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childStopped(ChildEvent event) {
-    tell(event, ChildStopped.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childCrashed(CrashEvent event) {
-    tell(event, ChildCrashed.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childGivenUp(GivenUpEvent event) {
-    tell(event, ChildGivenUp.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childMoved(ChildArrival arrival) {
-    tell(arrival.event(), ChildMoved.Literal.INSTANCE);
+  private void onClusterWideEvent(SupervisorEvent event) {
+    if (event instanceof SupervisorEvent.StartedAnywhere started) {
+      publishAnywhere(started.child(), ChildStarted.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.StoppedAnywhere stopped) {
+      publishAnywhere(stopped.child(), ChildStopped.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.CrashedAnywhere crashed) {
+      publishAnywhere(crashed.crash(), ChildCrashed.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.GivenUpAnywhere ended) {
+      publishAnywhere(ended.givenUp(), ChildGivenUp.Literal.INSTANCE);
+    } else if (event instanceof SupervisorEvent.MovedAnywhere moved) {
+      publishAnywhere(moved.move(), ChildMoved.Literal.INSTANCE);
+    }
   }
 
   @Override
@@ -131,32 +116,7 @@ final class EventPublisher implements SupervisorListener {
         || isObservedAnywhere(new MoveEvent(any, node), ChildMoved.Literal.INSTANCE);
   }
 
-  @Override
-  public void childStartedAnywhere(ChildEvent event) {
-    tellAnywhere(event, ChildStarted.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childStoppedAnywhere(ChildEvent event) {
-    tellAnywhere(event, ChildStopped.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childCrashedAnywhere(CrashEvent event) {
-    tellAnywhere(event, ChildCrashed.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childGivenUpAnywhere(GivenUpEvent event) {
-    tellAnywhere(event, ChildGivenUp.Literal.INSTANCE);
-  }
-
-  @Override
-  public void childMovedAnywhere(MoveEvent event) {
-    tellAnywhere(event, ChildMoved.Literal.INSTANCE);
-  }
-
-  private void tell(Object event, Annotation... kind) {
+  private void publish(Object event, Annotation... kind) {
     if (!isObserved(event, kind)) {
       return;
     }
@@ -192,9 +152,9 @@ final class EventPublisher implements SupervisorListener {
     }
   }
 
-  private void tellAnywhere(Object event, Annotation kind) {
+  private void publishAnywhere(Object event, Annotation kind) {
     if (isObservedAnywhere(event, kind)) {
-      tell(event, kind, ClusterWide.Literal.INSTANCE);
+      publish(event, kind, ClusterWide.Literal.INSTANCE);
     }
   }
 

@@ -19,6 +19,7 @@ import io.supervised.cdi.telemetry.Telemetry;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.registry.store.Store;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -142,7 +143,7 @@ public final class SupervisedRuntime {
         container,
         adapter,
         contexts,
-        telemetry == null ? listener -> listener : telemetry::traced,
+        telemetry == null ? SupervisorListener.NONE : telemetry.listener(),
         loader);
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.ClusterNode;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
+import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.testing.TestPorts;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.ChildStarted;
@@ -113,7 +114,8 @@ class ObserversTest {
         PORT, Map.of("supervised.node.name", "one"), Listeners.class, Lamp.class)) {
       new EventPublisher(
               one.get(BeanManager.class), new ContainerAdapter() {}, Runnable::run, Runnable::run)
-          .stateDiscarded(new StateEvent("lamp", "lamp", Map.of("uses", 7), 0));
+          .onEvent(new SupervisorEvent.StateDiscarded(
+              new StateEvent("lamp", "lamp", Map.of("uses", 7), 0)));
       assertThat(one.get(Listeners.class).heard()).contains("lamp had {uses=7}");
     }
   }

@@ -76,13 +76,12 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     if (!violations.isEmpty()) {
       throw EngineLog.LOG.invalidGroups(String.join("; ", violations));
     }
-    SupervisorListener recorded = FlightRecorder.recorded(listener);
+    SupervisorListener listeners = SupervisorListener.all(
+        configuration.admin().isEnabled() ? new EventRecorder(events) : SupervisorListener.NONE,
+        FlightRecorder.listener(),
+        listener);
     this.plan = new NodePlan(
-        configuration,
-        beans,
-        configuration.admin().isEnabled() ? new EventRecorder(events, recorded) : recorded,
-        loader,
-        new ChildReferences(types, this::anyChild));
+        configuration, beans, listeners, loader, new ChildReferences(types, this::anyChild));
   }
 
   /**

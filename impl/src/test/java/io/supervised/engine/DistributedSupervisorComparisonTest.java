@@ -16,11 +16,14 @@ import io.supervised.StartResult.Started;
 import io.supervised.Supervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
+import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
+import io.supervised.engine.node.event.SupervisorEvent.StoppedAnywhere;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.testing.Desk;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
-import io.supervised.event.ChildEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -282,23 +285,19 @@ class DistributedSupervisorComparisonTest {
     private final List<String> stopped = new CopyOnWriteArrayList<>();
 
     @Override
-    public void nodeUp(ClusterNode node) {
-      members.add("up " + node.name());
-    }
-
-    @Override
-    public void nodeDown(ClusterNode node) {
-      members.add("down " + node.name());
+    public void onEvent(SupervisorEvent event) {
+      if (event instanceof NodeUp up) {
+        members.add("up " + up.node().name());
+      } else if (event instanceof NodeDown down) {
+        members.add("down " + down.node().name());
+      } else if (event instanceof StoppedAnywhere ended) {
+        stopped.add(ended.child().name() + "@" + ended.child().node().name());
+      }
     }
 
     @Override
     public boolean watchesCluster() {
       return true;
-    }
-
-    @Override
-    public void childStoppedAnywhere(ChildEvent event) {
-      stopped.add(event.name() + "@" + event.node().name());
     }
   }
 

@@ -2,8 +2,8 @@ package io.supervised.cdi.telemetry;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Tracer;
-import io.supervised.engine.node.event.ChildArrival;
-import io.supervised.engine.node.event.ForwardingListener;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.ChildMoved;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.event.ChildEvent;
 import java.util.function.Supplier;
@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tracer supplies null if tracing is not enabled
  */
-record MoveTraces(Supplier<@Nullable Tracer> tracer, SupervisorListener next)
-    implements ForwardingListener {
+record MoveTraces(Supplier<@Nullable Tracer> tracer) implements SupervisorListener {
 
   private static final AttributeKey<String> FROM = AttributeKey.stringKey("supervised.move.from");
   private static final AttributeKey<String> TO = AttributeKey.stringKey("supervised.move.to");
@@ -23,21 +22,26 @@ record MoveTraces(Supplier<@Nullable Tracer> tracer, SupervisorListener next)
       AttributeKey.stringKey("supervised.move.reason");
 
   @Override
-  public void childMoved(ChildArrival arrival) {
+  public void onEvent(SupervisorEvent event) {
+    if (event instanceof ChildMoved moved) {
+      trace(moved);
+    }
+  }
+
+  private void trace(ChildMoved moved) {
     Tracer present = tracer.get();
     if (present != null) {
-      ChildEvent child = arrival.event().child();
+      ChildEvent child = moved.move().child();
       present
           .spanBuilder("move " + child.bean())
           .setNoParent()
-          .setStartTimestamp(arrival.startedAt())
+          .setStartTimestamp(moved.startedAt())
           .setAttribute(Telemetry.BEAN, child.bean())
-          .setAttribute(FROM, arrival.event().from().name())
+          .setAttribute(FROM, moved.move().from().name())
           .setAttribute(TO, child.node().name())
-          .setAttribute(REASON, arrival.reason().toString())
+          .setAttribute(REASON, moved.reason().toString())
           .startSpan()
           .end();
     }
-    next.childMoved(arrival);
   }
 }

@@ -12,11 +12,11 @@ import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.node.event.ForwardingListener;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
+import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
-import io.supervised.event.CrashEvent;
-import io.supervised.event.QuorumEvent;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.HashMap;
@@ -63,24 +63,16 @@ public final class Telemetry {
     return node.with(node.calls().with(traces));
   }
 
-  /** Wraps the listener of a node, so that moves are traced and crashes and quorum losses are counted. */
-  public SupervisorListener traced(SupervisorListener listener) {
-    return new EventCounter(this, new MoveTraces(traces::tracer, listener));
+  /** Returns the listener that traces moves, and counts crashes and quorum losses. */
+  public SupervisorListener listener() {
+    return SupervisorListener.all(this::countFailure, new MoveTraces(traces::tracer));
   }
 
-  private record EventCounter(Telemetry telemetry, SupervisorListener next)
-      implements ForwardingListener {
-
-    @Override
-    public void childCrashed(CrashEvent event) {
-      count(telemetry.crashes, Attributes.of(BEAN, event.child().bean()));
-      next.childCrashed(event);
-    }
-
-    @Override
-    public void quorumLost(QuorumEvent event) {
-      count(telemetry.losses, Attributes.empty());
-      next.quorumLost(event);
+  private void countFailure(SupervisorEvent event) {
+    if (event instanceof ChildCrashed crashed) {
+      count(crashes, Attributes.of(BEAN, crashed.crash().child().bean()));
+    } else if (event instanceof QuorumLost) {
+      count(losses, Attributes.empty());
     }
   }
 

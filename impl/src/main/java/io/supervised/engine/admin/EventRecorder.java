@@ -1,24 +1,32 @@
 package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.node.event.DepartureKind;
 import io.supervised.engine.node.event.EventHistory;
-import io.supervised.engine.node.event.ForwardingListener;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStopped;
+import io.supervised.engine.node.event.SupervisorEvent.CrashedAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.GivenUpAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.MovedAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
+import io.supervised.engine.node.event.SupervisorEvent.NodeLeaving;
+import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
+import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
+import io.supervised.engine.node.event.SupervisorEvent.QuorumRegained;
+import io.supervised.engine.node.event.SupervisorEvent.Resumed;
+import io.supervised.engine.node.event.SupervisorEvent.RunFailed;
+import io.supervised.engine.node.event.SupervisorEvent.StartedAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.StoppedAnywhere;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.event.ChildEvent;
-import io.supervised.event.CrashEvent;
-import io.supervised.event.GivenUpEvent;
 import io.supervised.event.MoveEvent;
 import io.supervised.event.QuorumEvent;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Records the node, quorum and child events of the whole cluster. */
-public record EventRecorder(RecentEvents events, SupervisorListener next)
-    implements ForwardingListener {
+public record EventRecorder(RecentEvents events) implements SupervisorListener {
 
   static final String NODE_DOWN = "node down";
   static final String LEAVING = "leaves";
@@ -33,47 +41,58 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   private static final double MILLIS = 1_000;
 
   @Override
-  public void nodeUp(ClusterNode node) {
-    events.add("node up", node, "");
-    next.nodeUp(node);
+  public void onEvent(SupervisorEvent event) {
+    if (event instanceof NodeUp up) {
+      events.add("node up", up.node(), "");
+    } else if (event instanceof NodeDown down) {
+      events.add(NODE_DOWN, down.node(), down.departure().text());
+    } else if (event instanceof NodeLeaving leaving) {
+      events.add(LEAVING, leaving.node(), "or is drained");
+    } else if (event instanceof Resumed resumed) {
+      String length = String.format(Locale.ROOT, "for %.1f s", resumed.pause().toMillis() / MILLIS);
+      events.add(PAUSED, resumed.self(), length, resumed.pause());
+      events.add(RESUMED, resumed.self(), "");
+    } else if (event instanceof QuorumLost lost) {
+      events.add(
+          QUORUM_LOST,
+          lost.quorum().node(),
+          "too few of " + names(lost.quorum()) + " are reachable");
+    } else if (event instanceof QuorumRegained regained) {
+      events.add(QUORUM_REGAINED, regained.quorum().node(), "with " + names(regained.quorum()));
+    } else {
+      onChildEvent(event);
+    }
   }
 
-  @Override
-  public void nodeDown(ClusterNode node, DepartureKind departure) {
-    events.add(NODE_DOWN, node, departure.text());
-    next.nodeDown(node, departure);
+  private void onChildEvent(SupervisorEvent event) {
+    if (event instanceof RunFailed run) {
+      events.runFailed(run.self(), run.child(), run.method(), run.cause());
+    } else if (event instanceof ChildStarted started) {
+      events.addLocal("started", started.child(), "");
+    } else if (event instanceof ChildStopped stopped) {
+      events.addLocal("stopped", stopped.child(), "");
+    } else if (event instanceof ChildCrashed crashed) {
+      // after a quick restart the registry may never show the crash, since it merges consecutive
+      // writes
+      events.addLocal("crashed", crashed.crash().child(), crashed.crash().reason());
+    } else if (event instanceof StartedAnywhere started) {
+      events.started(started.child(), started.since());
+    } else if (event instanceof StoppedAnywhere stopped) {
+      events.add("stopped", stopped.child(), "");
+    } else if (event instanceof CrashedAnywhere crashed) {
+      events.add("crashed", crashed.crash().child(), crashed.crash().reason());
+    } else if (event instanceof GivenUpAnywhere ended) {
+      events.add("given up", ended.givenUp().child(), ended.givenUp().reason());
+    } else if (event instanceof MovedAnywhere moved) {
+      onMove(moved.move());
+    }
   }
 
-  @Override
-  public void nodeLeaving(ClusterNode node) {
-    events.add(LEAVING, node, "or is drained");
-    next.nodeLeaving(node);
-  }
-
-  @Override
-  public void resumedAfterPause(ClusterNode self, Duration time) {
-    events.add(
-        PAUSED, self, String.format(Locale.ROOT, "for %.1f s", time.toMillis() / MILLIS), time);
-    events.add(RESUMED, self, "");
-    next.resumedAfterPause(self, time);
-  }
-
-  @Override
-  public void runFailed(ClusterNode self, String child, String method, String cause) {
-    events.runFailed(self, child, method, cause);
-    next.runFailed(self, child, method, cause);
-  }
-
-  @Override
-  public void quorumLost(QuorumEvent event) {
-    events.add(QUORUM_LOST, event.node(), "too few of " + names(event) + " are reachable");
-    next.quorumLost(event);
-  }
-
-  @Override
-  public void quorumRegained(QuorumEvent event) {
-    events.add(QUORUM_REGAINED, event.node(), "with " + names(event));
-    next.quorumRegained(event);
+  private void onMove(MoveEvent move) {
+    // to an operator, a node restarted under its name is the same node
+    if (!move.from().name().equals(move.child().node().name())) {
+      events.add("moved", move.child(), "from " + move.from().name());
+    }
   }
 
   private static String names(QuorumEvent event) {
@@ -88,57 +107,5 @@ public record EventRecorder(RecentEvents events, SupervisorListener next)
   @Override
   public boolean watchesCluster() {
     return true;
-  }
-
-  @Override
-  public void childStarted(ChildEvent event) {
-    events.addLocal("started", event, "");
-    next.childStarted(event);
-  }
-
-  @Override
-  public void childStopped(ChildEvent event) {
-    events.addLocal("stopped", event, "");
-    next.childStopped(event);
-  }
-
-  /** After a quick restart the registry may never show the crash, since it merges consecutive writes. */
-  @Override
-  public void childCrashed(CrashEvent event) {
-    events.addLocal("crashed", event.child(), event.reason());
-    next.childCrashed(event);
-  }
-
-  @Override
-  public void childStartedAnywhere(ChildEvent event, Instant since) {
-    events.started(event, since);
-    childStartedAnywhere(event);
-  }
-
-  @Override
-  public void childStoppedAnywhere(ChildEvent event) {
-    events.add("stopped", event, "");
-    ForwardingListener.super.childStoppedAnywhere(event);
-  }
-
-  @Override
-  public void childCrashedAnywhere(CrashEvent event) {
-    events.add("crashed", event.child(), event.reason());
-    ForwardingListener.super.childCrashedAnywhere(event);
-  }
-
-  @Override
-  public void childGivenUpAnywhere(GivenUpEvent event) {
-    events.add("given up", event.child(), event.reason());
-    ForwardingListener.super.childGivenUpAnywhere(event);
-  }
-
-  @Override
-  public void childMovedAnywhere(MoveEvent event) {
-    // to an operator, a node restarted under its name is the same node
-    if (!event.from().name().equals(event.child().node().name())) {
-      events.add("moved", event.child(), "from " + event.from().name());
-    }
-    ForwardingListener.super.childMovedAnywhere(event);
   }
 }

@@ -7,8 +7,12 @@ import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.Input.SegmentClosed;
 import io.supervised.engine.core.Input.SegmentIdle;
-import io.supervised.engine.node.event.ChildArrival;
-import io.supervised.engine.node.event.ChildArrival.Reason;
+import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
+import io.supervised.engine.node.event.SupervisorEvent.ChildGivenUp;
+import io.supervised.engine.node.event.SupervisorEvent.ChildMoved;
+import io.supervised.engine.node.event.SupervisorEvent.ChildMoved.Reason;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStopped;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.segment.SegmentEvents;
@@ -46,8 +50,7 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   public void started(LiveChild child) {
     node.opening.startFinished(child);
     node.segments.reports().started(child);
-    ChildEvent event = event(child);
-    node.events.postChildEvent(listener -> listener.childStarted(event));
+    node.events.postChildEvent(new ChildStarted(event(child)));
     node.callTimer.after(0, () -> node.calls.onChildStarted(child.plan().name()));
   }
 
@@ -66,20 +69,19 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
     node.host.forget(child);
     node.opening.startFinished(child);
     if (ending.activeMillis() >= 0) {
-      ChildEvent event = event(child);
-      node.events.postChildEvent(listener -> listener.childStopped(event));
+      node.events.postChildEvent(new ChildStopped(event(child)));
     }
     node.segments.reports().ended(child, ending);
   }
 
   @Override
   public void crashed(CrashEvent event) {
-    node.events.postChildEvent(listener -> listener.childCrashed(event));
+    node.events.postChildEvent(new ChildCrashed(event));
   }
 
   @Override
   public void givenUp(GivenUpEvent event) {
-    node.events.postChildEvent(listener -> listener.childGivenUp(event));
+    node.events.postChildEvent(new ChildGivenUp(event));
     node.callTimer.after(
         0, () -> node.calls.onChildStarted(event.child().name())); // notifies waiting callers
   }
@@ -87,8 +89,7 @@ final class ChildReporter implements ActivationListener, SegmentEvents {
   @Override
   public void moved(MoveEvent event, Instant startedAt, boolean requested) {
     Reason reason = requested ? Reason.REQUEST : node.handoffReasons.of(event.from());
-    ChildArrival arrival = new ChildArrival(event, reason, startedAt);
-    node.events.postChildEvent(listener -> listener.childMoved(arrival));
+    node.events.postChildEvent(new ChildMoved(event, reason, startedAt));
   }
 
   @Override

@@ -28,7 +28,13 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.DepartureKind;
 import io.supervised.engine.node.event.EventDispatcher;
-import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.BecameLeader;
+import io.supervised.engine.node.event.SupervisorEvent.Leased;
+import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
+import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
+import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
+import io.supervised.engine.node.event.SupervisorEvent.QuorumRegained;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.event.DuplicateEvent;
@@ -92,9 +98,7 @@ final class EffectPerformer implements Consumer<Effect> {
     } else if (effect instanceof LeaseValid valid) {
       long since = System.nanoTime();
       components.gate().validUntil(valid.until());
-      components
-          .events()
-          .postChildEvent(listener -> listener.leased(since, valid.until().mono()));
+      components.events().postChildEvent(new Leased(since, valid.until().mono()));
     } else if (effect instanceof OpenSegment open) {
       components.segments().open(open.segment(), open.token());
     } else if (effect instanceof CloseSegment close) {
@@ -160,7 +164,7 @@ final class EffectPerformer implements Consumer<Effect> {
     for (Member member : change.removed()) {
       DepartureKind departure = components.departures().classify(member);
       components.problems().gone(member, departure);
-      components.events().postNodeEvent(listener -> listener.nodeDown(member.asNode(), departure));
+      components.events().postNodeEvent(new NodeDown(member.asNode(), departure));
       if (departure != DepartureKind.LEFT && !member.name().equals(nodeName)) {
         EngineLog.LOG.nodeFailed(
             member.name(),
@@ -171,13 +175,12 @@ final class EffectPerformer implements Consumer<Effect> {
     }
     change
         .added()
-        .forEach(member ->
-            components.events().postNodeEvent(listener -> listener.nodeUp(member.asNode())));
+        .forEach(member -> components.events().postNodeEvent(new NodeUp(member.asNode())));
     change.added().forEach(components.problems()::joined);
     components.problems().listsChanged(HostListTracker.inForce(loop.state()), change.members());
     components.network().expectSilence(idlePeers(loop.state()));
     if (loop.state().leads()) {
-      components.events().postNodeEvent(SupervisorListener::becameLeader);
+      components.events().postNodeEvent(new BecameLeader());
     }
     if (!joined.complete(null)) {
       EngineLog.LOG.membersChanged(
@@ -206,14 +209,14 @@ final class EffectPerformer implements Consumer<Effect> {
       components.segments().onLeaseExpiring();
       components.partitionSnapshot().quorumLost(incarnations());
       EngineLog.LOG.quorumLost(nodeName, lossCause);
-      components.events().postNodeEvent(listener -> listener.quorumLost(event));
+      components.events().postNodeEvent(new QuorumLost(event));
     } else if (quorumLost) {
       quorumLost = false;
       components.problems().quorumRegained();
       components.segments().onQuorumRegained();
       components.partitionSnapshot().quorumRegained(incarnations());
       EngineLog.LOG.quorumRegained(nodeName, event.members());
-      components.events().postNodeEvent(listener -> listener.quorumRegained(event));
+      components.events().postNodeEvent(new QuorumRegained(event));
     }
   }
 
@@ -227,7 +230,7 @@ final class EffectPerformer implements Consumer<Effect> {
       DuplicateEvent event = new DuplicateEvent(
           child.name(), child.bean(), child.node(), child.token(), duplicate.stays());
       EngineLog.LOG.duplicateResolved(child.name(), nodeName, event.stopped(), event.stays());
-      components.events().postNodeEvent(listener -> listener.duplicateResolved(event));
+      components.events().postNodeEvent(new SupervisorEvent.DuplicateResolved(event));
     });
   }
 

@@ -6,6 +6,9 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.EventHistory;
+import io.supervised.engine.node.event.SupervisorEvent.NodeLeaving;
+import io.supervised.engine.node.event.SupervisorEvent.Resumed;
+import io.supervised.engine.node.event.SupervisorEvent.RunFailed;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -56,15 +59,14 @@ final class EventHistorySync {
 
   /** Records that the process did not run, and fetches what has happened meanwhile. */
   void paused(Duration time) {
-    events.postNodeEvent(
-        listener -> listener.resumedAfterPause(state.get().self().asNode(), time));
+    events.postNodeEvent(new Resumed(state.get().self().asNode(), time));
     exchange();
   }
 
   /** Records a failed scheduled run, and soon sends it to the others, since the registry does not show it. */
   void runFailed(String child, String method, String cause) {
-    events.postChildEvent(listener -> {
-      listener.runFailed(state.get().self().asNode(), child, method, cause);
+    events.postChildTask(listener -> {
+      listener.onEvent(new RunFailed(state.get().self().asNode(), child, method, cause));
       if (shareScheduled.compareAndSet(false, true)) {
         timer.after(SHARE_DELAY_MILLIS, this::share);
       }
@@ -73,13 +75,13 @@ final class EventHistorySync {
 
   private void share() {
     shareScheduled.set(false);
-    events.postNodeEvent(listener -> sendOwnEvents(listener.history(), 0));
+    events.postNodeTask(listener -> sendOwnEvents(listener.history(), 0));
   }
 
   /** Observes each state of the protocol, on the event loop. */
   void onState(State now) {
     for (Member member : departures.pollNewlyLeaving(now)) {
-      events.postNodeEvent(listener -> listener.nodeLeaving(member.asNode()));
+      events.postNodeEvent(new NodeLeaving(member.asNode()));
     }
     if (now.hasQuorum() && !quorum) {
       exchange();
@@ -89,7 +91,7 @@ final class EventHistorySync {
 
   /** Exchanges events immediately, because this node or those with more history may stop soon. */
   private void exchange() {
-    events.postNodeEvent(listener -> {
+    events.postNodeTask(listener -> {
       NodeId current = state.get().self().id();
       if (!current.equals(incarnation)) { // it was evicted, and the others continued without it
         answered.clear();
@@ -103,7 +105,7 @@ final class EventHistorySync {
   private void requestAfter(long millis) {
     timer.after(
         millis,
-        () -> events.postNodeEvent(listener -> {
+        () -> events.postNodeTask(listener -> {
           if (sendOwnEvents(listener.history(), HISTORY_SOURCES) && millis < MAX_BACKOFF_MILLIS) {
             requestAfter(2 * millis);
           }
@@ -132,7 +134,7 @@ final class EventHistorySync {
   }
 
   private void receive(NodeId from, boolean complete, boolean wantsHistory, List<String> lines) {
-    events.postNodeEvent(listener -> {
+    events.postNodeTask(listener -> {
       listener.history().merge(lines);
       if (complete) {
         answered.add(from);

@@ -3,7 +3,7 @@ package io.supervised.engine.node;
 import io.supervised.ClusterNode;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
-import io.supervised.engine.node.event.ChildArrival.Reason;
+import io.supervised.engine.node.event.SupervisorEvent.ChildMoved.Reason;
 import io.supervised.engine.segment.directory.RouteHistory;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
-import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.event.SupervisorEvent.MovedAnywhere;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.MoveEvent;
 import java.time.Clock;
@@ -117,9 +117,11 @@ class RecentEventsTest {
 
   @Test
   void a_node_restart_is_not_recorded_as_a_move() {
-    EventRecorder recorder = new EventRecorder(events, SupervisorListener.NONE);
-    recorder.childMovedAnywhere(new MoveEvent(child("x"), new ClusterNode("a", new UUID(0, 2))));
-    recorder.childMovedAnywhere(new MoveEvent(child("x"), new ClusterNode("b", new UUID(0, 3))));
+    EventRecorder recorder = new EventRecorder(events);
+    recorder.onEvent(
+        new MovedAnywhere(new MoveEvent(child("x"), new ClusterNode("a", new UUID(0, 2)))));
+    recorder.onEvent(
+        new MovedAnywhere(new MoveEvent(child("x"), new ClusterNode("b", new UUID(0, 3)))));
     assertThat(events.about("x", 10)).extracting(RecordedEvent::detail).containsExactly("from b");
   }
 }

@@ -19,6 +19,9 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ThreadKind;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
+import io.supervised.engine.node.event.SupervisorEvent.ChildGivenUp;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
@@ -206,13 +209,12 @@ class FailureIsolationTest {
     private final List<GivenUpEvent> givenUp = new CopyOnWriteArrayList<>();
 
     @Override
-    public void childCrashed(CrashEvent event) {
-      crashes.add(event);
-    }
-
-    @Override
-    public void childGivenUp(GivenUpEvent event) {
-      givenUp.add(event);
+    public void onEvent(SupervisorEvent event) {
+      if (event instanceof ChildCrashed crashed) {
+        crashes.add(crashed.crash());
+      } else if (event instanceof ChildGivenUp ended) {
+        givenUp.add(ended.givenUp());
+      }
     }
   }
 

@@ -11,12 +11,16 @@ import io.supervised.engine.child.bean.BeanPolicy;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.LocalDiscovery;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStopped;
+import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
+import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.segment.placement.PlacementOptions;
-import io.supervised.event.ChildEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -179,23 +183,16 @@ public final class TestNodes implements AutoCloseable {
     }
 
     @Override
-    public void nodeUp(ClusterNode node) {
-      entries.add("up " + node);
-    }
-
-    @Override
-    public void nodeDown(ClusterNode node) {
-      entries.add("down " + node);
-    }
-
-    @Override
-    public void childStarted(ChildEvent event) {
-      entries.add("started " + event.name());
-    }
-
-    @Override
-    public void childStopped(ChildEvent event) {
-      entries.add("stopped " + event.name());
+    public void onEvent(SupervisorEvent event) {
+      if (event instanceof NodeUp up) {
+        entries.add("up " + up.node());
+      } else if (event instanceof NodeDown down) {
+        entries.add("down " + down.node());
+      } else if (event instanceof ChildStarted started) {
+        entries.add("started " + started.child().name());
+      } else if (event instanceof ChildStopped stopped) {
+        entries.add("stopped " + stopped.child().name());
+      }
     }
   }
 }

@@ -1,13 +1,18 @@
 package io.supervised.tck.faults.node;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.BecameLeader;
+import io.supervised.engine.node.event.SupervisorEvent.Leased;
+import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
+import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
+import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
 import io.supervised.engine.node.event.SupervisorListener;
-import io.supervised.event.QuorumEvent;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
 import java.util.concurrent.TimeUnit;
 
-/** Writes down what this node is told of members, leadership and leases. */
+/** Records the membership, leadership and lease events of this node. */
 final class NodeEvents implements SupervisorListener {
 
   private final EventLog log;
@@ -17,28 +22,21 @@ final class NodeEvents implements SupervisorListener {
   }
 
   @Override
-  public void nodeUp(ClusterNode node) {
-    log.write(EventKind.NODEUP, text(node));
-  }
-
-  @Override
-  public void nodeDown(ClusterNode node) {
-    log.write(EventKind.NODEDOWN, text(node));
-  }
-
-  @Override
-  public void becameLeader() {
-    log.write(EventKind.LEADER);
-  }
-
-  @Override
-  public void leased(long since, long end) {
-    log.writeAt(since, EventKind.LEASE, Long.toString(TimeUnit.MILLISECONDS.toNanos(end)));
-  }
-
-  @Override
-  public void quorumLost(QuorumEvent event) {
-    log.write(EventKind.LEASE_LOST);
+  public void onEvent(SupervisorEvent event) {
+    if (event instanceof NodeUp up) {
+      log.write(EventKind.NODEUP, text(up.node()));
+    } else if (event instanceof NodeDown down) {
+      log.write(EventKind.NODEDOWN, text(down.node()));
+    } else if (event instanceof BecameLeader) {
+      log.write(EventKind.LEADER);
+    } else if (event instanceof Leased lease) {
+      log.writeAt(
+          lease.since(),
+          EventKind.LEASE,
+          Long.toString(TimeUnit.MILLISECONDS.toNanos(lease.end())));
+    } else if (event instanceof QuorumLost) {
+      log.write(EventKind.LEASE_LOST);
+    }
   }
 
   private static String text(ClusterNode node) {

@@ -3,6 +3,11 @@ package io.supervised.engine.node.event;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
+import io.supervised.engine.node.event.SupervisorEvent.CrashedAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.GivenUpAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.MovedAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.StartedAnywhere;
+import io.supervised.engine.node.event.SupervisorEvent.StoppedAnywhere;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.ChildWatch;
 import io.supervised.engine.registry.ChildWatch.Change;
@@ -39,11 +44,11 @@ public final class ClusterWatch {
     registry.watch(
         any -> true,
         (name, now) ->
-            events.postChildEvent(target -> dispatch(target, watch.changed(name, now.child()))));
+            events.postChildTask(target -> dispatch(target, watch.changed(name, now.child()))));
     List<ChildInfo> running = new ArrayList<>();
     registry.forEachResident(
         (key, entry) -> entry.child().filter(ClusterWatch::runs).ifPresent(running::add));
-    events.postNodeEvent(target -> running.forEach(child -> addRunning(child, target, self)));
+    events.postNodeTask(target -> running.forEach(child -> addRunning(child, target, self)));
   }
 
   private void addRunning(ChildInfo child, SupervisorListener listener, ClusterNode self) {
@@ -60,7 +65,7 @@ public final class ClusterWatch {
 
   public void gone(ClusterNode node) {
     if (enabled) {
-      events.postNodeEvent(target -> dispatch(target, watch.onNodeDown(node)));
+      events.postNodeTask(target -> dispatch(target, watch.onNodeDown(node)));
     }
   }
 
@@ -70,15 +75,16 @@ public final class ClusterWatch {
 
   private static void dispatch(SupervisorListener listener, Change change) {
     if (change instanceof Started started) {
-      listener.childStartedAnywhere(event(started.child()), started.child().since());
+      listener.onEvent(
+          new StartedAnywhere(event(started.child()), started.child().since()));
     } else if (change instanceof Stopped stopped) {
-      listener.childStoppedAnywhere(event(stopped.child()));
+      listener.onEvent(new StoppedAnywhere(event(stopped.child())));
     } else if (change instanceof Moved moved) {
-      listener.childMovedAnywhere(new MoveEvent(event(moved.child()), moved.from()));
+      listener.onEvent(new MovedAnywhere(new MoveEvent(event(moved.child()), moved.from())));
     } else if (change instanceof Crashed crashed) {
-      listener.childCrashedAnywhere(crash(crashed.child()));
+      listener.onEvent(new CrashedAnywhere(crash(crashed.child())));
     } else if (change instanceof GivenUp givenUp) {
-      listener.childGivenUpAnywhere(givenUp(givenUp.child()));
+      listener.onEvent(new GivenUpAnywhere(givenUp(givenUp.child())));
     }
   }
 

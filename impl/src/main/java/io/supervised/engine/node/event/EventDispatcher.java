@@ -71,21 +71,31 @@ public final class EventDispatcher implements AutoCloseable {
     }
   }
 
-  public synchronized void postNodeEvent(Consumer<SupervisorListener> event) {
+  public void postNodeEvent(SupervisorEvent event) {
+    postNodeTask(target -> target.onEvent(event));
+  }
+
+  public void postChildEvent(SupervisorEvent event) {
+    postChildTask(target -> target.onEvent(event));
+  }
+
+  /** Runs a task on the listener's thread. It is ordered, held and dropped like a node event. */
+  public synchronized void postNodeTask(Consumer<SupervisorListener> task) {
     if (held != null) {
-      held.add(event);
+      held.add(task);
     } else if (thread.getQueue().size() < MAX_QUEUED_WITH_NODE_EVENTS) {
       droppingNodeEvents.set(false);
-      enqueue(event);
+      enqueue(task);
     } else if (droppingNodeEvents.compareAndSet(false, true)) {
       OperationLog.LOG.nodeEventsDropped(MAX_QUEUED_WITH_NODE_EVENTS);
     }
   }
 
-  public void postChildEvent(Consumer<SupervisorListener> event) {
+  /** Runs a task on the listener's thread. It is ordered and dropped like a child event. */
+  public void postChildTask(Consumer<SupervisorListener> task) {
     if (thread.getQueue().size() < MAX_QUEUED) {
       droppingChildEvents.set(false);
-      enqueue(event);
+      enqueue(task);
     } else if (droppingChildEvents.compareAndSet(false, true)) {
       EngineLog.LOG.eventsDropped(MAX_QUEUED);
     }

@@ -19,6 +19,29 @@ final class FlightEvents {
 
   private FlightEvents() {}
 
+  /** Records an event of a node, of the quorum or of a local child, and ignores all others. */
+  static void commit(SupervisorEvent event) {
+    if (event instanceof SupervisorEvent.NodeUp up) {
+      new NodeUp(up.node()).commit();
+    } else if (event instanceof SupervisorEvent.NodeDown down) {
+      new NodeDown(down.node()).commit();
+    } else if (event instanceof SupervisorEvent.QuorumLost lost) {
+      new QuorumLost(lost.quorum().node()).commit();
+    } else if (event instanceof SupervisorEvent.QuorumRegained regained) {
+      new QuorumRegained(regained.quorum().node()).commit();
+    } else if (event instanceof SupervisorEvent.ChildStarted started) {
+      new ChildStarted(started.child()).commit();
+    } else if (event instanceof SupervisorEvent.ChildStopped stopped) {
+      new ChildStopped(stopped.child()).commit();
+    } else if (event instanceof SupervisorEvent.ChildMoved moved) {
+      new ChildMoved(moved).commit();
+    } else if (event instanceof SupervisorEvent.ChildCrashed crashed) {
+      new ChildCrashed(crashed.crash()).commit();
+    } else if (event instanceof SupervisorEvent.ChildGivenUp ended) {
+      new ChildGivenUp(ended.givenUp()).commit();
+    }
+  }
+
   @Category("Supervised")
   @StackTrace(false)
   abstract static class NodeFlightEvent extends Event {
@@ -112,10 +135,10 @@ final class FlightEvents {
     @Label("Reason")
     final String reason;
 
-    ChildMoved(ChildArrival arrival) {
-      super(arrival.event().child());
-      from = arrival.event().from().name();
-      reason = arrival.reason().toString();
+    ChildMoved(SupervisorEvent.ChildMoved moved) {
+      super(moved.move().child());
+      from = moved.move().from().name();
+      reason = moved.reason().toString();
     }
   }
 

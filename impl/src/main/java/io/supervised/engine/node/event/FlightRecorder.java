@@ -15,8 +15,8 @@ public final class FlightRecorder {
     }
   }
 
-  /** Wraps the listener so that this node's events are recorded before it receives them, if Flight Recorder is available. */
-  public static SupervisorListener recorded(SupervisorListener listener) {
-    return PRESENT ? new FlightListener(listener) : listener;
+  /** Returns the listener that records this node's events, or one that ignores them if Flight Recorder is not available. */
+  public static SupervisorListener listener() {
+    return PRESENT ? FlightEvents::commit : SupervisorListener.NONE;
   }
 }

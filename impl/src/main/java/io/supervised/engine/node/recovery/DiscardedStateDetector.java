@@ -5,6 +5,7 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.node.event.EventDispatcher;
+import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -130,7 +131,8 @@ public final class DiscardedStateDetector {
   /** Returns the name of the child. */
   private String fire(String key, Snapshot state) {
     String child = RegistryKey.name(RegistryKey.childOf(key));
-    events.postNodeEvent(listener -> event(child, state).ifPresent(listener::stateDiscarded));
+    events.postNodeTask(
+        listener -> event(child, state).map(StateDiscarded::new).ifPresent(listener::onEvent));
     return child;
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.node.event.SupervisorEvent.StartedAnywhere;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.ReplicatedMap;
@@ -11,7 +12,6 @@ import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.registry.WriteListener;
-import io.supervised.event.ChildEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,13 +40,8 @@ class ClusterWatchTest {
   }
 
   @Test
-  void the_registry_is_observed_if_the_listener_watches_the_cluster() {
-    begin(new SupervisorListener() {
-      @Override
-      public boolean watchesCluster() {
-        return true;
-      }
-    });
+  void the_registry_is_observed_if_one_listener_watches_the_cluster() {
+    begin(SupervisorListener.all(SupervisorListener.NONE, new StartRecorder(new ArrayList<>())));
     assertThat(map.observers).hasSize(1);
   }
 
@@ -59,19 +54,7 @@ class ClusterWatchTest {
 
   private List<String> reportedWhenStartedOn(ClusterNode self) {
     List<String> reported = new CopyOnWriteArrayList<>();
-    begin(
-        new SupervisorListener() {
-          @Override
-          public boolean watchesCluster() {
-            return true;
-          }
-
-          @Override
-          public void childStartedAnywhere(ChildEvent event) {
-            reported.add(event.name());
-          }
-        },
-        self);
+    begin(new StartRecorder(reported), self);
     return reported;
   }
 
@@ -85,6 +68,21 @@ class ClusterWatchTest {
             listener, "watch-test-events", getClass().getClassLoader(), System::nanoTime)) {
       registry.open(map, new NoWrites());
       new ClusterWatch(events).begin(listener, registry, self);
+    }
+  }
+
+  private record StartRecorder(List<String> names) implements SupervisorListener {
+
+    @Override
+    public void onEvent(SupervisorEvent event) {
+      if (event instanceof StartedAnywhere started) {
+        names.add(started.child().name());
+      }
+    }
+
+    @Override
+    public boolean watchesCluster() {
+      return true;
     }
   }
 

@@ -8,6 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.node.event.SupervisorEvent.ChildStarted;
+import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
+import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes.RecordingListener;
 import io.supervised.event.ChildEvent;
@@ -38,10 +41,10 @@ class EventDispatcherTest {
 
   @Test
   void an_observer_that_throws_does_not_prevent_later_events() {
-    dispatcher.postNodeEvent(listener -> {
+    dispatcher.postNodeTask(listener -> {
       throw new IllegalStateException("from an observer");
     });
-    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeEvent(new NodeUp(NODE));
     dispatcher.close();
     assertThat(recorder.entries()).containsExactly("up a");
   }
@@ -49,8 +52,8 @@ class EventDispatcherTest {
   @Test
   void only_node_events_are_held_until_the_start_has_succeeded() {
     dispatcher.hold();
-    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
-    dispatcher.postChildEvent(listener -> listener.childStarted(CHILD));
+    dispatcher.postNodeEvent(new NodeUp(NODE));
+    dispatcher.postChildEvent(new ChildStarted(CHILD));
     dispatcher.release();
     dispatcher.close();
     assertThat(recorder.entries()).containsExactly("started x", "up a");
@@ -59,7 +62,7 @@ class EventDispatcherTest {
   @Test
   void held_events_are_not_delivered_after_a_failed_start() {
     dispatcher.hold();
-    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeEvent(new NodeUp(NODE));
     dispatcher.close();
     assertThat(recorder.entries()).isEmpty();
   }
@@ -68,15 +71,15 @@ class EventDispatcherTest {
   void a_blocked_observer_loses_excess_child_events_but_not_node_events() {
     CountDownLatch blocked = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    dispatcher.postNodeEvent(listener -> {
+    dispatcher.postNodeTask(listener -> {
       blocked.countDown();
       awaitQuietly(release);
     });
     awaitQuietly(blocked);
     for (int event = 0; event < EventDispatcher.MAX_QUEUED + 100; event++) {
-      dispatcher.postChildEvent(listener -> listener.childStarted(CHILD));
+      dispatcher.postChildEvent(new ChildStarted(CHILD));
     }
-    dispatcher.postNodeEvent(listener -> listener.nodeDown(NODE));
+    dispatcher.postNodeEvent(new NodeDown(NODE, DepartureKind.LEFT));
     release.countDown();
     await().atMost(SOON).untilAsserted(() -> assertThat(recorder.entries()).endsWith("down a"));
     assertThat(recorder.entries()).hasSize(EventDispatcher.MAX_QUEUED + 1);
@@ -87,12 +90,12 @@ class EventDispatcherTest {
   void a_blocked_observer_is_logged_once_with_its_stack_trace() {
     CountDownLatch blocked = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    dispatcher.postNodeEvent(listener -> {
+    dispatcher.postNodeTask(listener -> {
       blocked.countDown();
       awaitQuietly(release);
     });
     awaitQuietly(blocked);
-    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeEvent(new NodeUp(NODE));
     now.set(EventDispatcher.BLOCKED_THRESHOLD.toNanos() - 1);
     dispatcher.checkBlocked();
     assertThat(log.with("SUPV00053")).isEmpty();
@@ -116,17 +119,17 @@ class EventDispatcherTest {
   void node_events_are_dropped_at_a_higher_limit() {
     CountDownLatch blocked = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    dispatcher.postNodeEvent(listener -> {
+    dispatcher.postNodeTask(listener -> {
       blocked.countDown();
       awaitQuietly(release);
     });
     awaitQuietly(blocked);
     for (int event = 0; event < EventDispatcher.MAX_QUEUED_WITH_NODE_EVENTS + 100; event++) {
-      dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+      dispatcher.postNodeEvent(new NodeUp(NODE));
     }
     assertThat(log.with("SUPV00054")).hasSize(1);
     release.countDown();
-    dispatcher.postNodeEvent(listener -> listener.nodeDown(NODE));
+    dispatcher.postNodeEvent(new NodeDown(NODE, DepartureKind.LEFT));
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(recorder.entries())
@@ -137,8 +140,8 @@ class EventDispatcherTest {
   @Test
   void an_observer_that_never_returns_does_not_block_shutdown() {
     CountDownLatch never = new CountDownLatch(1);
-    dispatcher.postNodeEvent(listener -> awaitQuietly(never));
-    dispatcher.postNodeEvent(listener -> listener.nodeUp(NODE));
+    dispatcher.postNodeTask(listener -> awaitQuietly(never));
+    dispatcher.postNodeEvent(new NodeUp(NODE));
     dispatcher.close();
     assertThat(recorder.entries()).isEmpty();
   }

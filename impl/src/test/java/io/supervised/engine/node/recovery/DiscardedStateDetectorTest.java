@@ -18,7 +18,7 @@ import io.supervised.engine.codec.References;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.node.event.EventDispatcher;
-import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
@@ -54,12 +54,7 @@ class DiscardedStateDetectorTest {
   private final Queue<Runnable> timers = new ArrayDeque<>();
   private final List<StateEvent> received = new CopyOnWriteArrayList<>();
   private final EventDispatcher events = new EventDispatcher(
-      new SupervisorListener() {
-        @Override
-        public void stateDiscarded(StateEvent event) {
-          received.add(event);
-        }
-      },
+      event -> received.add(((StateDiscarded) event).state()),
       "discarded-states-test",
       DiscardedStateDetectorTest.class.getClassLoader(),
       System::nanoTime);

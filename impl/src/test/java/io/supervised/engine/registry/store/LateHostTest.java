@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Durability;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.event.SupervisorEvent;
+import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.testing.StoredCounter;
 import io.supervised.engine.testing.TestNodes;
@@ -40,8 +42,10 @@ class LateHostTest implements SupervisorListener {
   }
 
   @Override
-  public void stateDiscarded(StateEvent event) {
-    discarded.add(event);
+  public void onEvent(SupervisorEvent event) {
+    if (event instanceof StateDiscarded lost) {
+      discarded.add(lost.state());
+    }
   }
 
   @ParameterizedTest
