@@ -1,19 +1,20 @@
 package io.supervised.engine.child.ledger;
 
-import static io.supervised.engine.child.ledger.Requests.CODEC;
-import static io.supervised.engine.child.ledger.Requests.SUBMIT;
-import static io.supervised.engine.child.ledger.Requests.VALUES;
-import static io.supervised.engine.child.ledger.Requests.method;
+import static io.supervised.engine.ledger.Requests.CODEC;
+import static io.supervised.engine.ledger.Requests.SUBMIT;
+import static io.supervised.engine.ledger.Requests.VALUES;
+import static io.supervised.engine.ledger.Requests.method;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.ledger.Requests;
 import io.supervised.ChildFailedException;
-import io.supervised.engine.child.ledger.Requests.Declined;
-import io.supervised.engine.child.ledger.Requests.Deposit;
-import io.supervised.engine.child.ledger.Requests.Iban;
-import io.supervised.engine.child.ledger.Requests.Withdrawal;
+import io.supervised.engine.ledger.Requests.Declined;
+import io.supervised.engine.ledger.Requests.Deposit;
+import io.supervised.engine.ledger.Requests.Iban;
+import io.supervised.engine.ledger.Requests.Withdrawal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;

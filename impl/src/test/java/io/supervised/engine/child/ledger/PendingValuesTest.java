@@ -1,11 +1,12 @@
 package io.supervised.engine.child.ledger;
 
-import static io.supervised.engine.child.ledger.Requests.codec;
-import static io.supervised.engine.child.ledger.Requests.method;
+import static io.supervised.engine.ledger.Requests.codec;
+import static io.supervised.engine.ledger.Requests.method;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.supervised.engine.ledger.Requests;
 import io.supervised.FormerNames;
 import io.supervised.Receive;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.supervised.engine.child.ledger;
+package io.supervised.engine.ledger;
 
+import io.supervised.engine.child.ledger.StoredValues;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
@@ -17,12 +18,12 @@ import java.util.stream.Stream;
 
 /** A bean with keyed calls, and requests to it that all differ. Stored fingerprints depend on the names in this file. */
 @SuppressWarnings({"SameNameButDifferent", "UnusedVariable", "NullOptional"})
-class Requests {
-  interface Deposit {
+public class Requests {
+  public interface Deposit {
     record Request(long cents) {}
   }
 
-  interface Withdrawal {
+  public interface Withdrawal {
     record Request(long cents) {}
   }
 
@@ -50,11 +51,11 @@ class Requests {
   }
 
   /** Caches its hash code, as {@code String} does. */
-  static final class Iban {
+  public static final class Iban {
     private final String text;
     private int hash;
 
-    Iban(String text) {
+    public Iban(String text) {
       this.text = text;
     }
 
@@ -104,20 +105,20 @@ class Requests {
     }
   }
 
-  static final class Declined extends Exception {
+  public static final class Declined extends Exception {
     private static final long serialVersionUID = 1;
 
     final long missing;
 
-    Declined(long missing) {
+    public Declined(long missing) {
       super("no funds");
       this.missing = missing;
     }
   }
 
-  static final Codec CODEC = codec(Requests.class);
-  static final StoredValues VALUES = new StoredValues(Requests.class, CODEC);
-  static final Method SUBMIT = method(Requests.class, "submit", Object.class);
+  public static final Codec CODEC = codec(Requests.class);
+  public static final StoredValues VALUES = new StoredValues(Requests.class, CODEC);
+  public static final Method SUBMIT = method(Requests.class, "submit", Object.class);
 
   public void submit(Object request) throws Declined {}
 
@@ -128,7 +129,7 @@ class Requests {
   public void allow(
       Patch patch, Card card, Alert alert, Contract contract, Iban to, Ticket ticket, Link link) {}
 
-  static List<Object> different() {
+  public static List<Object> different() {
     return Arrays.asList(
         null,
         "1",
@@ -159,7 +160,7 @@ class Requests {
         Link.ring(2, 1));
   }
 
-  static Codec codec(Class<?>... beans) {
+  public static Codec codec(Class<?>... beans) {
     return new Codec(
         AllowList.of(List.of(beans), List.of()),
         Requests.class.getClassLoader(),
@@ -167,7 +168,7 @@ class Requests {
         References.NONE);
   }
 
-  static Method method(Class<?> bean, String name, Class<?>... parameters) {
+  public static Method method(Class<?> bean, String name, Class<?>... parameters) {
     try {
       return bean.getMethod(name, parameters);
     } catch (NoSuchMethodException missing) {
