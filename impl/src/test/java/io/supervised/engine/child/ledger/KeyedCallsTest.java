@@ -9,8 +9,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.ledger.Requests;
 import io.supervised.ChildFailedException;
+import io.supervised.engine.ledger.Requests;
 import io.supervised.engine.ledger.Requests.Declined;
 import io.supervised.engine.ledger.Requests.Deposit;
 import io.supervised.engine.ledger.Requests.Iban;
