@@ -130,7 +130,7 @@ public interface ChildContext {
    * @throws IllegalArgumentException if an argument is null or out of range, or no {@link Receive} method accepts the message
    * @throws SerializationException if the message cannot be serialized
    * @throws OutboxFullException if pending reminders and messages would exceed four times {@code supervised.state.max-size}
-   * @throws SupervisedException if the cluster is below format level 2, or this activation has taken its last snapshot
+   * @throws SupervisedException if this activation has taken its last snapshot
    */
   default void remind(String name, Instant due, Object message) {
     throw new UnsupportedOperationException("remind");
@@ -183,7 +183,7 @@ public interface ChildContext {
    *     exist and its name violates {@link Supervised#names()}
    * @throws SerializationException if the message cannot be serialized
    * @throws OutboxFullException if the outbox is full for this receiver, or has reached its size limit
-   * @throws SupervisedException if the cluster is below format level 2, or this activation has taken its last snapshot
+   * @throws SupervisedException if this activation has taken its last snapshot
    */
   default void sendReliably(Child<?> receiver, Object message) {
     throw new UnsupportedOperationException("sendReliably");

@@ -47,6 +47,13 @@ interface ConfigLog extends BasicLogger {
 
   @LogMessage(level = Logger.Level.WARN)
   @Message(
+      id = 1210,
+      value =
+          "%s = %d is obsolete, so the node announces level %d. Set that level, or remove the key")
+  void obsoleteLevel(String key, int configured, int announced);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
       id = 305,
       value = "The key '%s' has no effect without '%s': a single-machine cluster uses 127.0.0.1")
   void withoutHosts(String key, String hosts);

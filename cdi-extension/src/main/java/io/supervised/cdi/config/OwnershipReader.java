@@ -57,13 +57,7 @@ final class OwnershipReader {
             + Durations.format(startTimeout),
         startTimeout.dividedBy(2));
     OwnershipOptions options = new OwnershipOptions(
-        lease,
-        quorum,
-        !strict,
-        available,
-        tieBreaker(cluster, lease),
-        patience,
-        keys.number(FORMAT_LEVEL, FormatGate.BASELINE, FormatGate.CURRENT, FormatGate.CURRENT));
+        lease, quorum, !strict, available, tieBreaker(cluster, lease), patience, formatLevel());
     if (discovery instanceof DatabaseDiscovery database) {
       checkElastic(options, TransportReader.DATA_SOURCE + " is set");
       if (database.outageTolerance().compareTo(lease.multipliedBy(3)) < 0) {
@@ -80,12 +74,17 @@ final class OwnershipReader {
     return options;
   }
 
+  private int formatLevel() {
+    int level = keys.number(FORMAT_LEVEL, 1, FormatGate.CURRENT, FormatGate.CURRENT);
+    if (level < FormatGate.BASELINE) {
+      ConfigLog.LOG.obsoleteLevel(FORMAT_LEVEL, level, FormatGate.BASELINE);
+    }
+    return Math.max(level, FormatGate.BASELINE);
+  }
+
   private void checkElastic(OwnershipOptions options, String reason) {
     if (options.available()) {
       keys.problem("supervised.partition", "available", "'safe', since " + reason);
-    }
-    if (options.formatLevel() == FormatGate.BASELINE) {
-      keys.problem(FORMAT_LEVEL, "1", "at least 2, since " + reason);
     }
   }
 

@@ -41,14 +41,21 @@ class TransportReaderTest {
     "transport.outage-tolerance, long",
     "transport.data-source, ''",
     "quorum.size, 2",
-    "partition, available",
-    "cluster.format-level, 1"
+    "partition, available"
   })
   void a_value_that_does_not_suit_a_data_source_is_one_problem(String key, String value) {
     values.put("supervised.transport.data-source", "shop");
     values.put("supervised." + key, value);
     reader.node();
     assertThat(reader.problems()).singleElement().asString().contains("supervised." + key);
+  }
+
+  @Test
+  void format_level_1_is_accepted_as_level_2() {
+    values.put("supervised.transport.data-source", "shop");
+    values.put("supervised.cluster.format-level", "1");
+    assertThat(reader.node().ownership().formatLevel()).isEqualTo(2);
+    assertThat(reader.problems()).isEmpty();
   }
 
   @Test

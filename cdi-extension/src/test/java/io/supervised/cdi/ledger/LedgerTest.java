@@ -391,17 +391,4 @@ class LedgerTest {
       assertThat(wallet.add("k1", 1)).isEqualTo(1);
     }
   }
-
-  @Test
-  void a_cluster_at_format_level_1_refuses_all_three() {
-    try (Application old = Application.start(
-        TestPorts.draw(), Map.of("supervised.cluster.format-level", "1"), Wallet.class)) {
-      Wallet wallet = old.supervisor().child(Wallet.class, "old").proxy();
-      assertThatThrownBy(() -> wallet.add("k", 1)).hasMessageContaining("SUPV03505");
-      assertThatThrownBy(() -> wallet.transfer("other", 1)).hasMessageContaining("SUPV03505");
-      assertThatThrownBy(() -> wallet.remindEvery(Duration.ofDays(1)))
-          .hasMessageContaining("SUPV03505");
-      assertThat(wallet.balance()).isZero();
-    }
-  }
 }

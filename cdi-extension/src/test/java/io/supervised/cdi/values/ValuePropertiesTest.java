@@ -16,7 +16,6 @@ import io.supervised.SerializationException;
 import io.supervised.Supervised;
 import io.supervised.SupervisedException;
 import io.supervised.cdi.Application;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.state.InstanceState;
 import io.supervised.engine.child.state.StateJson;
 import io.supervised.engine.child.state.StateOwner;
@@ -56,7 +55,6 @@ class ValuePropertiesTest {
   private static final int SCHEMAS = 4;
   private static final int GRAPHS = 15;
   private static final int MAX_BYTES = 64 << 10;
-  private static final FormatGate LEVEL = () -> FormatGate.CURRENT;
 
   /** The first size is within the limit in Java serialization, but not with a copy of the string in each line. The second is near it. */
   private static final List<Integer> MANY_LINES = List.of(1400, 7000);
@@ -123,7 +121,7 @@ class ValuePropertiesTest {
     final Vault vault = new Vault();
     final StateRules rules =
         StateRules.of(Vault.class, Durability.EACH_CALL, Duration.ZERO, 0).orElseThrow();
-    final InstanceState state = new InstanceState(rules, LEVEL);
+    final InstanceState state = new InstanceState(rules);
     final Codec codec;
 
     Release(ClassLoader classes) {
@@ -266,7 +264,7 @@ class ValuePropertiesTest {
     assertEqual(
         graph,
         new Release(first)
-            .restore(StateJson.parse(json, saved, original.rules, original.codec, LEVEL))
+            .restore(StateJson.parse(json, saved, original.rules, original.codec))
             .vault
             .value);
     try {

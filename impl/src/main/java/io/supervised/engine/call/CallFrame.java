@@ -76,7 +76,7 @@ sealed interface CallFrame {
   /** Reports that a call is deadlocked and must not start. */
   record Deadlocked(CallId call, String cycle) implements CallFrame {}
 
-  /** Sent once per session and ignored on receipt. A node of format level 1 omits the context of its requests until it gets this. */
+  /** Ignored. Release 95a146de sends it once per session. */
   record TakesContext() implements CallFrame {}
 
   /**

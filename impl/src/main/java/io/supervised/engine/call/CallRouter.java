@@ -347,8 +347,6 @@ public final class CallRouter {
     CallIdentity identity = keyOf(plan, arguments);
     if (cluster.hasLostQuorum()) {
       throw CallLog.LOG.quorumLost(child);
-    } else if (identity != null) {
-      local.checkFormatLevel(child);
     }
     local.chains().awaitOutputGate();
     List<String> context = local.propagation().capture(child, false);

@@ -1,9 +1,7 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.child.NodeDeliveries;
-import io.supervised.engine.child.ledger.LedgerLog;
 import io.supervised.engine.codec.Codec;
 import java.util.function.LongSupplier;
 
@@ -27,13 +25,5 @@ record LocalCallContext(
 
   NodeDeliveries deliveries() {
     return children.host().orElseThrow().deliveries();
-  }
-
-  /** A node of format level 1 would ignore the identity of a call, and run its duplicates. */
-  void checkFormatLevel(String child) {
-    FormatGate formats = children.host().orElseThrow().rollout();
-    if (!formats.allows(2)) {
-      throw LedgerLog.LOG.needsLevel(child, formats.level());
-    }
   }
 }

@@ -23,7 +23,7 @@ record MessageTransport(
     Route.ToChild route = (Route.ToChild) message.route();
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     try {
-      local.checkFormatLevel(route.child());
+
       PendingCall call = new PendingCall(
           route.child(),
           CallPlan.ofMessage(route.type()),

@@ -26,7 +26,6 @@ final class PeerSession {
   private boolean hasReceived;
   private long stamp;
   private long receivedAt;
-  private volatile boolean introduced;
 
   PeerSession(NodeId self, NodeId peer, SendQueue queue) {
     this.self = self;
@@ -40,15 +39,6 @@ final class PeerSession {
 
   NodeId peer() {
     return peer;
-  }
-
-  /** Whether {@link CallFrame.TakesContext} was sent. */
-  boolean isIntroduced() {
-    return introduced;
-  }
-
-  void markIntroduced() {
-    introduced = true;
   }
 
   /** Whether the send queue is so full that no more calls should be sent to the peer. */

@@ -1,7 +1,6 @@
 package io.supervised.engine.call;
 
 import io.supervised.engine.call.CallFrame.Beacon;
-import io.supervised.engine.call.CallFrame.TakesContext;
 import io.supervised.engine.core.NodeId;
 import java.util.Collection;
 import java.util.Collections;
@@ -67,13 +66,7 @@ final class PeerSessions {
 
   /** Sends a frame; false if it was definitely not sent. */
   boolean send(PeerSession session, CallFrame frame) {
-    if (!session.isIntroduced() && transmit(session, new TakesContext())) {
-      session.markIntroduced();
-    }
-    return transmit(session, frame);
-  }
 
-  private boolean transmit(PeerSession session, CallFrame frame) {
     return session.send(number -> FrameCodec.encode(
         new Envelope(session.self(), session.peer(), number, clock.getAsLong(), frame)));
   }

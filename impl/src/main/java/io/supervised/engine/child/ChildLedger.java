@@ -244,8 +244,7 @@ final class ChildLedger {
   void checkWritable() {
     if (keeper.isFrozen()) {
       throw child.committing().outcomeUnknown(WriteOutcome.ACTIVATION_ENDED.description());
-    } else if (!host.rollout().allows(2)) {
-      throw LedgerLog.LOG.needsLevel(child.plan().name(), host.rollout().level());
+
     } else if (keeper.rules().isStateless() && !LedgerSection.fits(keeper.checkpoint())) {
       throw LedgerLog.LOG.foreignState(child.plan().name());
     }

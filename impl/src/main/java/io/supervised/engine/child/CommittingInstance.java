@@ -154,11 +154,6 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   }
 
   @Override
-  public int formatLevel() {
-    return host.rollout().level();
-  }
-
-  @Override
   public boolean isStopping() {
     return !child.end().isStartingOrActive();
   }

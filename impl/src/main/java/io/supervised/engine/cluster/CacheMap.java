@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
@@ -36,7 +35,7 @@ final class CacheMap implements ReplicatedMap {
   private final PartialWrites partial;
   private final BatchedWrites batched;
   private final RemoteReader remote;
-  private final FormatGate formats;
+
   private volatile @Nullable CachedView cachedView;
 
   /** Caches the view for a topology and the reachable members: every write reads it, and it seldom changes. */
@@ -48,9 +47,8 @@ final class CacheMap implements ReplicatedMap {
    *
    * @param replicated whether every member has every entry
    */
-  CacheMap(
-      Cache<String, byte[]> cache, boolean replicated, Optional<Store> store, FormatGate formats) {
-    this.formats = formats;
+  CacheMap(Cache<String, byte[]> cache, boolean replicated, Optional<Store> store) {
+
     this.store = store;
     this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
@@ -256,6 +254,6 @@ final class CacheMap implements ReplicatedMap {
 
   @Override
   public void observe(Observer observer) {
-    EntryListener.add(cache, observer, formats);
+    EntryListener.add(cache, observer);
   }
 }

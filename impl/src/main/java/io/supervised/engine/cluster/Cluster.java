@@ -1,7 +1,6 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.cluster.jgroups.GridTransport;
@@ -189,10 +188,10 @@ public final class Cluster {
    *
    * @throws StartupException if the other nodes use different registry settings
    */
-  public ReplicatedMap startData(ClusterEvents events, FormatGate formats) {
+  public ReplicatedMap startData(ClusterEvents events) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store(), formats);
+    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store());
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).forwardTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRowsListener(cache, map, store));

@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import java.io.Serializable;
@@ -17,23 +16,14 @@ import org.infinispan.notifications.cachelistener.filter.CacheEventFilter;
 @Listener(clustered = true, observation = Observation.POST)
 public final class EntryListener {
 
-  private static final int FILTER_LEVEL = 2;
-
   private final ReplicatedMap.Observer observer;
 
   private EntryListener(ReplicatedMap.Observer observer) {
     this.observer = observer;
   }
 
-  /** A node of format level 1 cannot install the filter, so a listener that is added beside one receives all states. */
-  static void add(
-      Cache<String, byte[]> cache, ReplicatedMap.Observer observer, FormatGate formats) {
-    EntryListener listener = new EntryListener(observer);
-    if (formats.allows(FILTER_LEVEL)) {
-      cache.addListener(listener, withoutStates(), null);
-    } else {
-      cache.addListener(listener);
-    }
+  static void add(Cache<String, byte[]> cache, ReplicatedMap.Observer observer) {
+    cache.addListener(new EntryListener(observer), withoutStates(), null);
   }
 
   /**

@@ -32,12 +32,6 @@ public interface EvolutionLog extends BasicLogger {
   void unknownField(String child, String path, String bean);
 
   @Message(
-      id = 2002,
-      value =
-          "The state needs format level 2. Upgrade all nodes, and remove supervised.cluster.format-level. At level 1: %s")
-  String needsLevel(String reason);
-
-  @Message(
       id = 2003,
       value =
           "The state has nested values of another release, and needs Java serialization as a whole (see SUPV04000)."

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Transfers exceptions that cannot be serialized, such as a constraint violation that refers to its bean. Found by {@link
  * java.util.ServiceLoader}. If a method throws, the caller gets a {@link io.supervised.ChildFailedException}.
  *
- * <p>The description takes the place of the serialized exception in the reply. A node of format level 1 finds no exception there, and
- * falls back to {@code ChildFailedException} too.
+ * <p>The description takes the place of the serialized exception in the reply.
  */
 public interface ExceptionAdapter {
 
@@ -29,7 +28,7 @@ public interface ExceptionAdapter {
       ClassLoader loader)
       throws ReflectiveOperationException;
 
-  /** Describes what a serializable exception loses in transient fields, or returns null. A node of format level 1 ignores it. */
+  /** Describes what a serializable exception loses in transient fields, or returns null. */
   @Nullable
   Map<String, ?> describeTransient(Throwable thrown, Predicate<Object> serializable);
 

@@ -145,6 +145,13 @@ public interface EngineLog extends BasicLogger {
   StartupException refused(String node, String reason);
 
   @Message(
+      id = 298,
+      value =
+          "Node '%s' cannot join: the members %s are at format level 1. First run release 95a146de on all members,"
+              + " without supervised.cluster.format-level=1, then upgrade to this version")
+  StartupException outdatedMembers(String node, List<String> members);
+
+  @Message(
       id = 25,
       value = "The node cannot listen for peers at %s: %s. Free the port, or configure a local"
           + " address and a free port")

@@ -1,12 +1,14 @@
 package io.supervised.engine.node;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.arbiter.DatabaseProof;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.AwaitedNodes;
+import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.options.Configuration;
@@ -76,6 +78,18 @@ record JoinSequence(String name, Configuration configuration, EventLoop loop, Cl
       throw new IllegalStateException(refused);
     } catch (InterruptedException stop) {
       throw interrupted();
+    }
+    checkFormatLevel();
+  }
+
+  /** A node learns the members' levels from its first epoch. Members below the baseline run no replica rounds, and misread this node's states. */
+  private void checkFormatLevel() {
+    List<String> outdated = otherMembers(loop.state()).stream()
+        .filter(member -> FormatLevels.of(member) < FormatGate.BASELINE)
+        .map(Member::name)
+        .toList();
+    if (!outdated.isEmpty()) {
+      throw EngineLog.LOG.outdatedMembers(name, outdated);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.supervised.engine.node;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.arbiter.JdbcNodeTable;
@@ -79,8 +78,7 @@ final class ProtocolSetup {
   static boolean hasElasticList(Configuration configuration) {
     return configuration.cluster().discovery() instanceof HostsDiscovery
         && configuration.cluster().credentials().isPresent()
-        && !configuration.ownership().available()
-        && configuration.ownership().formatLevel() > FormatGate.BASELINE;
+        && !configuration.ownership().available();
   }
 
   static boolean isUnlisted(Configuration configuration) {

@@ -55,7 +55,6 @@ final class RegistryStartup {
         options.startTimeout(),
         options.store(),
         parts.loop::stateNow,
-        parts.formats,
         cluster::segmentOfKey,
         cluster::reaches,
         parts.segments::recovered);
@@ -93,7 +92,7 @@ final class RegistryStartup {
 
   private ReplicatedMap start() {
     try {
-      ReplicatedMap data = parts.connections.cluster().startData(events, parts.formats);
+      ReplicatedMap data = parts.connections.cluster().startData(events);
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that a node executes for the admin endpoint of any node. They are sent as calls under the name of a registrar, so release
- * d8b219a refuses them as calls of an unknown type. Signatures and records are wire format.
+ * The requests that a node executes for the admin endpoint of any node. They are sent as calls under the name of a registrar.
+ * Signatures and records are wire format.
  *
  * <p>An empty result for a child means that nothing was done because the child is starting, stopping or moving; the sender tries again.
  */

@@ -68,10 +68,4 @@ public interface RegistryLog extends BasicLogger {
       value =
           "Node '%s' stops without having handed over its copies of %d segments. Check the problem list of the remaining nodes")
   void handoffIncomplete(String node, int segments);
-
-  @Message(
-      id = 2407,
-      value =
-          "In-sync replicas are not tracked at format level 1, so children that lose all replicas restart empty. Stop only one node at a time, upgrade all nodes, and remove supervised.cluster.format-level")
-  String untracked();
 }

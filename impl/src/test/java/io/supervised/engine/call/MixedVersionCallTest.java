@@ -9,7 +9,6 @@ import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.Request;
-import io.supervised.engine.call.CallFrame.TakesContext;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
@@ -125,11 +124,9 @@ class MixedVersionCallTest {
   }
 
   @Test
-  void the_first_call_carries_its_context_and_the_peer_is_invited_to_send_its_own()
-      throws Exception {
+  void the_first_call_carries_its_context() throws Exception {
     light();
     assertThat(request().context()).isEqualTo(CONTEXT);
-    assertThat(sent).first().isEqualTo(new TakesContext());
   }
 
   @Test

@@ -4,7 +4,6 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.RegistryKey;
@@ -35,11 +34,11 @@ class PartitionedCacheMapTest {
   }
 
   @Test
-  void owners_send_no_states_to_a_listener_of_the_current_format_level() throws Exception {
+  void owners_send_no_states_to_a_listener() throws Exception {
     Cache<String, byte[]> cache = start();
     start();
-    Set<String> current = observe(cache, FormatGate.CURRENT);
-    Set<String> baseline = observe(cache, FormatGate.BASELINE);
+    Set<String> current = observe(cache);
+
     start();
 
     for (String child : CHILDREN) {
@@ -47,10 +46,9 @@ class PartitionedCacheMapTest {
       cache.put(child, new byte[1]);
     }
 
-    await().atMost(SOON).untilAsserted(() -> {
-      assertThat(baseline).hasSize(2 * CHILDREN.size());
-      assertThat(current).containsExactlyInAnyOrderElementsOf(CHILDREN);
-    });
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(current).containsExactlyInAnyOrderElementsOf(CHILDREN));
   }
 
   @Test
@@ -72,10 +70,9 @@ class PartitionedCacheMapTest {
         .anyMatch(child -> map.getLocal(child) != null);
   }
 
-  private static Set<String> observe(Cache<String, byte[]> cache, int level) {
+  private static Set<String> observe(Cache<String, byte[]> cache) {
     Set<String> keys = ConcurrentHashMap.newKeySet();
-    new CacheMap(cache, false, Optional.empty(), () -> level)
-        .observe((key, entry) -> keys.add(key));
+    new CacheMap(cache, false, Optional.empty()).observe((key, entry) -> keys.add(key));
     return keys;
   }
 

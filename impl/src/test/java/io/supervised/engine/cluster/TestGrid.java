@@ -1,6 +1,5 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
@@ -106,7 +105,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
 
   static CacheMap map(Cache<String, byte[]> cache) {
     boolean replicated = !cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
-    return new CacheMap(cache, replicated, Optional.empty(), () -> FormatGate.CURRENT);
+    return new CacheMap(cache, replicated, Optional.empty());
   }
 
   Member member() {

@@ -7,7 +7,6 @@ import io.supervised.FormerNames;
 import io.supervised.Keep;
 import io.supervised.engine.child.state.Release;
 import io.supervised.engine.child.state.StateJson;
-import io.supervised.engine.child.state.StateValuesTest;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.tree.StateDocument;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -123,20 +121,10 @@ class StoredStatesTest {
   }
 
   @Test
-  void format_2_is_written_once_the_gate_allows_it() throws Exception {
-    AtomicInteger level = new AtomicInteger(1);
-    Release<Shop> release = new Release<>(new Shop(), 0, level::get);
-    byte[] legacy = release
-        .restore(
-            new Snapshot(0, release.codec.encode(new Object[] {"count", 3, "other", "x"}, "state")))
-        .take()
-        .bytes();
-    assertThat(release.codec.decode(legacy, 0, legacy.length, "state"))
-        .startsWith("count", 3L)
-        .endsWith("other", "x");
-    Object plain = new StateValuesTest.Box(new StateValuesTest.Link("a", 1));
-    assertThatThrownBy(new Release<>(plain, 0, level::get)::take).hasMessageContaining("SUPV02002");
-    level.set(2);
+  void a_state_of_format_1_is_saved_in_format_2_with_its_unknown_fields() throws Exception {
+    Release<Shop> release = new Release<>(new Shop());
+    release.restore(
+        new Snapshot(0, release.codec.encode(new Object[] {"count", 3, "other", "x"}, "state")));
     assertThat(StateJson.show(release.take())).contains("\"count\":3", "\"other\":\"x\"");
   }
 

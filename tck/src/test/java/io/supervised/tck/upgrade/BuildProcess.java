@@ -61,7 +61,13 @@ final class BuildProcess implements AutoCloseable {
 
   /** A node of the previous build. */
   static BuildProcess ofThePreviousBuild(String node, Path log) throws IOException {
-    return joined(new BuildProcess(node, previousClassPath(), log, PREVIOUS_LEVEL), log);
+    return ofThePreviousBuild(node, log, PREVIOUS_LEVEL);
+  }
+
+  /** The same, with a configured format level. */
+  static BuildProcess ofThePreviousBuild(String node, Path log, int formatLevel)
+      throws IOException {
+    return joined(new BuildProcess(node, previousClassPath(), log, formatLevel), log);
   }
 
   private static BuildProcess joined(BuildProcess started, Path log) throws IOException {

@@ -66,6 +66,18 @@ class RollingUpgradeTest {
   }
 
   @Test
+  void a_node_refuses_a_cluster_at_format_level_1_which_keeps_serving() throws IOException {
+    BuildProcess pinned = kept(BuildProcess.ofThePreviousBuild("pinned", logs, 1));
+    start(CHILDREN, pinned);
+    addsUpTo(1, pinned);
+    assertThatThrownBy(() -> BuildProcess.ofThisBuild("new", logs, 1))
+        .isInstanceOf(IllegalStateException.class);
+    assertThat(logs.resolve("new.log")).content().contains("SUPV01210", "SUPV00298");
+    areSpreadOver(Set.of("pinned"), pinned);
+    addsUpTo(2, pinned);
+  }
+
+  @Test
   void an_upgrade_can_be_taken_back() throws IOException {
     BuildProcess present = reversible("new");
     start(CHILDREN, present);

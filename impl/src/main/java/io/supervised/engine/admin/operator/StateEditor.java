@@ -173,8 +173,7 @@ final class StateEditor {
     if (!revision(current).equals(document.revision())) {
       throw AdminLog.LOG.changed(child.name(), document.revision());
     }
-    Snapshot next =
-        StateJson.parse(document.json(), current, rules(), node.codec(), node.formats());
+    Snapshot next = StateJson.parse(document.json(), current, rules(), node.codec());
     List<StateChanges.Change> first = new ArrayList<>();
     AtomicInteger total = new AtomicInteger();
     StateJson.compare(current, next, rules(), node.codec(), (field, from, to) -> {

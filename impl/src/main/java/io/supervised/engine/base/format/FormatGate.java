@@ -9,10 +9,10 @@ package io.supervised.engine.base.format;
  */
 @FunctionalInterface
 public interface FormatGate {
-  /** The level of release d8b219a, which announces none. */
-  int BASELINE = 1;
+  /** The lowest level with which this release forms a cluster: that of release 95a146de. */
+  int BASELINE = 2;
 
-  /** The level of this release. Release 95a146de has level 2. A format names its own level, never this constant. */
+  /** The level of this release.  A format names its own level, never this constant. */
   int CURRENT = 3;
 
   int level();

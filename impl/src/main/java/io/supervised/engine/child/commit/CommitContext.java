@@ -1,6 +1,5 @@
 package io.supervised.engine.child.commit;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.StateOwner;
 import io.supervised.engine.child.state.WriteOutcome;
@@ -28,11 +27,6 @@ public interface CommitContext {
 
   /** Whether other code may change the state while a call has the turn. */
   boolean hasConcurrentWriters();
-
-  /** The format level of the cluster. */
-  default int formatLevel() {
-    return FormatGate.BASELINE;
-  }
 
   /** Whether the activation is stopping or has stopped. */
   boolean isStopping();

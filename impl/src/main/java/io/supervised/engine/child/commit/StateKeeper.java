@@ -133,7 +133,7 @@ public final class StateKeeper {
 
   private InstanceState instanceState() {
     InstanceState state = retained;
-    return state == null ? new InstanceState(rules, child::formatLevel) : state;
+    return state == null ? new InstanceState(rules) : state;
   }
 
   private void takeInitialCheckpoint() {

@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a child recognize a repeated call. A request carries it as the first name and value of its context, from format level 2. */
+/** Lets a child recognize a repeated call. A request carries it as the first name and value of its context. */
 public sealed interface CallIdentity {
   String KEY = "\0key";
   String MESSAGE = "\0message";

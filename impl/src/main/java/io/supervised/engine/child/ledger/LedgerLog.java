@@ -68,13 +68,6 @@ public interface LedgerLog extends BasicLogger {
   OutboxFullException tooLarge(String child, int limit);
 
   @Message(
-      id = 3505,
-      value =
-          "Child '%s' cannot use reminders, reliable messages or idempotency keys at format level %d."
-              + " Upgrade all nodes, and remove supervised.cluster.format-level")
-  NotExecutedException needsLevel(String child, int level);
-
-  @Message(
       id = 3506,
       value =
           "Child '%s' cannot use reminders, reliable messages or idempotency keys, because it retains"

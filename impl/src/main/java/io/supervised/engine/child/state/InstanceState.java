@@ -1,13 +1,11 @@
 package io.supervised.engine.child.state;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.LedgerSection;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.codec.UnreadableStateException;
 import io.supervised.engine.codec.mapping.MismatchException;
 import io.supervised.engine.codec.tree.Shape;
-import io.supervised.engine.codec.tree.StateDocument;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.Objects;
@@ -17,12 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Takes and restores the snapshots of one activation. Methods throw whatever the code of the bean throws. Thread-safe. */
 public final class InstanceState {
   private final StateRules rules;
-  private final FormatGate formats;
+
   private volatile Shape root;
   private volatile @Nullable StateEncoder restoredEncoder;
-
-  /** A state of format 2 stays so in a cluster that was restarted at level 1, because format 1 cannot hold all of it. */
-  private volatile boolean wasDocument;
 
   private volatile @Nullable Baseline baseline;
 
@@ -34,9 +29,9 @@ public final class InstanceState {
    */
   private record Baseline(Snapshot restored, Snapshot saved) {}
 
-  public InstanceState(StateRules rules, FormatGate formats) {
+  public InstanceState(StateRules rules) {
     this.rules = rules;
-    this.formats = formats;
+
     this.root = rules.schema().root();
   }
 
@@ -52,7 +47,6 @@ public final class InstanceState {
   public boolean isBlank() {
     return baseline == null
         && !encoder().carriesData()
-        && formats.allows(2)
         && root.equals(rules.schema().root());
   }
 
@@ -68,22 +62,12 @@ public final class InstanceState {
   public Snapshot take(StateOwner subject, Codec codec, boolean forSections) throws Exception {
     @Nullable Object[] values = read(subject);
     Baseline before = baseline;
-    boolean legacy = !forSections && writesLegacy();
-    if (before != null || !legacy || values == null) {
-      Snapshot state = document(values, codec);
-      if (before != null
-          && state.hasSameContent(before.restored())
-          && (!forSections || LedgerSection.fits(before.saved()))) {
-        return before.saved();
-      } else if (!legacy || values == null) {
-        return state;
-      }
-    }
-    return new Snapshot(rules.version(), encoder().encodeLegacy(values, codec));
-  }
-
-  private boolean writesLegacy() {
-    return !wasDocument && !formats.allows(2);
+    Snapshot state = document(values, codec);
+    return before != null
+            && state.hasSameContent(before.restored())
+            && (!forSections || LedgerSection.fits(before.saved()))
+        ? before.saved()
+        : state;
   }
 
   private @Nullable Object @Nullable [] read(StateOwner subject) throws Exception {
@@ -109,9 +93,7 @@ public final class InstanceState {
    */
   public void restore(String child, StateOwner subject, Snapshot state, Codec codec)
       throws Exception {
-    if (StateDocument.isDocument(state.bytes())) {
-      wasDocument = true;
-    }
+
     Baseline before = baseline;
     // A rollback must also reset the fields that the old version lacks.
     Snapshot source =
@@ -120,7 +102,7 @@ public final class InstanceState {
         decode(child, source, codec, field -> rules.form().field(subject, field));
     rules.reportUnknown(child, decoded.unknownFields());
     StateEncoder restored = new StateEncoder(rules.schema(), decoded);
-    restoredEncoder = restored.carriesData() || !formats.allows(2) ? restored : null;
+    restoredEncoder = restored.carriesData() ? restored : null;
     try {
       rules.form().restore(subject, decoded.values(), decoded.version());
     } catch (InvocationTargetException thrown) {
@@ -133,15 +115,8 @@ public final class InstanceState {
 
   private StateDecoder.Decoded decode(
       String child, Snapshot state, Codec codec, IntFunction<@Nullable Object> initial) {
-    StateDecoder decoder = new StateDecoder(rules, codec);
     try {
-      StateDecoder.Decoded decoded = decoder.decode(state, root, initial);
-      if (decoded.unknown() != null && writesLegacy()) {
-        var unused = decoder
-            .legacy()
-            .asWritten(decoded.unknown().ofRoot()); // or no snapshot could be written
-      }
-      return decoded;
+      return new StateDecoder(rules, codec).decode(state, root, initial);
     } catch (MismatchException mismatch) {
       throw StateRules.unreadable(child, state, mismatch);
     }
@@ -155,8 +130,7 @@ public final class InstanceState {
       // under the old version.
       boolean extended = rules.form() instanceof KeepFieldsForm
           && decoded.version() == stored.version()
-          && !decoded.missingFields().isEmpty()
-          && !writesLegacy();
+          && !decoded.missingFields().isEmpty();
       return new Baseline(
           restored, extended ? new Snapshot(stored.version(), restored.bytes()) : stored);
     } catch (Exception noSnapshotYet) {

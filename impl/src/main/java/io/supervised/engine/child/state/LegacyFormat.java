@@ -6,20 +6,15 @@ import io.supervised.engine.codec.mapping.BeanSchema;
 import io.supervised.engine.codec.mapping.TreeBinder;
 import io.supervised.engine.codec.mapping.TreeBuilder;
 import io.supervised.engine.codec.tree.LimitExceededException;
-import io.supervised.engine.codec.tree.Name;
 import io.supervised.engine.codec.tree.NodeKind;
 import io.supervised.engine.codec.tree.Shape;
 import io.supervised.engine.codec.tree.TreeNode;
-import io.supervised.engine.codec.tree.UnknownValues;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** State format 1, of release d8b219a: a {@link Codec} frame with the one snapshot, or with the name and value of each field in turn. */
+/** Reads state format 1, of release d8b219a: a {@link Codec} frame with the one snapshot, or with the name and value of each field in turn. */
 record LegacyFormat(BeanSchema schema, StateSerialization serialization) {
   static final String STATE = "state";
 
@@ -52,33 +47,6 @@ record LegacyFormat(BeanSchema schema, StateSerialization serialization) {
     } catch (LimitExceededException | SerializationException onlyAsFrame) {
       return null;
     }
-  }
-
-  /**
-   * Writes a state for a cluster that has nodes of that release.
-   *
-   * @param stored the root as it was read; a renamed field keeps its stored name, by which those nodes know it
-   */
-  byte[] write(@Nullable Object[] values, Shape stored, @Nullable UnknownValues unknown) {
-    if (StateForm.isStateful(schema.root())) {
-      return serialization.codec().encode(values, STATE);
-    }
-    List<@Nullable Object> frame = new ArrayList<>();
-    for (int at = 0; at < values.length; at++) {
-      Name name = schema.root().fields().get(at);
-      frame.add(
-          name.former().isEmpty()
-              ? name.current()
-              : name.all()
-                  .filter(each -> stored.indexOf(each) >= 0)
-                  .findFirst()
-                  .orElse(name.current()));
-      frame.add(values[at]);
-    }
-    if (unknown != null) {
-      asWritten(unknown.ofRoot()).forEach((name, value) -> Collections.addAll(frame, name, value));
-    }
-    return serialization.codec().encode(frame.toArray(), STATE);
   }
 
   /** The fields of a root with the classes that its writer used, as this format delivers them. */

@@ -97,19 +97,6 @@ final class StateEncoder {
     return bytes;
   }
 
-  /** Format 1. */
-  byte[] encodeLegacy(@Nullable Object[] values, Codec codec) {
-    try {
-      return new LegacyFormat(schema, new StateSerialization(codec)).write(values, stored, unknown);
-    } catch (SerializationException refused) {
-      var unused = encode(schema.root(), values, codec); // throws if the level is not the cause
-      throw new SerializationException(
-          EvolutionLog.LOG.needsLevel(String.valueOf(refused.getMessage())),
-          refused.typeName(),
-          refused.path());
-    }
-  }
-
   /** Encodes decoded values, which may lack fields. */
   byte[] encode(Map<Integer, @Nullable Object> values, Codec codec) {
     Shape root = schema

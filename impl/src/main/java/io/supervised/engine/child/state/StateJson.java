@@ -1,7 +1,6 @@
 package io.supervised.engine.child.state;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.EvolutionLog;
 import io.supervised.engine.codec.LedgerSection;
@@ -93,22 +92,18 @@ public final class StateJson {
    * Returns the state that an edited copy of {@code current} describes, with the same version, or the bean's if that is lower. Placeholders keep their values, and reminders, messages and receipts are retained. Runs
    * constructors and the migration, but no method of a bean instance.
    */
-  public static Snapshot parse(
-      String json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
-    return parse(new StringReader(json), current, rules, codec, formats);
+  public static Snapshot parse(String json, Snapshot current, StateRules rules, Codec codec) {
+    return parse(new StringReader(json), current, rules, codec);
   }
 
   /** The same for a document of any size, which is read only as far as it can fit into a state. */
-  public static Snapshot parse(
-      Reader json, Snapshot current, StateRules rules, Codec codec, FormatGate formats) {
-    boolean legacy = !formats.allows(2) && !StateDocument.isDocument(current.bytes());
+  public static Snapshot parse(Reader json, Snapshot current, StateRules rules, Codec codec) {
+
     return LedgerSection.replace(
-        parseState(json, LedgerSection.strip(current), rules, codec, legacy),
-        LedgerSection.of(current));
+        parseState(json, LedgerSection.strip(current), rules, codec), LedgerSection.of(current));
   }
 
-  private static Snapshot parseState(
-      Reader json, Snapshot current, StateRules rules, Codec codec, boolean legacy) {
+  private static Snapshot parseState(Reader json, Snapshot current, StateRules rules, Codec codec) {
     StateDecoder decoder = new StateDecoder(rules, codec);
     int version = current.isNone() ? rules.version() : Math.min(current.version(), rules.version());
     try {
@@ -128,11 +123,11 @@ public final class StateJson {
           : null;
       StateDecoder.Decoded decoded = decoder.decode(edited, version, true);
       checkFields(decoded, names, !migrates && !before.root().type().equals(root.type()));
-      return unmigrated != null && !legacy
+      return unmigrated != null
           ? new Snapshot(version, unmigrated, current.lineageRound())
           : new Snapshot(
               decoded.version(),
-              encode(decoded, rules.schema(), codec, legacy),
+              new StateEncoder(rules.schema(), decoded).encode(decoded.values(), codec),
               current.lineageRound());
     } catch (LimitExceededException exceeded) {
       throw EvolutionLog.LOG.invalidJson(
@@ -164,17 +159,5 @@ public final class StateJson {
         throw new MismatchException("the field '" + path + "' is missing");
       }
     });
-  }
-
-  private static byte[] encode(
-      StateDecoder.Decoded decoded, BeanSchema schema, Codec codec, boolean legacy) {
-    StateEncoder encoder = new StateEncoder(schema, decoded);
-    if (!legacy) {
-      return encoder.encode(decoded.values(), codec);
-    } else if (decoded.values().size() < schema.types().size()) {
-      throw new MismatchException(
-          "the fields " + decoded.missingFields().values() + " are missing");
-    }
-    return encoder.encodeLegacy(decoded.values().values().toArray(), codec);
   }
 }

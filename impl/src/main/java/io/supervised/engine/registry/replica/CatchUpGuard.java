@@ -28,7 +28,7 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
   /**
    * This node's membership at one moment.
    *
-   * @param peers the other members; none while older versions are among them, which would not reply
+   * @param peers the other members
    */
   record Membership(NodeId incarnation, boolean hasQuorum, boolean isInSync, List<UUID> peers) {}
 
@@ -58,12 +58,10 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
 
   private static Membership membership(ReplicaContext context) {
     State state = context.state().get();
-    List<UUID> peers = context.isEnabled()
-        ? state.members().stream()
-            .map(Member::data)
-            .filter(data -> !data.equals(state.self().data()))
-            .toList()
-        : List.of();
+    List<UUID> peers = state.members().stream()
+        .map(Member::data)
+        .filter(data -> !data.equals(state.self().data()))
+        .toList();
     return new Membership(state.self().id(), state.hasQuorum(), state.isInSync(), peers);
   }
 

@@ -26,7 +26,7 @@ final class InSyncGuard implements ReplicaGuard {
   private final ReplicaContext context;
   private final LocalReplica local;
   private final Set<Integer> unrecovered = new HashSet<>();
-  private final Instant started = Instant.now();
+  private volatile boolean joined;
   private volatile Set<Integer> lost = Set.of();
   private volatile List<Problem> problems = List.of();
 
@@ -37,7 +37,7 @@ final class InSyncGuard implements ReplicaGuard {
 
   @Override
   public <T> T read(int segment, Supplier<T> read) {
-    if (!context.isEnabled()) {
+    if (isStarting()) {
       return read.get();
     }
     long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
@@ -64,6 +64,15 @@ final class InSyncGuard implements ReplicaGuard {
   @Override
   public <T> T read(String key, Supplier<T> read) {
     return read(context.segmentOf().applyAsInt(key), read);
+  }
+
+  void onJoined() {
+    joined = true;
+  }
+
+  /** A node restores its store before it joins, when no table applies to it yet. */
+  private boolean isStarting() {
+    return !joined && context.state().get().epoch() == null;
   }
 
   private boolean serves(int segment, GridView view) {
@@ -102,9 +111,7 @@ final class InSyncGuard implements ReplicaGuard {
 
   /** The holder repeats a write that has ended in a view without members. */
   private GridView confirmed(String key, GridView view) {
-    return !context.isEnabled() || serves(context.segmentOf().applyAsInt(key), view)
-        ? view
-        : GridView.NONE;
+    return isStarting() || serves(context.segmentOf().applyAsInt(key), view) ? view : GridView.NONE;
   }
 
   /** Called after a table was activated. */
@@ -133,10 +140,7 @@ final class InSyncGuard implements ReplicaGuard {
 
   /** All members know the same lost segments, so only the leader reports them. */
   List<Problem> problems() {
-    if (!context.isEnabled()) {
-      return List.of(
-          new Problem("replicas-untracked", RegistryLog.REPLICA_LOG.untracked(), 1, started));
-    }
+
     return context.state().get().leads() ? problems : List.of();
   }
 }

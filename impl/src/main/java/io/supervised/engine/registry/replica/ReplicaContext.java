@@ -1,6 +1,5 @@
 package io.supervised.engine.registry.replica;
 
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.registry.store.Store;
@@ -32,17 +31,10 @@ public record ReplicaContext(
     Duration handoffTimeout,
     Optional<Store> store,
     Supplier<State> state,
-    FormatGate formats,
+
     ToIntFunction<String> segmentOf,
     Predicate<UUID> connected,
     Consumer<Set<Integer>> recovered) {
-
-  private static final int FORMAT_LEVEL = 2;
-
-  /** Whether all members take part in the rounds. */
-  boolean isEnabled() {
-    return formats.allows(FORMAT_LEVEL);
-  }
 
   Member self() {
     return state.get().self();

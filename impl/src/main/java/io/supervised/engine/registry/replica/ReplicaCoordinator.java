@@ -70,9 +70,7 @@ final class ReplicaCoordinator {
     State state = context.state().get();
     GridView view = local.view();
     Set<Integer> accepted = expendable;
-    if (!context.isEnabled()
-        || (!state.leads() && accepted.isEmpty())
-        || !WriteRule.mayRecordReplicas(state, view)) {
+    if ((!state.leads() && accepted.isEmpty()) || !WriteRule.mayRecordReplicas(state, view)) {
       return false;
     }
     Epoch current = requireNonNull(state.epoch()).epoch();

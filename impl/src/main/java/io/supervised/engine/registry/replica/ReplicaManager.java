@@ -1,7 +1,6 @@
 package io.supervised.engine.registry.replica;
 
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.RegistryLog;
@@ -115,9 +114,7 @@ public final class ReplicaManager implements FrameChannel.Receiver {
 
   /** Called once the node is a member and its cache is attached. */
   public void start() {
-    if (!context.isEnabled()) {
-      local.reset(InSyncTable.NONE); // the members will write without updating a stored table
-    }
+    guard.onJoined();
     coordinator.start();
   }
 

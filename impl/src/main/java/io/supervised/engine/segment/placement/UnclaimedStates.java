@@ -1,9 +1,7 @@
 package io.supervised.engine.segment.placement;
 
 import io.supervised.ChildInfo;
-import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.codec.LedgerSection;
-import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.problem.Problem;
@@ -95,7 +93,9 @@ public final class UnclaimedStates {
         .registry()
         .forEach((key, entry) -> beanOf(entry)
             .filter(bean -> !claimed.computeIfAbsent(
-                bean, name -> members.stream().anyMatch(member -> claims(member, name))))
+                bean,
+                name -> members.stream()
+                    .anyMatch(member -> StateLabel.of(member, name).isPresent())))
             .filter(bean -> hasState(
                 key, entry, members.stream().allMatch(member -> BeanLabels.lacks(member, bean))))
             .ifPresent(bean -> found.merge(
@@ -114,13 +114,6 @@ public final class UnclaimedStates {
             .filter(record -> !(withLedger ? record : LedgerSection.strip(record)).isNone())
             .isPresent()
         && !lookup.horizon(lookup.segmentOf(RegistryKey.name(key))).hides(entry);
-  }
-
-  /** A member at level 1 may be of release d8b219a, which announces its beans but not their states. */
-  private static boolean claims(Member member, String bean) {
-    return FormatLevels.of(member) == FormatGate.BASELINE
-        ? !BeanLabels.lacks(member, bean)
-        : StateLabel.of(member, bean).isPresent();
   }
 
   private void report(Map<String, Unclaimed> found) {

@@ -38,7 +38,7 @@ public final class Release<T> implements StateOwner {
             MAX_BYTES,
             References.NONE)
         .with(formats, CallValues::new);
-    this.state = new InstanceState(rules, formats);
+    this.state = new InstanceState(rules);
   }
 
   /** As a node does for a new instance. */
@@ -69,7 +69,7 @@ public final class Release<T> implements StateOwner {
   }
 
   public Snapshot parse(String json, Snapshot current) {
-    return StateJson.parse(json, current, rules, codec, CURRENT);
+    return StateJson.parse(json, current, rules, codec);
   }
 
   @Override

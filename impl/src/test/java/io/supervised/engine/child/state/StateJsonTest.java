@@ -390,8 +390,8 @@ class StateJsonTest {
         @Override
         public void close() {}
       };
-      assertThatThrownBy(() -> StateJson.parse(
-              endless, release.take(), release.rules, release.codec, Release.CURRENT))
+      assertThatThrownBy(
+              () -> StateJson.parse(endless, release.take(), release.rules, release.codec))
           .hasMessageContaining("SUPV02004");
     }
   }
