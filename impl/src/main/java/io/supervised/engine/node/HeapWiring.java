@@ -3,7 +3,6 @@ package io.supervised.engine.node;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.registry.SharedSignal;
 import io.supervised.engine.segment.hosting.MemoryGuard;
-import io.supervised.engine.segment.hosting.PassivatedSegments;
 import io.supervised.engine.segment.passivation.DueWakeup;
 import java.time.Duration;
 import java.util.Set;
@@ -27,15 +26,15 @@ final class HeapWiring {
     int limit = parts.configuration.supervision().memoryLimit();
     this.memory = new MemoryGuard(
         parts.name, limit, this::evicts, parts.registry::localBytes, System::nanoTime);
-    PassivatedSegments passivated = parts.segments.passivated();
+
     this.wakeup = new DueWakeup(
         parts.onDemand,
-        passivated,
+        parts.segments,
         parts.host,
         parts.host.deliveries().clock()::instant,
         () -> memory.problem().isPresent());
-    passivated.setSchedule(wakeup);
-    parts.host.deliveries().includeParked(passivated::parked);
+    parts.segments.setPassivation(wakeup::index);
+    parts.host.deliveries().includeParked(wakeup::parked);
     parts.host.deliveries().onAdvance(wakeup::check);
     parts.segments.setMemoryGuard(memory);
   }

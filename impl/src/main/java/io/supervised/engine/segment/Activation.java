@@ -161,9 +161,11 @@ final class Activation {
     record.moveHistory(record.moveHistory().used(next));
     token = next;
     startId = decision.startId();
-    startTime = context.now();
+    startTime = context.node().now();
     phase = Phase.STARTING;
-    context.start(new StartRequest(name, index, record.spec(), next, startId, record.ticks()));
+    context
+        .children()
+        .start(new StartRequest(name, index, record.spec(), next, startId, record.ticks()));
   }
 
   void started(Token activation) {
@@ -174,14 +176,14 @@ final class Activation {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
       report(ChildState.ACTIVE);
-      record.events().started(activation, startTime, before);
+      record.reportStarted(activation, startTime, before);
       startTime = Instant.EPOCH; // not read again
     }
   }
 
   void stop() {
     phase = Phase.STOPPING;
-    context.stop(name, requireNonNull(token));
+    context.children().stop(name, requireNonNull(token));
   }
 
   private void report(ChildState state) {
@@ -210,7 +212,7 @@ final class Activation {
       return WriteOutcome.ACTIVATION_ENDED.completed();
     } else if (ownsState()) {
       work = PendingWork.of(state);
-      return withDueTime(context.writeState(name, stateEntry(state, unchangedSince)));
+      return withDueTime(context.storage().writeState(name, stateEntry(state, unchangedSince)));
     }
     boolean endedHere = grant.owns(decision.entry().decided().grant());
     if (endedHere && LedgerSection.of(state) != null) {
@@ -272,7 +274,7 @@ final class Activation {
     if (hasEnded(activation)) {
       return;
     }
-    boolean crashed = ending.exit().isCrash() && !context.isShuttingDown();
+    boolean crashed = ending.exit().isCrash() && !context.node().isShuttingDown();
     boolean byItself = crashed || ending.exit() == ExitReason.NORMAL;
     if (phase == Phase.STARTING && ending.cause() != null && waitsForNextCall()) {
       work = ending.work();
@@ -300,6 +302,7 @@ final class Activation {
         && (record.spec().limit().isUnlimited() || record.spec().restart() == Restart.TEMPORARY)
         && !record.group().isInGroup()
         && context
+            .node()
             .bean(record.spec())
             .filter(bean -> bean.policy().onDemand().isPresent())
             .filter(bean -> cause != StartCause.OTHER || !bean.hasOwnWork())
@@ -313,40 +316,53 @@ final class Activation {
     } else {
       decision.passivate(startId, work);
       if (work.isNone()) {
-        context.expireLater(name, decision.entry());
+        context.children().expireLater(name, decision.entry());
       }
     }
     becomeIdle();
     if (crashed) {
-      record.events().crashed(activation, failure, Optional.empty());
+      record.reportCrashed(activation, failure, Optional.empty());
     }
   }
 
   private void endedByItself(Token activation, ActivationOutcome ending) {
     record.reason(ending.cause());
-    Optional<Duration> delay =
-        applyDecision(RestartDecision.of(ending, activation, record, context));
+    Optional<Duration> delay = Optional.empty();
+    if (isFinal(ending.exit())) {
+      decision.end(DesiredState.NO_OPERATION);
+      becomeIdle();
+    } else if (countRestart(activation, ending)) {
+      delay = startLater();
+    } else {
+      giveUp();
+    }
     if (ending.exit().isCrash()) {
-      record.events().crashed(activation, ending.cause(), delay);
+      record.reportCrashed(activation, ending.cause(), delay);
     }
     if (record.isGivenUp()) {
-      record.events().givenUp(activation);
+      record.reportGivenUp(activation);
     }
   }
 
-  /** Applies a restart decision, and returns the delay of the restart, if one is scheduled. */
-  private Optional<Duration> applyDecision(RestartDecision next) {
-    switch (next) {
-      case TERMINATE -> {
-        decision.end(DesiredState.NO_OPERATION);
-        becomeIdle();
-      }
-      case GIVE_UP -> giveUp();
-      case RESTART -> {
-        return startLater();
-      }
-    }
-    return Optional.empty();
+  private boolean isFinal(ExitReason exit) {
+    return switch (record.spec().restart()) {
+      case PERMANENT -> false;
+      case TRANSIENT -> exit == ExitReason.NORMAL;
+      case TEMPORARY -> true;
+    };
+  }
+
+  /** Counts the end of an activation, and returns whether the restart limit allows another one. */
+  private boolean countRestart(Token activation, ActivationOutcome ending) {
+    record.group().ended(activation);
+    return record
+        .restarts()
+        .tryRestart(
+            record.spec().limit(),
+            context.node().backoff(),
+            ending,
+            context.node().now(),
+            record.group().restartsOfOthers());
   }
 
   private void giveUp() {
@@ -366,17 +382,18 @@ final class Activation {
 
   private void becomeIdle() {
     phase = Phase.IDLE;
-    context.onChildStopped(name);
+    context.children().onChildStopped(name);
     decision.onChildStopped();
   }
 
   // ---- the backoff before a restart
 
   private Duration beginBackoff() {
-    Duration pause = record.restarts().nextDelay(context.backoff(), context.random());
+    Duration pause =
+        record.restarts().nextDelay(context.node().backoff(), context.node().random());
     phase = Phase.BACKOFF;
     report(ChildState.RESTARTING);
-    context.restartAfter(name, requireNonNull(token), pause);
+    context.children().restartAfter(name, requireNonNull(token), pause);
     return pause;
   }
 

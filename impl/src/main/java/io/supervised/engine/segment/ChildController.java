@@ -7,10 +7,13 @@ import io.supervised.Token;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.Registrar.Kind;
 import io.supervised.engine.segment.Registrar.Reply;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -28,12 +31,15 @@ final class ChildController {
   private final ChildRecord record;
   private final GroupMembership group;
   private final ReplicatedDecision decision;
-  private final ChildTransfer transfer;
+
   private final Activation activation;
   private @Nullable RecentOperations restartedBy; // created by the first restart
 
   /** Whether a user started the child here and not all members may know yet; it does not run until they do. */
   private boolean fresh;
+
+  /** The move count of the handoff that the target segment has not answered yet; 0 if none is pending. */
+  private long pendingMove;
 
   /** Creates the controller of a declared child that has no registry entry. */
   static ChildController declared(DeclaredChild child, Grant grant, SegmentContext context) {
@@ -66,7 +72,7 @@ final class ChildController {
     this.record = new ChildRecord(name, spec, context);
     this.group = record.group();
     this.decision = new ReplicatedDecision(name, entry, grant, context, record);
-    this.transfer = new ChildTransfer(name, context, decision, record);
+
     this.activation = new Activation(name, index, grant, context, decision, record);
   }
 
@@ -94,7 +100,7 @@ final class ChildController {
 
   /** Whether nothing is left to do for this child. */
   boolean isFinished() {
-    return !isWanted() && activation.isIdle() && !decision.isAwaited() && !transfer.isInProgress();
+    return !isWanted() && activation.isIdle() && !decision.isAwaited() && !decision.isMoving();
   }
 
   /** Whether the child was given up, alone or with its group. */
@@ -125,7 +131,7 @@ final class ChildController {
   }
 
   private boolean isFromHere(ChildInfo report) {
-    return report.node().equals(context.self());
+    return report.node().equals(context.node().self());
   }
 
   /**
@@ -168,7 +174,7 @@ final class ChildController {
   private CompletionStage<Reply> run(UUID operation, StoredSpec spec, Reply reply) {
     fresh = true;
     activation.markOutdated();
-    ChildState first = context.canRunHere(spec) ? ChildState.STARTING : ChildState.MOVING;
+    ChildState first = context.node().canRunHere(spec) ? ChildState.STARTING : ChildState.MOVING;
     decision.make(
         new DesiredState.Started(operation, spec), record.report(first, activation.nextToken()));
     return replyWhenReplicated(reply, false);
@@ -224,25 +230,72 @@ final class ChildController {
   /** Moves the child to another segment with another constraint, for a user; replies once all members know. */
   CompletionStage<Reply> move(UUID operation, int to, String constraint) {
     fresh = false;
-    transfer.decide(operation, spec().constrained(constraint), to);
+    record.moveHistory(record.moveHistory().moved(operation));
+    ChildInfo last = decision.entry().report();
+    decision.make(
+        new DesiredState.Moved(decision.startId(), spec().constrained(constraint), to),
+        last == null ? null : last.in(ChildState.MOVING));
     return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
-  /** Reports whether the handoff with this move count is known to have arrived. */
+  /**
+   * Hands off a moving child, once all members know of the move so that no holder can run it here again. To be called
+   * when it is not running.
+   *
+   * @param minToken the lowest token that its next activation may have
+   */
+  private void handOff(Token minToken) {
+    if (!(decision.desired() instanceof DesiredState.Moved moved)) {
+      return;
+    } else if (!decision.isReplicated()) {
+      decision.announce();
+    } else if (pendingMove != decision.entry().moves()) {
+      pendingMove = decision.entry().moves();
+      ChildEntry next = new ChildEntry(
+          new DesiredState.Started(moved.startId(), moved.spec()),
+          Version.NONE,
+          Version.NONE,
+          decision.entry().report(),
+          record.history().withMoveHistory(record.moveHistory().from(minToken)));
+      context.storage().handOff(name, next, new SegmentHint(moved.segment(), next.moves()));
+    }
+  }
+
+  /**
+   * Handles the outcome of a handoff. If the child is known to have arrived, nothing of it is left here.
+   *
+   * @param moves the move count of that handoff: the child may have returned since, and be moving again
+   */
   void onHandoffResult(long moves, boolean arrived) {
-    transfer.onHandoffResult(moves, arrived);
+    if (!(decision.desired() instanceof DesiredState.Moved moved)
+        || decision.entry().moves() != moves) {
+      return;
+    }
+    pendingMove = 0;
+    if (arrived) {
+      decision.make(new DesiredState.Placed(moved.segment()));
+      decision.deleteState();
+    } else {
+      context.storage().retryLater(name);
+    }
   }
 
   /** Receives the child from another segment; replies once all members know. */
   CompletionStage<Reply> receive(ChildEntry incoming) {
     fresh = true;
-    transfer.arrive(incoming);
+    DesiredState.Started started = (DesiredState.Started) incoming.desired();
+    StoredSpec spec = context.effectiveSpec(name, started);
+    record.adopt(incoming, spec);
+    decision.make(new DesiredState.Started(started.operation(), spec), incoming.report());
+    decision.report(incoming.report()); // the decision was not made here
     return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
   /** Records the segment that has the child after this many moves; replies once all members know. */
   CompletionStage<Reply> refer(int segment, long moves) {
-    transfer.refer(segment, moves);
+    record.moveHistory(
+        new MoveHistory(moves, DesiredState.NO_OPERATION, record.moveHistory().minToken()));
+    decision.make(new DesiredState.Placed(segment));
     return replyWhenReplicated(Reply.of(Kind.DONE), false);
   }
 
@@ -250,14 +303,14 @@ final class ChildController {
 
   /** Called when a write has reached the members of the data grid. */
   void written(Version version, GridView before, GridView after) {
-    if (decision.written(version, before, after, fresh || transfer.isInProgress())) {
+    if (decision.written(version, before, after, fresh || decision.isMoving())) {
       fresh = false;
     }
   }
 
   /** Retries an unacknowledged write, after a delay or when the segment reopens. */
   void retryWrite() {
-    decision.retryWrite(fresh || transfer.isInProgress());
+    decision.retryWrite(fresh || decision.isMoving());
   }
 
   /** Repeats the last write if it may have missed a member. */
@@ -280,7 +333,7 @@ final class ChildController {
   /** Starts, stops or moves the child so that its actual state matches the desired one. */
   void reconcile(boolean open) {
     boolean due = open && isWanted() && !fresh && !record.isGivenUp();
-    boolean may = due && context.canRunHere(spec());
+    boolean may = due && context.node().canRunHere(spec());
     if (!may || group.isGivenUp()) {
       activation.cancelRestart();
     }
@@ -293,8 +346,8 @@ final class ChildController {
     } else if (activation.isRunning() && (activation.isOutdated() || !may || group.mustStop())) {
       stop();
     }
-    if (open && activation.isIdle() && transfer.isInProgress()) {
-      transfer.advance(activation.nextToken());
+    if (open && activation.isIdle() && decision.isMoving()) {
+      handOff(activation.nextToken());
     }
   }
 
@@ -312,7 +365,7 @@ final class ChildController {
       group.markWaiting();
       report(state, last, why.orElse(""));
       if (reported != state) {
-        why.ifPresent(text -> record.events().givenUpWithGroup(last, text));
+        why.ifPresent(text -> record.reportGivenUpWithGroup(last, text));
       }
     }
   }
@@ -335,5 +388,25 @@ final class ChildController {
       decision.end(DesiredState.NO_OPERATION);
     }
     activation.stop();
+  }
+
+  /** The most recent operations of one kind on a child, so that a repeated one has no effect. Not thread-safe. */
+  private static final class RecentOperations {
+
+    private static final int CAPACITY = 16;
+
+    private final Deque<UUID> operations = new ArrayDeque<>();
+
+    /** Records an operation; false if it is a repetition. */
+    boolean add(UUID operation) {
+      if (operations.contains(operation)) {
+        return false;
+      }
+      if (operations.size() == CAPACITY) {
+        operations.remove();
+      }
+      operations.add(operation);
+      return true;
+    }
   }
 }

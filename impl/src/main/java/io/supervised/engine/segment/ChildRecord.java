@@ -11,12 +11,17 @@ import io.supervised.engine.registry.MoveHistory;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.SupervisionHistory;
 import io.supervised.event.ChildEvent;
+import io.supervised.event.CrashEvent;
+import io.supervised.event.GivenUpEvent;
+import io.supervised.event.MoveEvent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The data that the holder of a child keeps about it and replicates to other nodes. Not thread-safe. */
+/** The data that the holder of a child keeps about it, replicates to other nodes and reports in events. Not thread-safe. */
 final class ChildRecord {
 
   private static final String RETURNED = "its work loop returned";
@@ -38,7 +43,7 @@ final class ChildRecord {
     this.name = name;
     this.spec = spec;
     this.context = context;
-    this.group = GroupMembership.of(context.groupDependencies(name));
+    this.group = GroupMembership.of(context.node().groupDependencies(name));
   }
 
   /** Continues from an entry that another holder has written. */
@@ -141,20 +146,71 @@ final class ChildRecord {
     return new SupervisionHistory(restarts.recent(), ticks, group.status(), moveHistory);
   }
 
-  /** The reporter of the child's lifecycle events. */
-  ChildEventReporter events() {
-    return new ChildEventReporter(context, this);
-  }
-
   /** The description of an activation in events. */
   ChildEvent event(Token activation) {
-    return new ChildEvent(name, spec.bean(), context.self(), activation);
+    return new ChildEvent(name, spec.bean(), context.node().self(), activation);
   }
 
   /** The status report for all members. */
   ChildInfo report(ChildState state, Token activation) {
     return new ChildInfo(
-            name, spec.bean(), state, context.self(), activation, restarts.total(), context.now())
+            name,
+            spec.bean(),
+            state,
+            context.node().self(),
+            activation,
+            restarts.total(),
+            context.node().now())
         .because(reason);
+  }
+
+  // ---- lifecycle events, for the application and the log
+
+  /** Handles a start; reports a move if the child ran on another node before. */
+  void reportStarted(Token activation, Instant begun, ChildEntry before) {
+    ChildInfo report = before.report();
+    if (report != null
+        && hasRun(before, report)
+        && !report.node().equals(context.node().self())) {
+      MoveEvent event = new MoveEvent(event(activation), report.node());
+      context.node().events().moved(event, begun, wasMovedByUser(before, report));
+    }
+  }
+
+  /**
+   * Whether a user has moved the child here from another segment and it has not run since. Which node held this segment
+   * meanwhile does not matter.
+   */
+  private static boolean wasMovedByUser(ChildEntry entry, ChildInfo report) {
+    return entry.moves() > 0 && report.state() == ChildState.MOVING;
+  }
+
+  private static boolean hasRun(ChildEntry entry, ChildInfo report) {
+    return switch (report.state()) {
+      case ACTIVE, RESTARTING -> true;
+      case MOVING -> !entry.written().equals(entry.decided()); // after a handoff
+      case STARTING, GIVEN_UP -> false;
+    };
+  }
+
+  /** Reports a crash, with the delay of the restart if there is one. */
+  void reportCrashed(Token activation, @Nullable Throwable cause, Optional<Duration> next) {
+    ChildEvent event = event(activation);
+    context
+        .node()
+        .events()
+        .crashed(new CrashEvent(event, reason, Optional.ofNullable(cause), restarts.total(), next));
+  }
+
+  void reportGivenUp(Token activation) {
+    ChildEvent event = event(activation);
+    SegmentLog.LOG.givenUp(event.name(), spec.limit(), reason);
+    context.node().events().givenUp(new GivenUpEvent(event, reason, restarts.total()));
+  }
+
+  void reportGivenUpWithGroup(Token activation, String reason) {
+    ChildEvent event = event(activation);
+    SegmentLog.LOG.givenUpWithGroup(event.name(), reason);
+    context.node().events().givenUp(new GivenUpEvent(event, reason, restarts.total()));
   }
 }

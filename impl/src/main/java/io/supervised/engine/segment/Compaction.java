@@ -44,7 +44,7 @@ final class Compaction {
     if (old == null) {
       mark();
       return false;
-    } else if (next != null || context.now().isBefore(due)) {
+    } else if (next != null || context.node().now().isBefore(due)) {
       return false;
     }
     TombstoneHorizon possible = new TombstoneHorizon(old);
@@ -64,13 +64,14 @@ final class Compaction {
    */
   private void mark() {
     mark = grant.nextWrite();
-    long millis = context.tombstoneRetention().toMillis();
-    due = context.now().plusMillis(millis + (long) (millis * context.random()));
+    long millis = context.node().tombstoneRetention().toMillis();
+    due =
+        context.node().now().plusMillis(millis + (long) (millis * context.node().random()));
   }
 
   /** Begins a compaction, unless one has begun since it became due. The segment must know all its registry entries. */
   void begin() {
-    if (mark != null && next == null && !context.now().isBefore(due)) {
+    if (mark != null && next == null && !context.node().now().isBefore(due)) {
       TombstoneHorizon horizon = new TombstoneHorizon(mark);
       next = horizon;
       checks = 1;
@@ -84,7 +85,7 @@ final class Compaction {
   void written(String child, Version version, GridView before, GridView after) {
     if (!awaited.isSettledBy(child, version)) {
       return;
-    } else if (context.mayAcknowledge(before, after)) {
+    } else if (context.storage().mayAcknowledge(before, after)) {
       awaited.done(child, version);
       writeHorizonIfReady();
     } else {
@@ -102,6 +103,7 @@ final class Compaction {
     TombstoneHorizon horizon = next;
     if (horizon != null && awaited.isEmpty()) {
       var unused = context
+          .storage()
           .writeState(TombstoneHorizon.NAME, horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));
     }
@@ -112,7 +114,7 @@ final class Compaction {
     if (replicated) {
       List<String> purgeable = names.purgeable(horizon);
       names.forget(purgeable);
-      context.purge(purgeable, horizon);
+      context.storage().purge(purgeable, horizon);
     }
   }
 }

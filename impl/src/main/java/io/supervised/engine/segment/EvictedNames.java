@@ -74,8 +74,8 @@ public final class EvictedNames {
 
   void onInactive(String name, ChildEntry entry) {
     if (entry.isPassivated()) {
-      context.nameSource().passivated(name, entry);
-      if (context.nameSource().evicts()) {
+      context.storage().passivated(name, entry);
+      if (context.storage().evicts()) {
         cached.put(name, true);
       }
     }
@@ -97,7 +97,7 @@ public final class EvictedNames {
   }
 
   private CompletionStage<Boolean> lookUp(String name, Consumer<ChildEntry> found) {
-    return context.nameSource().lookUp(name).handle((entry, failure) -> {
+    return context.storage().lookUp(name).handle((entry, failure) -> {
       if (failure != null) {
         SegmentLog.LOG.debugf(failure, "entry of '%s' not read", name);
         return false;
@@ -121,7 +121,7 @@ public final class EvictedNames {
   }
 
   private boolean evict(String name) {
-    if (pins.containsKey(name) || !context.nameSource().isSettled(name)) {
+    if (pins.containsKey(name) || !context.storage().isSettled(name)) {
       return false;
     }
     absent.remove(name);

@@ -126,12 +126,12 @@ final class KnownNames {
     }
     ChildEntry entry = requireNonNull(inactive.get(name)).withWriteVersion(grant.nextWrite());
     inactive.put(name, entry);
-    context.put(name, entry);
+    context.storage().put(name, entry);
     return entry;
   }
 
   void rewriteAll() {
-    all().forEach(name -> context.put(name, requireNonNull(entry(name))));
+    all().forEach(name -> context.storage().put(name, requireNonNull(entry(name))));
   }
 
   void forget(List<String> names) {
@@ -158,7 +158,7 @@ final class KnownNames {
     if (present == null || unread || entry.isNewerThan(present)) {
       adopt(name, entry);
     } else if (present.isNewerThan(entry)) {
-      context.put(name, present);
+      context.storage().put(name, present);
     }
   }
 
@@ -210,8 +210,9 @@ final class KnownNames {
 
   private ChildController add(String name, ChildEntry entry, StoredSpec spec) {
     DeclaredChild known = declared.get(name);
-    int index =
-        known == null ? context.declared(name).map(DeclaredChild::index).orElse(0) : known.index();
+    int index = known == null
+        ? context.node().declared(name).map(DeclaredChild::index).orElse(0)
+        : known.index();
     ChildController child = ChildController.of(name, index, entry, spec, grant, context);
     child.activation().startAt(starts);
     children.put(name, child);

@@ -136,6 +136,10 @@ public interface Registrar {
       return new Reply(Kind.DONE, Integer.toString(number));
     }
 
+    static CompletionStage<Reply> unsettled() {
+      return of(Kind.UNSETTLED).now();
+    }
+
     /** Returns this reply as a completed stage. */
     CompletionStage<Reply> now() {
       return CompletableFuture.completedFuture(this);

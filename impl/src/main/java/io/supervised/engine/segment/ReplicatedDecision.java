@@ -12,6 +12,7 @@ import io.supervised.engine.segment.Registrar.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ final class ReplicatedDecision {
   /** Terminates the child and deletes its state. */
   void end(UUID operation) {
 
-    boolean purgeable = entry.isTemporary() && context.declared(name).isEmpty();
+    boolean purgeable = entry.isTemporary() && context.node().declared(name).isEmpty();
     make(new DesiredState.Ended(operation, purgeable));
     deleteState();
   }
@@ -119,7 +120,7 @@ final class ReplicatedDecision {
 
   /** Deletes the state, which no activation in this segment will need. */
   void deleteState() {
-    context.deleteState(name, record.spec(), grant.nextWrite());
+    context.storage().deleteState(name, record.spec(), grant.nextWrite());
   }
 
   /** Makes a new decision, together with a report of the child's upcoming status. */
@@ -152,7 +153,7 @@ final class ReplicatedDecision {
 
   private void put(ChildEntry next) {
     entry = next;
-    context.put(name, next);
+    context.storage().put(name, next);
   }
 
   /** Replies once all members know of the decision and, if required, the child has stopped. */
@@ -164,7 +165,7 @@ final class ReplicatedDecision {
     PendingReply pending = new PendingReply(reply, stopped);
     pendingReplies = pendingReplies.isEmpty() ? new ArrayList<>(1) : pendingReplies;
     pendingReplies.add(pending);
-    return pending.future();
+    return pending.future;
   }
 
   /** Completes with true once all members know of the decision, or with false if this holder cannot replicate it. */
@@ -180,7 +181,7 @@ final class ReplicatedDecision {
    * @return whether this write has made the decision known to all members
    */
   boolean written(Version version, GridView before, GridView after, boolean needed) {
-    boolean reachedAll = context.mayAcknowledge(before, after);
+    boolean reachedAll = context.storage().mayAcknowledge(before, after);
     if (version.equals(entry.written())) {
       partial = !reachedAll;
     }
@@ -193,7 +194,7 @@ final class ReplicatedDecision {
     } else {
       announced = null; // so that a later request rewrites it
       if (needed || isAwaited()) {
-        context.retryLater(name);
+        context.storage().retryLater(name);
       }
     }
     return replicated;
@@ -208,27 +209,39 @@ final class ReplicatedDecision {
 
   /** Repeats the last write if it may have missed a member. Called when the data grid grows. */
   void repeatPartialWrite() {
-    if (partial && isWrittenByThisHolder() && context.mayWrite()) {
+    if (partial && isWrittenByThisHolder() && context.storage().mayWrite()) {
       rewrite();
     }
   }
 
   /** Records that the child has stopped, whether or not it starts again. */
   void onChildStopped() {
-    pendingReplies.forEach(PendingReply::onChildStopped);
+    pendingReplies.forEach(pending -> pending.stopped = true);
     completeReplies();
   }
 
   private void completeReplies() {
     if (replicated && isAwaited()) {
-      pendingReplies.removeIf(PendingReply::tryComplete);
+      pendingReplies.removeIf(pending -> pending.stopped && pending.future.complete(pending.reply));
       pendingReplies = isAwaited() ? pendingReplies : List.of();
     }
   }
 
   /** Makes waiting callers ask the next holder. */
   void abortPendingReplies() {
-    pendingReplies.forEach(PendingReply::abort);
+    pendingReplies.forEach(pending -> pending.future.complete(Reply.of(Kind.UNSETTLED)));
     pendingReplies = List.of();
+  }
+
+  /** A reply that is sent once all members know of the decision and, if required, the child has stopped. */
+  private static final class PendingReply {
+    final Reply reply;
+    final CompletableFuture<Reply> future = new CompletableFuture<>();
+    boolean stopped;
+
+    PendingReply(Reply reply, boolean stopped) {
+      this.reply = reply;
+      this.stopped = stopped;
+    }
   }
 }

@@ -31,7 +31,7 @@ record SegmentMoves(SegmentSupervisor segment) {
     } else if (known != null && known.desired() instanceof DesiredState.Moved) {
       return wasMovedBy(operation, known)
           ? segment.replyWhenReplicated(child, Reply.of(Kind.DONE))
-          : Reply.of(Kind.UNSETTLED).now();
+          : Reply.unsettled();
     }
     return Reply.of(Kind.ABSENT).now();
   }
@@ -44,7 +44,7 @@ record SegmentMoves(SegmentSupervisor segment) {
     } else if (known.desired() instanceof DesiredState.Placed placed) {
       return Reply.elsewhere(placed.segment(), known.moves()).now();
     } else if (known.desired() instanceof DesiredState.Moved && wasMovedBy(operation, known)) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     }
     return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
   }
@@ -57,13 +57,14 @@ record SegmentMoves(SegmentSupervisor segment) {
   CompletionStage<Reply> receive(Handover handover) {
     Optional<ChildEntry> incoming = handover.read();
     if (incoming.isEmpty()) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     } else if (hasSeenMove(handover.child(), incoming.get().moves())) {
       return segment.replyWhenReplicated(handover.child(), Reply.of(Kind.DONE));
     }
     confirmDeparture(handover.child());
     return segment
         .context()
+        .storage()
         .readStateFrom(handover.from(), handover.child())
         .thenCompose(state -> state
             .filter(kept -> kept.startId().equals(incoming.get().desired().startId()))
@@ -85,21 +86,19 @@ record SegmentMoves(SegmentSupervisor segment) {
   private CompletionStage<Reply> receive(
       String child, ChildEntry incoming, DesiredState.SavedState state) {
     if (!segment.mayDecide()) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     } else if (hasSeenMove(child, incoming.moves())) {
       return segment.replyWhenReplicated(
           child, Reply.of(Kind.DONE)); // the state in this segment is newer
     }
     return segment
         .importState(child, state)
-        .thenCompose(outcome -> outcome.isSafe()
-            ? accept(child, incoming)
-            : Reply.of(Kind.UNSETTLED).now());
+        .thenCompose(outcome -> outcome.isSafe() ? accept(child, incoming) : Reply.unsettled());
   }
 
   private CompletionStage<Reply> accept(String child, ChildEntry incoming) {
     if (!segment.mayDecide()) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     } else if (hasSeenMove(child, incoming.moves())) {
       return segment.replyWhenReplicated(child, Reply.of(Kind.DONE));
     }

@@ -28,7 +28,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   public CompletionStage<Reply> stopUnused(String child, Token activation, boolean passivate) {
     ChildController present = running(child, activation);
     if (present == null) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     }
     return passivate ? passivate(present) : terminate(child);
   }
@@ -70,17 +70,6 @@ public record SegmentPassivation(SegmentSupervisor segment) {
     return segment.decide(child, name -> name.terminate(DesiredState.NO_OPERATION, true));
   }
 
-  /** A request of release d8b219a, which follows the segment to its next holder. */
-  CompletionStage<Reply> passivate(String child, UUID marker) {
-    ChildController present = segment.controller(child);
-    return present != null
-            && present.isWanted()
-            && DesiredState.Passivated.marker(present.entry().desired().startId())
-                .equals(marker)
-        ? passivate(present)
-        : Reply.of(Kind.ABSENT).now();
-  }
-
   /** Terminates a passivated child unless it has been activated since. */
   public void expire(String child, ChildEntry passivated) {
     var unused = segment.resolving(
@@ -102,7 +91,7 @@ public record SegmentPassivation(SegmentSupervisor segment) {
             && known != null
             && known.desired() instanceof DesiredState.Passivated
         ? segment.decide(child, name -> name.wake(reply))
-        : Reply.of(Kind.UNSETTLED).now();
+        : Reply.unsettled();
   }
 
   /** Runs an operation that needs a running child, after activating the child if it is passivated. */
@@ -126,14 +115,18 @@ public record SegmentPassivation(SegmentSupervisor segment) {
         && passivated.spec().bean().equals(wanted.bean())) {
       return wake(child);
     }
-    return segment.context().difference(passivated.spec(), wanted).thenCompose(difference -> {
-      if (!isUnchanged(child, known)) {
-        return Reply.of(Kind.UNSETTLED).now();
-      }
-      return difference.isPresent()
-          ? new Reply(Kind.CONFLICT, difference.get()).now()
-          : wake(child, Reply.present(segment.context().self()));
-    });
+    return segment
+        .context()
+        .node()
+        .difference(passivated.spec(), wanted)
+        .thenCompose(difference -> {
+          if (!isUnchanged(child, known)) {
+            return Reply.unsettled();
+          }
+          return difference.isPresent()
+              ? new Reply(Kind.CONFLICT, difference.get()).now()
+              : wake(child, Reply.present(segment.context().node().self()));
+        });
   }
 
   /** Records the identity of a legacy passivation, then continues. */
@@ -142,9 +135,9 @@ public record SegmentPassivation(SegmentSupervisor segment) {
       ChildEntry known,
       Optional<StoredSpec> wanted,
       Supplier<CompletionStage<Reply>> next) {
-    return segment.context().identify(child, wanted).thenCompose(identity -> {
+    return segment.context().node().identify(child, wanted).thenCompose(identity -> {
       if (!isUnchanged(child, known)) {
-        return Reply.of(Kind.UNSETTLED).now();
+        return Reply.unsettled();
       } else if (identity.isEmpty()) {
         return new Reply(Kind.CONFLICT, UNIDENTIFIED).now();
       }

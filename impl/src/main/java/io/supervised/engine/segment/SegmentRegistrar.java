@@ -7,6 +7,9 @@ import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.Registrar.StartOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,17 +41,21 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return segment.resolving(name, Reply.of(Kind.UNSETTLED), operation);
   }
 
+  /** Runs an operation once the name is loaded, if this node may still decide then. */
+  private CompletionStage<Reply> ifOpen(String name, Supplier<CompletionStage<Reply>> operation) {
+    return withResolved(name, () -> segment.mayDecide() ? operation.get() : Reply.unsettled());
+  }
+
   private CompletionStage<Reply> ifDecidable(
       String name, Supplier<CompletionStage<Reply>> operation) {
-    return withResolved(
-        name, () -> mayDecide(name) ? operation.get() : Reply.of(Kind.UNSETTLED).now());
+    return withResolved(name, () -> mayDecide(name) ? operation.get() : Reply.unsettled());
   }
 
   private CompletionStage<Reply> start(StartOrder order) {
     if (!segment.mayDecide()) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     }
-    StoredSpec spec = segment.context().intern(StoredSpec.decoded(order.spec()));
+    StoredSpec spec = segment.context().node().intern(StoredSpec.decoded(order.spec()));
     ChildController present = segment.controller(order.child());
     if (present != null && present.isWanted()) {
       return compareWithExisting(present, order, spec);
@@ -60,7 +67,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     } else if (isPassivated(order.child())) {
       return passivation().start(order.child(), order.operation(), spec);
     }
-    Optional<String> refusal = segment.context().memoryShortage();
+    Optional<String> refusal = segment.context().node().memoryShortage();
     if (refusal.isPresent() && !order.isOfNoUser()) {
       return new Reply(Kind.CONFLICT, refusal.get()).now();
     }
@@ -73,9 +80,9 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     if (present.wasStartedBy(order.operation())) {
       return present.replyWhenReplicated(Reply.of(Kind.DONE), false);
     } else if (existing.equals(spec)) {
-      return present.replyWhenReplicated(Reply.present(segment.context().self()), false);
+      return present.replyWhenReplicated(Reply.present(segment.context().node().self()), false);
     }
-    return segment.context().difference(existing, spec).thenCompose(difference -> {
+    return segment.context().node().difference(existing, spec).thenCompose(difference -> {
       boolean still = segment.mayDecide()
           && segment.controller(order.child()) == present
           && present.isWanted()
@@ -87,22 +94,17 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   private CompletionStage<Reply> presentOrConflict(
       ChildController present, Optional<String> difference) {
     return difference.isEmpty()
-        ? present.replyWhenReplicated(Reply.present(segment.context().self()), false)
+        ? present.replyWhenReplicated(Reply.present(segment.context().node().self()), false)
         : new Reply(Kind.CONFLICT, difference.get()).now();
   }
 
   @Override
   public CompletionStage<Reply> terminate(String child, UUID operation, boolean stopped) {
-    return withResolved(child, () -> terminateNow(child, operation, stopped));
+    return ifOpen(child, () -> terminateNow(child, operation, stopped));
   }
 
   private CompletionStage<Reply> terminateNow(String child, UUID operation, boolean stopped) {
-    if (!segment.mayDecide()) {
-      return Reply.of(Kind.UNSETTLED).now();
-    }
-    if (DesiredState.Passivated.isMarker(operation)) {
-      return passivation().passivate(child, operation);
-    }
+
     ChildController present = segment.controller(child);
     if (present != null && present.isWanted()) {
       return segment.decide(child, name -> name.terminate(operation, stopped));
@@ -133,6 +135,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
         child,
         () -> segment
             .context()
+            .children()
             .whyUnsaved(child)
             .thenCompose(reason -> reason
                 .map(text -> new Reply(Kind.CONFLICT, text).now())
@@ -141,7 +144,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   private CompletionStage<Reply> restartNow(String child, UUID operation, boolean stopped) {
     if (!segment.mayDecide()) {
-      return Reply.of(Kind.UNSETTLED).now();
+      return Reply.unsettled();
     }
     ChildController controller = segment.controller(child);
     if (controller == null || !controller.isWanted()) {
@@ -152,13 +155,10 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> place(String child, int where) {
-    return withResolved(child, () -> placeNow(child, where));
+    return ifOpen(child, () -> placeNow(child, where));
   }
 
   private CompletionStage<Reply> placeNow(String child, int where) {
-    if (!segment.mayDecide()) {
-      return Reply.of(Kind.UNSETTLED).now();
-    }
     DesiredState known = known(child);
     if (known == null) {
       return segment.decide(
@@ -195,18 +195,15 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<Reply> ready() {
-    return segment.mayDecide()
-        ? Reply.of(Kind.DONE).now()
-        : Reply.of(Kind.UNSETTLED).now();
+    return segment.mayDecide() ? Reply.of(Kind.DONE).now() : Reply.unsettled();
   }
 
   @Override
   public CompletionStage<Reply> move(String child, UUID operation, int to, String constraint) {
     return unlessUnsaved(
         child,
-        () -> mayDecide(child)
-            ? moves().move(child, operation, to, constraint)
-            : Reply.of(Kind.UNSETTLED).now());
+        () ->
+            mayDecide(child) ? moves().move(child, operation, to, constraint) : Reply.unsettled());
   }
 
   @Override
@@ -226,7 +223,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<CallReport> calls(List<String> named, int busiest) {
-    return segment.context().calls(named, busiest);
+    return segment.context().node().calls(named, busiest);
   }
 
   private SegmentPassivation passivation() {
@@ -240,12 +237,12 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<List<Problem>> problems() {
-    return segment.context().nodeProblems();
+    return segment.context().node().nodeProblems();
   }
 
   @Override
   public CompletionStage<List<String>> saveStates() {
-    return segment.context().saveStates();
+    return segment.context().node().saveStates();
   }
 
   @Override
@@ -255,21 +252,17 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
 
   @Override
   public CompletionStage<List<Reply>> loadRestored(List<RestoreOrder> orders) {
-    return restoring(orders, new SegmentRestore(segment)::loadAll);
+    return restoring(orders, new SegmentRestore(segment)::load);
   }
 
   @Override
   public CompletionStage<List<Reply>> activateRestored(List<RestoreOrder> orders) {
-    return restoring(orders, new SegmentRestore(segment)::activateAll);
+    return restoring(orders, new SegmentRestore(segment)::activate);
   }
 
   private CompletionStage<List<Reply>> restoring(
-      List<RestoreOrder> orders, Function<List<RestoreOrder>, CompletionStage<List<Reply>>> step) {
-    return all(
-        orders,
-        order -> withResolved(
-            order.child().name(),
-            () -> step.apply(List.of(order)).thenApply(replies -> replies.get(0))));
+      List<RestoreOrder> orders, Function<RestoreOrder, CompletionStage<Reply>> step) {
+    return all(orders, order -> ifOpen(order.child().name(), () -> step.apply(order)));
   }
 
   private SegmentMoves moves() {
@@ -294,7 +287,7 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     ChildEntry entry = segment.known(child);
     return entry != null && entry.desired() instanceof DesiredState.Placed placed
         ? Reply.elsewhere(placed.segment(), entry.moves()).now()
-        : Reply.of(Kind.UNSETTLED).now();
+        : Reply.unsettled();
   }
 
   private @Nullable DesiredState known(String child) {

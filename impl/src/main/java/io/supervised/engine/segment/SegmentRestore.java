@@ -16,9 +16,7 @@ import io.supervised.engine.segment.Registrar.Reply;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,28 +30,10 @@ record SegmentRestore(SegmentSupervisor segment) {
         ? segment
             .importState(RestoreMarker.NAME, marker.asState())
             .thenApply(outcome -> Reply.of(outcome.isSafe() ? Kind.DONE : Kind.UNSETTLED))
-        : unsettled();
+        : Reply.unsettled();
   }
 
-  CompletionStage<List<Reply>> loadAll(List<RestoreOrder> orders) {
-    return forEach(orders, this::load);
-  }
-
-  CompletionStage<List<Reply>> activateAll(List<RestoreOrder> orders) {
-    return forEach(orders, this::activate);
-  }
-
-  private CompletionStage<List<Reply>> forEach(
-      List<RestoreOrder> orders, Function<RestoreOrder, CompletionStage<Reply>> step) {
-    List<CompletableFuture<Reply>> replies = orders.stream()
-        .map(order -> segment.mayDecide() ? step.apply(order) : unsettled())
-        .map(CompletionStage::toCompletableFuture)
-        .toList();
-    return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
-        .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
-  }
-
-  private CompletionStage<Reply> load(RestoreOrder order) {
+  CompletionStage<Reply> load(RestoreOrder order) {
     String name = order.child().name();
     ChildEntry known = segment.known(name);
     if (known != null && RestoreOrder.isRestored(known, order.restore())) {
@@ -67,9 +47,9 @@ record SegmentRestore(SegmentSupervisor segment) {
       // the instance must be gone first, or its last snapshot would overwrite the restored state
       return segment
           .decide(name, child -> child.terminate(order.restore(), true))
-          .thenCompose(stopped -> unsettled());
+          .thenCompose(stopped -> Reply.unsettled());
     } else if (present != null) {
-      return unsettled();
+      return Reply.unsettled();
     }
     Optional<DesiredState.SavedState> state = order.child().readState();
     if (state.isEmpty() && known == null) {
@@ -82,7 +62,7 @@ record SegmentRestore(SegmentSupervisor segment) {
         .thenCompose(outcome ->
             outcome.isSafe() && segment.mayDecide() && Objects.equals(segment.known(name), known)
                 ? writeInactive(order, known)
-                : unsettled());
+                : Reply.unsettled());
   }
 
   /** An active child is passivated until all are loaded, because it might call one that is still missing. */
@@ -110,7 +90,7 @@ record SegmentRestore(SegmentSupervisor segment) {
     return child
         .readEntry()
         .storedSpec()
-        .or(() -> segment.context().declared(child.name()).map(DeclaredChild::spec))
+        .or(() -> segment.context().node().declared(child.name()).map(DeclaredChild::spec))
         .<DesiredState>map(spec -> new DesiredState.Passivated(desired.startId(), spec))
         // declared by a bean that this node lacks
         .orElseGet(() -> new DesiredState.Ended(DesiredState.Passivated.marker(desired.startId())));
@@ -122,13 +102,13 @@ record SegmentRestore(SegmentSupervisor segment) {
     if (now.grant().round() > order.sourceRound()) {
       return new MoveHistory(moves, order.restore(), before.minToken());
     }
-    long round = Math.max(order.sourceRound(), segment.context().now().toEpochMilli()) + 1;
+    long round = Math.max(order.sourceRound(), segment.context().node().now().toEpochMilli()) + 1;
     return new MoveHistory(
             Math.max(1, moves), order.restore(), new Token(round, now.grant().proposer(), 0, 0))
         .after(before);
   }
 
-  private CompletionStage<Reply> activate(RestoreOrder order) {
+  CompletionStage<Reply> activate(RestoreOrder order) {
     String name = order.child().name();
     DesiredState desired = order.child().desired();
     ChildEntry known = segment.known(name);
@@ -140,8 +120,8 @@ record SegmentRestore(SegmentSupervisor segment) {
     }
     Version now = segment.nextVersion();
     SegmentContext context = segment.context();
-    boolean waits =
-        desired instanceof DesiredState.Started started && !context.canRunHere(started.spec());
+    boolean waits = desired instanceof DesiredState.Started started
+        && !context.node().canRunHere(started.spec());
     ChildInfo saved = order.child().readEntry().report();
     ChildInfo report = saved == null
         ? null
@@ -149,14 +129,10 @@ record SegmentRestore(SegmentSupervisor segment) {
             name,
             saved.bean(),
             waits ? ChildState.MOVING : ChildState.STARTING,
-            context.self(),
+            context.node().self(),
             now.grant(),
             0,
-            context.now());
+            context.node().now());
     return segment.importEntry(name, new ChildEntry(desired, now, now, report, known.history()));
-  }
-
-  private static CompletionStage<Reply> unsettled() {
-    return Reply.of(Kind.UNSETTLED).now();
   }
 }

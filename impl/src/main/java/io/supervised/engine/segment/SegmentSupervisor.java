@@ -155,7 +155,7 @@ public final class SegmentSupervisor {
 
   public void open() {
     phase = Phase.LOADING;
-    context.load();
+    context.storage().load();
   }
 
   public void close() {
@@ -182,7 +182,7 @@ public final class SegmentSupervisor {
   private void closeIfStopped() {
     if (phase == Phase.CLOSING && stopping.isEmpty()) {
       phase = Phase.CLOSED;
-      context.closed();
+      context.children().closed();
     }
   }
 
@@ -200,14 +200,14 @@ public final class SegmentSupervisor {
       controller.retryWrite();
       reconcile(controller);
     });
-    context.opened();
+    context.children().opened();
   }
 
   /** Closes the segment, because nothing can run without its entries. */
   public void notLoaded() {
     if (phase == Phase.LOADING) {
       phase = Phase.CLOSED;
-      context.closed();
+      context.children().closed();
     }
   }
 
@@ -258,7 +258,7 @@ public final class SegmentSupervisor {
 
   /** Writes all entries of this segment again, because the registry may have lost them. */
   public void rewriteEntries() {
-    if (context.mayWrite()) {
+    if (context.storage().mayWrite()) {
       names.rewriteAll();
     }
   }
@@ -352,7 +352,7 @@ public final class SegmentSupervisor {
 
   /** Whether this node may currently make decisions about the segment's names. */
   boolean mayDecide() {
-    return phase == Phase.OPEN && context.mayWrite();
+    return phase == Phase.OPEN && context.storage().mayWrite();
   }
 
   SegmentContext context() {
@@ -372,7 +372,7 @@ public final class SegmentSupervisor {
   /** Replicates the state that a child brings from another segment. */
   CompletionStage<WriteOutcome> importState(String child, DesiredState.SavedState state) {
     Version now = grant.nextWrite();
-    return context.writeState(child, new ChildEntry(state, now, now, null));
+    return context.storage().writeState(child, new ChildEntry(state, now, now, null));
   }
 
   /** The controller of a child that runs, should run, or is still stopping. */

@@ -24,6 +24,11 @@ public final class RegistryInspector {
   /** Whether exactly these children have left both the data grid's heap and the segments of a node that holds them all. */
   public static boolean areEvicted(Node node, List<String> children) {
     return node.parts.registry.forEachResident((key, entry) -> {}) == children.size()
-        && children.stream().allMatch(node.parts.segments.passivated()::isUnresolved);
+        && children.stream()
+            .allMatch(child -> node.parts
+                .segments
+                .openFor(child)
+                .filter(segment -> segment.evicted().isUnresolved(child))
+                .isPresent());
   }
 }

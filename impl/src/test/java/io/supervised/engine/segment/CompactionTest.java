@@ -47,7 +47,7 @@ class CompactionTest {
     fixture.start("sleeps", 4, "EUR");
     fixture.replicate();
     Map<String, ChildEntry> away = new HashMap<>(fixture.registry);
-    fixture.passivate("sleeps", 4);
+    fixture.passivate("sleeps");
     fixture.terminate("x", 2);
     fixture.replicate();
     passTime(fixture);

@@ -35,7 +35,7 @@ import java.util.concurrent.CompletionStage;
  * One segment on a fake node that performs its actions at once, except for writes, which wait until a test replicates them. Records
  * a trace of the actions.
  */
-public final class SegmentFixture implements SegmentContext {
+public final class SegmentFixture implements SegmentStorage, SegmentChildren, SegmentEnvironment {
 
   public static final GridView GRID = new GridView(1, Set.of(new UUID(0, 1)));
   private static final ClusterNode HERE = new ClusterNode("here", new UUID(0, 1));
@@ -92,7 +92,8 @@ public final class SegmentFixture implements SegmentContext {
   /** Creates a segment on the given node. */
   SegmentFixture(long grant, ClusterNode self, DeclaredChild... declared) {
     this.self = self;
-    this.segment = new SegmentSupervisor(List.of(declared), SampleEntries.token(grant, 0), this);
+    this.segment = new SegmentSupervisor(
+        List.of(declared), SampleEntries.token(grant, 0), new SegmentContext(this, this, this));
   }
 
   /** A segment in which a child runs. */
@@ -198,9 +199,8 @@ public final class SegmentFixture implements SegmentContext {
     return segment.writeState(child, token, state, null).thenApply(WriteOutcome::isSafe);
   }
 
-  void passivate(String child, long startId) {
-    UUID marker = DesiredState.Passivated.marker(new UUID(0, startId));
-    var unused = registrar().terminate(child, marker, true);
+  void passivate(String child) {
+    var unused = new SegmentPassivation(segment).stopUnused(child, tokenOf(child), true);
   }
 
   /** All writes reach all members. */

@@ -270,7 +270,7 @@ class SegmentRegistrarTest {
   @Test
   void a_passivated_child_can_be_terminated() {
     SegmentFixture fixture = SegmentFixture.started("x");
-    fixture.passivate("x", 1);
+    fixture.passivate("x");
     fixture.replicate();
     AsyncReply ended = fixture.terminate("x", 2);
     fixture.replicate();

@@ -51,7 +51,8 @@ final class SimulatedGroupNode extends SimulatedSegmentContext {
   }
 
   void open(String child, Token grant, DeclaredChild declared) {
-    SegmentSupervisor segment = new SegmentSupervisor(List.of(declared), grant, this);
+    SegmentSupervisor segment =
+        new SegmentSupervisor(List.of(declared), grant, new SegmentContext(this, this, this));
     segments.put(child, segment);
     segment.open();
     later(() -> {

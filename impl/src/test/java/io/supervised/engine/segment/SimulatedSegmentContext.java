@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The context of a simulated segment: the clock is frozen, any child may run anywhere, and events are discarded. */
-abstract class SimulatedSegmentContext implements SegmentContext {
+abstract class SimulatedSegmentContext
+    implements SegmentStorage, SegmentChildren, SegmentEnvironment {
 
   @Override
   public Optional<DeclaredChild> declared(String child) {

@@ -52,7 +52,8 @@ final class SimulatedSegmentHolder extends SimulatedSegmentContext {
     this.segment = segment;
     this.simulation = simulation;
     this.self = new ClusterNode("node" + segment, new UUID(segment, grant));
-    this.supervisor = new SegmentSupervisor(List.of(), new Token(9, "p", grant, 0), this);
+    this.supervisor = new SegmentSupervisor(
+        List.of(), new Token(9, "p", grant, 0), new SegmentContext(this, this, this));
   }
 
   int segment() {

@@ -46,7 +46,6 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
 
   List<JobStatus> of(String child) {
     return segments
-        .passivated()
         .load(child)
         .join()
         .filter(entry -> entry.shouldRun() || entry.isPassivated())

@@ -69,11 +69,24 @@ public final class HeldChild {
     }
     visited.join().forEach(select);
     if (beans.stream().anyMatch(bean -> bean.policy().onDemand().isPresent())) {
-      host.passivated().forEach((child, entry) -> {
+      forEachPassivated(host, (child, entry) -> {
         if (!wanted.containsKey(child)) {
           select.accept(child, entry);
         }
       });
+    }
+  }
+
+  /** Visits the passivated children of this node, one segment at a time. */
+  private static void forEachPassivated(SegmentHost host, BiConsumer<String, ChildEntry> action) {
+    for (HostedSegment segment : host.held()) {
+      Map<String, ChildEntry> entries = new HashMap<>();
+      segment.supervisor().forEachPassivated(entries::put);
+      if (segment.supervisor().isOpen() && segment.storage().evicts()) {
+        host.reader().all(segment.number).entries().forEach(entries::putIfAbsent);
+      }
+      entries.values().removeIf(entry -> !entry.isPassivated());
+      entries.forEach(action);
     }
   }
 
@@ -103,7 +116,7 @@ public final class HeldChild {
         ? host.plan()
             .identify()
             .apply(name, Optional.empty())
-            .flatMap(identity -> segment.bean(identity.spec()))
+            .flatMap(identity -> host.environment().bean(identity.spec()))
             .or(this::onlyBeanForName)
         : recordedBean(host, name, entry);
   }

@@ -1,23 +1,15 @@
 package io.supervised.engine.segment.hosting;
 
-import io.supervised.StateUnavailableException;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.ChildPlan;
 import io.supervised.engine.child.LiveChild;
+import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.OnDemand;
-import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.Effect.AwaitIdle;
-import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.State;
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.InFlightWrites;
-import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.Version;
-import io.supervised.engine.segment.Handover;
-import io.supervised.engine.segment.NameSource;
-import io.supervised.engine.segment.SegmentHint;
+import io.supervised.engine.segment.SegmentChildren;
+import io.supervised.engine.segment.SegmentContext;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentSupervisor;
@@ -25,40 +17,44 @@ import io.supervised.engine.segment.StartRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment that this node holds; carries out the actions that its supervisor requests. For the thread of the segments.
+ * A segment that this node holds; opens and closes it, and runs the children that its supervisor starts. For the thread of the segments.
  */
-final class HostedSegment extends HostContext {
+public final class HostedSegment implements SegmentChildren {
 
-  private static final long WRITE_RETRY_MILLIS = 20;
-  private static final long ROW_RETRY_MILLIS = 500;
-  private static final long LOAD_RETRY_MILLIS = 10;
-  private static final long AWAIT_REPLICA_MILLIS = 200;
+  final int number;
+  final SegmentHost host;
 
   private final SegmentSupervisor supervisor;
-  private final InFlightWrites writes = new InFlightWrites();
   private final PendingOperations operations = new PendingOperations();
-  private final SegmentLoader loader = new SegmentLoader(this, writes);
+  private final RegistryStorage storage;
   private final SegmentStates states;
-  private final SegmentClosing closing;
+  final SegmentClosing closing;
   private final IdleSegmentWaiter idle;
   private @Nullable Token openToken;
   private boolean again;
 
   HostedSegment(int number, Token grant, SegmentHost host) {
-    super(number, host);
-    this.states = new SegmentStates(number, host);
-    this.supervisor = new SegmentSupervisor(host.plan().declaredIn(number), grant, this);
+    this.number = number;
+    this.host = host;
+    this.storage = new RegistryStorage(this);
+    this.states = storage.states;
+    this.supervisor = new SegmentSupervisor(
+        host.plan().declaredIn(number),
+        grant,
+        new SegmentContext(storage, this, host.environment()));
     this.closing = new SegmentClosing(
         host.threads(),
         host.plan().stateWriteTimeout(),
-        writes,
+        storage.writes,
         states.pendingWrites(),
         this::staysHere,
         () -> host.events().closed(number, requireOpenToken()));
@@ -70,22 +66,23 @@ final class HostedSegment extends HostContext {
         System::nanoTime);
   }
 
-  SegmentSupervisor supervisor() {
+  public SegmentSupervisor supervisor() {
     return supervisor;
   }
 
-  SegmentLoader loader() {
-    return loader;
+  RegistryStorage storage() {
+    return storage;
   }
 
-  @Override
-  public NameSource nameSource() {
-    return loader;
+  /** Whether this node may make decisions in the segment now. For any thread. */
+  public boolean mayWrite() {
+    return storage.mayWrite();
   }
 
-  @Override
-  public Optional<String> memoryShortage() {
-    return host.memoryShortage();
+  /** As {@link RegistryStorage#scan}. */
+  public <T> CompletionStage<Boolean> scan(
+      Function<Map<String, ChildEntry>, T> summary, Consumer<T> result) {
+    return storage.scan(summary, result);
   }
 
   void open(Token token) {
@@ -107,29 +104,6 @@ final class HostedSegment extends HostContext {
   private boolean staysHere() {
     State now = host.state();
     return now.hasQuorum() && now.heldSegments().isToStay(number);
-  }
-
-  @Override
-  public void load() {
-    if (!host.registry().isOpen()) {
-      host.threads().after(LOAD_RETRY_MILLIS, this::load); // the node is about to join
-      return;
-    }
-    Token opening = requireOpenToken();
-    loader.readResident(supervisor::loaded, failed -> {
-      if (failed instanceof StateUnavailableException) { // the problem list reports it
-        host.threads().after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
-      } else {
-        SegmentLog.LOG.notLoaded(number, failed);
-        supervisor.notLoaded();
-      }
-    });
-  }
-
-  private void loadAgain(Token opening) {
-    if (opening.equals(openToken) && !supervisor.isClosed()) {
-      load();
-    }
   }
 
   @Override
@@ -175,40 +149,13 @@ final class HostedSegment extends HostContext {
     return saves;
   }
 
-  /** Called when children of the segment also run on another node, so that closing it must not wait. */
-  void runsElsewhere() {
-    closing.hurry();
-  }
-
-  /** Called when the lease is about to expire: no call may delay its child by waiting for replication. */
-  void onLeaseExpiring() {
-    closing.onLeaseExpiring();
-  }
-
-  /** Called when the node has quorum again: a segment that closed with the last lease can be reopened. */
-  void onQuorumRegained() {
-    closing.releaseIfWritten();
-  }
-
   @Override
   public void closed() {
     idle.closed();
     closing.stopped(mayWrite());
   }
 
-  void written(String child, Version version, GridView before, GridView after) {
-    supervisor.written(child, version, before, after);
-    writes.done(child, version);
-    closing.releaseIfWritten();
-  }
-
-  void superseded(String child, ChildEntry by) {
-    supervisor.superseded(child, by);
-    writes.done(child, by.written());
-    closing.releaseIfWritten();
-  }
-
-  private Token requireOpenToken() {
+  Token requireOpenToken() {
     if (openToken == null) {
       throw new IllegalStateException("segment " + number + " was never opened");
     }
@@ -220,20 +167,16 @@ final class HostedSegment extends HostContext {
     String child = request.child();
     Token token = request.token();
     try {
-      host.children().start(plan(request), token, self());
+      host.children()
+          .start(
+              host.plan().childPlan(request, number, states.writerFor(request)),
+              token,
+              host.environment().self());
     } catch (RuntimeException | Error failed) {
       // out of threads: one child must not block the others
       SegmentLog.LOG.notStarted(child, failed);
-      notTried(child, token);
+      host.threads().execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
     }
-  }
-
-  private ChildPlan plan(StartRequest request) {
-    return host.plan().childPlan(request, number, states.writerFor(request));
-  }
-
-  private void notTried(String child, Token token) {
-    host.threads().execute(() -> supervisor.ended(child, token, ActivationOutcome.notTried()));
   }
 
   @Override
@@ -257,7 +200,7 @@ final class HostedSegment extends HostContext {
   public void expireLater(String child, ChildEntry passivated) {
     passivated
         .storedSpec()
-        .flatMap(this::bean)
+        .flatMap(host.environment()::bean)
         .flatMap(bean -> bean.policy().onDemand())
         .filter(demand -> !demand.passivates())
         .flatMap(OnDemand::idleTimeout)
@@ -265,69 +208,6 @@ final class HostedSegment extends HostContext {
             .after(
                 delay.toMillis(),
                 () -> new SegmentPassivation(supervisor).expire(child, passivated)));
-  }
-
-  @Override
-  public void put(String child, ChildEntry entry) {
-    writes.add(child, entry);
-    loader.index().countParked(child, entry);
-    host.groups().onEntry(child, entry);
-    host.reader().learn(number, child, entry);
-    host.registry().put(host.reader().key(number, child), entry);
-  }
-
-  @Override
-  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
-    return states.pendingWrites().write(child, state);
-  }
-
-  @Override
-  public void deleteState(String child, StoredSpec spec, Version version) {
-    ChildEntry entry = supervisor.known(child);
-    if (entry != null && entry.desired() instanceof DesiredState.Ended) {
-      states.deleteTerminated(child, spec, version);
-    } else {
-      states.deleteMoved(child, spec, version);
-    }
-  }
-
-  @Override
-  public void handOff(String child, ChildEntry next, SegmentHint to) {
-    if (states.pendingWrites().inFlight(child).isPresent()) {
-      host.threads()
-          .execute(
-              () -> supervisor.onHandoffResult(child, to.moves(), false)); // not replicated yet
-      return;
-    }
-    var unused = next.storedSpec()
-        .flatMap(spec -> states.row(child, spec))
-        .map(row -> states.replicate(row, supervisor.nextVersion(), () -> isMoving(child, to)))
-        .orElse(CompletableFuture.completedStage(true))
-        .thenAccept(replicated -> {
-          Consumer<Boolean> arrived = done -> supervisor.onHandoffResult(child, to.moves(), done);
-          if (replicated) {
-            host.handoffs().send(Handover.of(child, number, next), to, arrived);
-          } else {
-            host.threads().after(ROW_RETRY_MILLIS, () -> arrived.accept(false));
-          }
-        });
-  }
-
-  private boolean isMoving(String child, SegmentHint to) {
-    ChildEntry entry = supervisor.known(child);
-    return entry != null
-        && entry.desired() instanceof DesiredState.Moved
-        && entry.moves() == to.moves();
-  }
-
-  void stateWritten(String child, Version version, GridView before, GridView after) {
-    states.pendingWrites().written(child, version, before, after);
-    closing.releaseIfWritten();
-  }
-
-  void stateNotStored(String child, Version version, GridView before, GridView after) {
-    states.pendingWrites().notStored(child, version, before, after);
-    closing.releaseIfWritten();
   }
 
   SegmentStates states() {
@@ -338,13 +218,13 @@ final class HostedSegment extends HostContext {
     return operations;
   }
 
-  void stateSuperseded(String child, Version version, ChildEntry by) {
-    states.superseded(child, version, by);
-    closing.releaseIfWritten();
-  }
-
   @Override
-  public void retryLater(String child) {
-    host.threads().after(WRITE_RETRY_MILLIS, () -> supervisor.retryWrite(child));
+  public CompletionStage<Optional<String>> whyUnsaved(String child) {
+    CompletableFuture<Optional<String>> reason = host.children()
+        .find(child)
+        .flatMap(LiveChild::state)
+        .map(StateOperations::whyUnsaved)
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    return reason.isDone() ? reason : reason.thenApplyAsync(same -> same, host.threads()::execute);
   }
 }

@@ -1,9 +1,13 @@
 package io.supervised.engine.segment.hosting;
 
+import static java.util.Objects.requireNonNull;
+
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationListener;
+import io.supervised.engine.child.ActivationOutcome;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.State;
 import io.supervised.engine.core.WriteRule;
@@ -14,12 +18,17 @@ import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.WriteListener;
 import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.Registrar;
+import io.supervised.engine.segment.Registrar.Reply;
 import io.supervised.engine.segment.RegistrarNames;
+import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentEvents;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.SegmentPassivation;
 import io.supervised.engine.segment.SegmentRegistrar;
 import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.WantedChild;
 import io.supervised.event.ChildEvent;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -42,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentHost implements AutoCloseable {
 
+  private static final Reply UNSETTLED = new Reply(Registrar.Kind.UNSETTLED, "");
+
   private volatile Supplier<List<Problem>> nodeProblems = List::of;
   private final SegmentPlan plan;
   private final Supplier<State> state;
@@ -49,14 +60,15 @@ public final class SegmentHost implements AutoCloseable {
   private final ChildRegistry registry;
   private final SegmentEvents events;
   private final SegmentThreads threads;
-  private final HandoffSender handoffs;
+  private final SegmentCommandSender commands;
   private final CommandLimit limit;
   private final GroupWatch groups;
   private final SegmentReader reader;
   private final PreReplicationLimit preReplicationLimit;
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final RestoredStates restored;
-  private final PassivatedSegments passivated = new PassivatedSegments(this);
+  private final SegmentEnvironment environment = new HostEnvironment(this);
+  private volatile @Nullable Function<HostedSegment, PassivationListener> passivation;
   private final SegmentMaintenance maintenance = new SegmentMaintenance(this);
   private volatile Optional<MemoryGuard> memory = Optional.empty();
 
@@ -79,7 +91,7 @@ public final class SegmentHost implements AutoCloseable {
     this.limit = new CommandLimit(plan.maxQueuedCommands());
     this.groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
-    this.handoffs = new HandoffSender(commands, reader, threads);
+    this.commands = commands;
     this.preReplicationLimit = new PreReplicationLimit(children);
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
   }
@@ -108,7 +120,7 @@ public final class SegmentHost implements AutoCloseable {
     return events;
   }
 
-  SegmentThreads threads() {
+  public SegmentThreads threads() {
     return threads;
   }
 
@@ -129,8 +141,12 @@ public final class SegmentHost implements AutoCloseable {
     return reader;
   }
 
-  HandoffSender handoffs() {
-    return handoffs;
+  SegmentCommandSender commands() {
+    return commands;
+  }
+
+  SegmentEnvironment environment() {
+    return environment;
   }
 
   RestoredStates restored() {
@@ -141,15 +157,20 @@ public final class SegmentHost implements AutoCloseable {
     return preReplicationLimit;
   }
 
-  public PassivatedSegments passivated() {
-    return passivated;
+  /** Sets the factory of each segment's listener. Must be called before a segment opens. */
+  public void setPassivation(Function<HostedSegment, PassivationListener> listeners) {
+    passivation = listeners;
+  }
+
+  PassivationListener listenerFor(HostedSegment segment) {
+    return requireNonNull(passivation, "no passivation").apply(segment);
   }
 
   public SegmentMaintenance maintenance() {
     return maintenance;
   }
 
-  Collection<HostedSegment> held() {
+  public Collection<HostedSegment> held() {
     return segments.values();
   }
 
@@ -196,17 +217,17 @@ public final class SegmentHost implements AutoCloseable {
 
   /** Called when children of a segment also run on another node, so that a close stops them without delay. */
   public void runsElsewhere(int number) {
-    onHosted(number, HostedSegment::runsElsewhere);
+    onHosted(number, segment -> segment.closing.hurry());
   }
 
   /** Called when the lease is about to expire, before the children are stopped. */
   public void onLeaseExpiring() {
-    threads.execute(() -> segments.values().forEach(HostedSegment::onLeaseExpiring));
+    threads.execute(() -> segments.values().forEach(segment -> segment.closing.onLeaseExpiring()));
   }
 
   /** Called when the node has quorum again. */
   public void onQuorumRegained() {
-    threads.execute(() -> segments.values().forEach(HostedSegment::onQuorumRegained));
+    threads.execute(() -> segments.values().forEach(segment -> segment.closing.releaseIfWritten()));
   }
 
   /** Visits the active children of a segment. */
@@ -237,8 +258,34 @@ public final class SegmentHost implements AutoCloseable {
     return openFor(child).map(segment -> segment.known(child));
   }
 
-  Optional<SegmentSupervisor> openFor(String child) {
+  /** The segment of a name, if it is open on this node. */
+  public Optional<SegmentSupervisor> openFor(String child) {
     return Optional.ofNullable(find(reader.segmentOf(child))).filter(SegmentSupervisor::isOpen);
+  }
+
+  /** Loads a name, then passivates or activates its child. The reply is {@code UNSETTLED} if this node cannot answer for it now. */
+  public CompletableFuture<Reply> change(
+      String child, Function<SegmentPassivation, CompletionStage<Reply>> operation) {
+    return ask(
+        reader.segmentOf(child),
+        UNSETTLED,
+        segment -> segment
+            .resolving(child, UNSETTLED, () -> operation.apply(new SegmentPassivation(segment)))
+            .exceptionally(failed -> {
+              SegmentLog.LOG.failed(failed);
+              return UNSETTLED;
+            }));
+  }
+
+  /** As {@link #entry}, but loads an evicted child. Completes on the thread of the segments. */
+  public CompletableFuture<Optional<ChildEntry>> load(String child) {
+    return change(child, segment -> CompletableFuture.completedFuture(UNSETTLED))
+        .thenApply(done -> entry(child));
+  }
+
+  /** As {@link SegmentSupervisor#mayActivate}. */
+  public boolean mayActivate(String child) {
+    return openFor(child).filter(segment -> segment.mayActivate(child)).isPresent();
   }
 
   /** The problems of the children in this node's segments. */
@@ -253,8 +300,8 @@ public final class SegmentHost implements AutoCloseable {
   private boolean exists(String child) {
     return entry(child)
         .map(known -> known.shouldRun() || known.isPassivated())
-        .orElseGet(() -> passivated.mayActivate(child)
-            && registry.mayContain(reader.key(reader.segmentOf(child), child)));
+        .orElseGet(() ->
+            mayActivate(child) && registry.mayContain(reader.key(reader.segmentOf(child), child)));
   }
 
   // ---- for calls
@@ -310,7 +357,7 @@ public final class SegmentHost implements AutoCloseable {
 
   /** The listener for the lifecycle of these segments' children. */
   public ActivationListener reports() {
-    return new ChildReportForwarder(this);
+    return new ChildReports();
   }
 
   /** The listener for the outcomes of these segments' writes. */
@@ -396,7 +443,42 @@ public final class SegmentHost implements AutoCloseable {
   /** Fails the callers that wait for replication, and accepts no further tasks. */
   @Override
   public void close() {
-    threads.execute(() -> segments.values().forEach(HostedSegment::onLeaseExpiring));
+    threads.execute(() -> segments.values().forEach(segment -> segment.closing.onLeaseExpiring()));
     threads.close();
+  }
+
+  /** Forwards the lifecycle reports of children to their segments, and returns the segments' answers. */
+  private final class ChildReports implements ActivationListener {
+
+    @Override
+    public void started(LiveChild child) {
+      forward(child, segment -> segment.started(child.plan().name(), child.token()));
+    }
+
+    @Override
+    public void ended(LiveChild child, ActivationOutcome ending) {
+      forward(child, segment -> segment.ended(child.plan().name(), child.token(), ending));
+    }
+
+    @Override
+    public CompletionStage<Boolean> terminate(LiveChild child) {
+      return ask(
+          child.plan().segment(),
+          false,
+          segment ->
+              new SegmentPassivation(segment).terminateItself(child.plan().name(), child.token()));
+    }
+
+    private void forward(LiveChild child, Consumer<SegmentSupervisor> report) {
+      onHosted(child.plan().segment(), segment -> report.accept(segment.supervisor()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> tick(LiveChild child, String method, Instant time) {
+      return ask(
+          child.plan().segment(),
+          false,
+          segment -> segment.tick(child.plan().name(), child.token(), method, time));
+    }
   }
 }

@@ -69,7 +69,7 @@ public final class SegmentMaintenance {
   private void readAgain() {
     if (host.registry().isOpen()) {
       host.restored().reloadOutdated();
-      host.held().forEach(each -> each.loader().refresh());
+      host.held().forEach(each -> each.storage().refresh());
     }
   }
 
@@ -80,10 +80,10 @@ public final class SegmentMaintenance {
       for (HostedSegment each : host.held()) {
         int evicted = each.supervisor().evicted().estimate();
         if ((evicted == 0 || loaded < MAX_LOADED)
-            && !each.loader().isReading()
+            && !each.storage().isReading()
             && each.supervisor().isCompactionDue()) {
           loaded += evicted;
-          each.loader().readAll(each.supervisor()::compact, logFailure(each));
+          each.storage().readAll(each.supervisor()::compact, logFailure(each));
         }
       }
     });
@@ -91,7 +91,7 @@ public final class SegmentMaintenance {
 
   private static long loaded(HostedSegment segment) {
     EvictedNames names = segment.supervisor().evicted();
-    return names.cached() + (segment.loader().isReading() ? names.estimate() : 0L);
+    return names.cached() + (segment.storage().isReading() ? names.estimate() : 0L);
   }
 
   /** Drops the passivated children that were not used since the previous call. */

@@ -42,7 +42,7 @@ import java.util.function.UnaryOperator;
  * @param maxQueuedCommands the maximum number of queued user operations
  * @param hasLocalStore whether each node stores entries in a directory of its own
  * @param rows those of a database store
- * @param identify as {@link io.supervised.engine.segment.SegmentContext#identify}; may block
+ * @param identify as {@link io.supervised.engine.segment.SegmentEnvironment#identify}; may block
  */
 public record SegmentPlan(
     Map<String, SupervisedBean> beans,

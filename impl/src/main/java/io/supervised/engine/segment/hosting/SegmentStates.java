@@ -181,10 +181,6 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     return writer.equals(startId) ? own : remainderOf(stored.stateOf(writer)).replaceIn(own);
   }
 
-  void superseded(String child, Version version, ChildEntry by) {
-    pendingWrites.superseded(child, version, by.written());
-  }
-
   @Override
   public void put(String child, ChildEntry state) {
     host.registry().put(RegistryKey.stateOf(host.reader().key(segment, child)), state);

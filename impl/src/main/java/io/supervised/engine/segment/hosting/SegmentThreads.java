@@ -68,7 +68,7 @@ public final class SegmentThreads implements AutoCloseable {
   }
 
   /** Runs a task after those submitted before it; false if it will never run, because the node has stopped. */
-  boolean execute(Runnable task) {
+  public boolean execute(Runnable task) {
     return submit(decisions::execute, task);
   }
 
@@ -92,7 +92,8 @@ public final class SegmentThreads implements AutoCloseable {
     }
   }
 
-  void after(long millis, Runnable task) {
+  /** Runs a task on the thread of the segments after a delay. */
+  public void after(long millis, Runnable task) {
     timer.accept(millis, () -> execute(task));
   }
 

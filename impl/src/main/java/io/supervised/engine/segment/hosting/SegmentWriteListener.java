@@ -11,36 +11,47 @@ record SegmentWriteListener(SegmentHost host) implements WriteListener {
 
   @Override
   public void written(String key, Version version, GridView before, GridView after) {
-    String child = RegistryKey.name(RegistryKey.childOf(key));
     int number = host.reader().segmentOfKey(key);
     if (RegistryKey.isState(key)) { // a caller waits for it
-      host.onHostedDirectly(number, segment -> segment.stateWritten(child, version, before, after));
+      host.onHostedDirectly(number, segment -> {
+        segment.states().pendingWrites().written(name(key), version, before, after);
+        segment.closing.releaseIfWritten();
+      });
     } else {
-      host.onHosted(number, segment -> segment.written(child, version, before, after));
+      host.onHosted(number, segment -> {
+        segment.supervisor().written(name(key), version, before, after);
+        segment.storage().writes.done(name(key), version);
+        segment.closing.releaseIfWritten();
+      });
     }
   }
 
   @Override
   public void notStored(String key, Version version, GridView before, GridView after) {
-    String child = RegistryKey.name(RegistryKey.childOf(key));
     host.onHosted(host.reader().segmentOfKey(key), segment -> {
       if (RegistryKey.isState(key)) {
-        segment.stateNotStored(child, version, before, after);
+        segment.states().pendingWrites().notStored(name(key), version, before, after);
+        segment.closing.releaseIfWritten();
       } else {
-        segment.operations().notStored(child);
+        segment.operations().notStored(name(key));
       }
     });
   }
 
   @Override
   public void superseded(String key, Version version, ChildEntry by) {
-    String child = RegistryKey.name(RegistryKey.childOf(key));
     host.onHosted(host.reader().segmentOfKey(key), segment -> {
       if (RegistryKey.isState(key)) {
-        segment.stateSuperseded(child, version, by);
+        segment.states().pendingWrites().superseded(name(key), version, by.written());
       } else {
-        segment.superseded(child, by);
+        segment.supervisor().superseded(name(key), by);
+        segment.storage().writes.done(name(key), by.written());
       }
+      segment.closing.releaseIfWritten();
     });
+  }
+
+  private static String name(String key) {
+    return RegistryKey.name(RegistryKey.childOf(key));
   }
 }

@@ -4,23 +4,33 @@ import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentPassivation;
+import io.supervised.engine.segment.SegmentSupervisor;
 import io.supervised.engine.segment.command.ChildOperations;
-import io.supervised.engine.segment.hosting.PassivatedSegments;
+import io.supervised.engine.segment.hosting.HostedSegment;
+import io.supervised.engine.segment.hosting.PassivationListener;
+import io.supervised.engine.segment.hosting.SegmentHost;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Activates passivated children when a cron tick, a reminder or an outgoing message is due. Thread-safe. */
-public final class DueWakeup implements PassivatedSegments.Schedule {
+public final class DueWakeup {
 
   /** The interval at which {@link #check} is to be called. */
   public static final Duration INTERVAL = Duration.ofMillis(100);
@@ -29,19 +39,23 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final OnDemandChildren children;
-  private final PassivatedSegments segments;
+  private final SegmentHost segments;
   private final ChildHost host;
   private final Supplier<Instant> clock;
   private final BooleanSupplier heapIsLow;
+  private final Map<HostedSegment, PassivatedIndex> indexes = new ConcurrentHashMap<>();
 
   /** Children whose start has failed and was tried again in the current period. For the thread of the segments. */
   private final Set<String> retried = new HashSet<>();
 
   private long period = System.nanoTime();
+  private int activating;
+  private boolean scanning;
+  private int turn;
 
   public DueWakeup(
       OnDemandChildren children,
-      PassivatedSegments segments,
+      SegmentHost segments,
       ChildHost host,
       Supplier<Instant> clock,
       BooleanSupplier heapIsLow) {
@@ -52,15 +66,83 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
     this.heapIsLow = heapIsLow;
   }
 
-  /** Returns at once. */
-  public void check() {
-    int limit = heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
-    segments.activateDue(clock.get(), host.isStoreRefusing() ? 0 : limit);
+  /** Creates the index of a segment that this node begins to hold. */
+  public PassivationListener index(HostedSegment segment) {
+    return indexes.computeIfAbsent(
+        segment, held -> new PassivatedIndex(held, segments.threads(), this::dueTime));
   }
 
-  @Override
-  public Optional<Instant> dueTime(String child, ChildEntry entry) {
+  private List<PassivatedIndex> open() {
+    return indexes.values().stream()
+        .filter(index -> index.segment().supervisor().isOpen())
+        .toList();
+  }
+
+  /** The number of parked deliveries by child, for up to 100 children of each segment. Never blocks. */
+  public Map<String, Integer> parked() {
+    Map<String, Integer> parked = new HashMap<>();
+    open().forEach(index -> parked.putAll(index.parked()));
+    return parked;
+  }
+
+  /** Activates the children that are due, and refills the indexes. Returns at once. */
+  public void check() {
+    int limit = host.isStoreRefusing() ? 0 : heapIsLow.getAsBoolean() ? 1 : MAX_IN_FLIGHT;
+    Instant now = clock.get();
+    segments.threads().execute(() -> {
+      indexes.keySet().retainAll(new HashSet<>(segments.held()));
+      List<PassivatedIndex> open = new ArrayList<>(open());
+      Collections.rotate(open, turn++); // no segment starves the others
+      scanNext(open.iterator(), now);
+      for (PassivatedIndex index : open) {
+        while (activating < limit
+            && index.times().hasDue(now)
+            && index.segment().mayWrite()) {
+          activateIfDue(index, index.times().poll(now).orElseThrow(), now);
+        }
+      }
+    });
+  }
+
+  /** One segment at a time, which bounds the heap that scans take. */
+  private void scanNext(Iterator<PassivatedIndex> open, Instant now) {
+    while (!scanning && open.hasNext()) {
+      PassivatedIndex index = open.next();
+      if (index.needsScan(now) && index.segment().mayWrite()) {
+        scanning = true;
+        var unused = index.scan().whenComplete((read, failure) -> {
+          scanning = false;
+          if (failure == null && read) {
+            scanNext(open, now);
+          }
+        });
+      }
+    }
+  }
+
+  private void activateIfDue(PassivatedIndex index, String child, Instant now) {
+    SegmentSupervisor supervisor = index.segment().supervisor();
+    activating++;
+    var unused = supervisor
+        .resolving(child, false, () -> {
+          ChildEntry entry = supervisor.known(child);
+          return entry != null
+                  && dueTime(child, entry).filter(time -> !time.isAfter(now)).isPresent()
+              ? activate(child, entry, new SegmentPassivation(supervisor))
+              : CompletableFuture.completedFuture(true);
+        })
+        .whenComplete((done, failure) -> {
+          activating--;
+          if (failure != null || !done) {
+            index.postpone(child);
+          }
+        });
+  }
+
+  /** The time at which a passivated child must be active. */
+  private Optional<Instant> dueTime(String child, ChildEntry entry) {
     return Stream.concat(entry.due().stream(), nextTick(child, entry).stream())
+        .filter(time -> entry.isPassivated())
         .min(Comparator.naturalOrder());
   }
 
@@ -79,8 +161,8 @@ public final class DueWakeup implements PassivatedSegments.Schedule {
         .flatMap(cron -> cron.dueTime(entry.history().ticks(), host.startedAt()).stream());
   }
 
-  @Override
-  public CompletionStage<Boolean> activate(
+  /** Completes with whether the child was activated. */
+  private CompletionStage<Boolean> activate(
       String child, ChildEntry entry, SegmentPassivation segment) {
     if (!isDue(child, entry)
         || (host.problems().startFailure(child).isPresent() && !mayRetry(child))) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,23 +30,17 @@ public record LegacyPassivation(
     Function<String, Stream<SupervisedBean>> candidates,
     ChildOperations operations,
     Codec codec) {
-  /** The state of a passivated child, in either format. */
-  Optional<DesiredState.SavedState> state(String child) {
-    return registry.of(child).filter(ChildEntry::isPassivated).flatMap(entry -> {
+  private Optional<DesiredState.SavedState> state(String child) {
+    return registry.of(child).filter(ChildEntry::isLegacyPassivation).flatMap(entry -> {
       OptionalInt placed = registry.segmentOf(child);
       return registry
           .state(placed.isPresent() ? RegistryKey.placed(placed.getAsInt(), child) : child)
-          .filter(kept -> belongsTo(entry.desired(), kept.startId()));
+          .filter(kept -> entry.desired() instanceof DesiredState.Ended ended
+              && ended.operation().equals(DesiredState.Passivated.marker(kept.startId())));
     });
   }
 
-  private static boolean belongsTo(DesiredState passivated, UUID startId) {
-    return passivated instanceof DesiredState.Ended ended
-        ? ended.operation().equals(DesiredState.Passivated.marker(startId))
-        : passivated.startId().equals(startId);
-  }
-
-  /** As {@link io.supervised.engine.segment.SegmentContext#identify}. */
+  /** As {@link io.supervised.engine.segment.SegmentEnvironment#identify}. */
   public Optional<DesiredState.Passivated> identify(String child, Optional<StoredSpec> wanted) {
     return state(child)
         .flatMap(kept -> spec(child, kept.state(), wanted)

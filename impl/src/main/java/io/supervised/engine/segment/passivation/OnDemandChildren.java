@@ -11,7 +11,6 @@ import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
-import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.OperationLog;
 import io.supervised.engine.segment.StartCause;
@@ -78,13 +77,15 @@ public final class OnDemandChildren {
    * @param called whether a bean of that class has the called method
    */
   public boolean begin(String child, Predicate<Class<?>> called) {
-    if (segments.passivated().isUnresolved(child)) {
+    if (segments
+        .openFor(child)
+        .filter(segment -> segment.evicted().isUnresolved(child))
+        .isPresent()) {
       lookUp(child, called);
       return true;
     } else if (passivatedSpec(child).isPresent()) {
       if (mayTry(child)) {
         var unused = segments
-            .passivated()
             .change(child, segment -> segment.wake(child))
             .thenRun(() -> inFlight.remove(child));
       }
@@ -95,15 +96,13 @@ public final class OnDemandChildren {
     if (fitting.size() == 1 && mayTry(child)) {
       blockingExecutor.execute(() -> start(child, fitting.get(0)));
     }
-    return fitting.size() == 1
-        || segments.passivated().mayActivate(child); // another call may have activated it
+    return fitting.size() == 1 || segments.mayActivate(child); // another call may have activated it
   }
 
   /** Loads a name that may be evicted, and continues without waiting for the caller's retry. */
   private void lookUp(String child, Predicate<Class<?>> called) {
     if (loading.add(child)) {
       var unused = segments
-          .passivated()
           .load(child)
           .thenRun(() -> {
             if (segments.lacks(child)
@@ -152,11 +151,7 @@ public final class OnDemandChildren {
 
   private void start(String child, SupervisedBean bean) {
     try {
-      // A holder of release d8b219a finds the state only if the request names its start operation.
-      UUID startId = legacy
-          .state(child)
-          .map(DesiredState.SavedState::startId)
-          .orElseGet(() -> StartCause.firstCall(UUID.randomUUID()));
+      UUID startId = StartCause.firstCall(UUID.randomUUID());
       var unused = operations
           .startInCurrentSegment(ChildSpec.of(bean.type()).named(child).build(), startId)
           .whenComplete((result, failure) -> {
@@ -253,9 +248,7 @@ public final class OnDemandChildren {
     boolean passivate =
         child.bean().policy().onDemand().filter(OnDemand::passivates).isPresent();
     return (saved || !passivate) && unused.test(child) // a call may have begun before the hold
-        ? segments
-            .passivated()
-            .change(name, segment -> segment.stopUnused(name, child.token(), passivate))
+        ? segments.change(name, segment -> segment.stopUnused(name, child.token(), passivate))
         : CompletableFuture.completedStage(null);
   }
 }

@@ -1,4 +1,10 @@
-/** Activates children on demand or on schedule, and passivates idle ones. */
+/**
+ * Decides when children are passivated and activated.
+ *
+ * <p>{@code OnDemandChildren} activates a child for a call, and passivates idle ones. {@code DueWakeup} activates a child for a reminder, a cron
+ * tick or an outgoing message, with one {@code PassivatedIndex} for each segment. {@code LegacyPassivation} reads what release d8b219a has stored.
+ * The segment records their decisions through {@link io.supervised.engine.segment.SegmentPassivation}.
+ */
 @NullMarked
 package io.supervised.engine.segment.passivation;
 

@@ -1,26 +1,32 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.passivation;
 
 import io.supervised.engine.registry.ChildEntry;
-import io.supervised.engine.segment.hosting.DueTimes.Due;
+import io.supervised.engine.segment.hosting.HostedSegment;
+import io.supervised.engine.segment.hosting.PassivationListener;
+import io.supervised.engine.segment.hosting.SegmentThreads;
+import io.supervised.engine.segment.passivation.DueTimes.Due;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 /** The due times and parked deliveries of one segment's passivated children, in bounded memory. For the thread of the segments, except for {@link #parked}. */
-final class PassivatedIndex {
+final class PassivatedIndex implements PassivationListener {
 
   private static final int MAX_PARKED = 100;
   private static final long RETRY_MILLIS = 500;
   private static final long START_OVER_MILLIS = 5_000;
 
   private final HostedSegment segment;
-  private final SegmentHost host;
+  private final SegmentThreads threads;
+  private final BiFunction<String, ChildEntry, Optional<Instant>> dueTime;
   private final DueTimes times = new DueTimes();
   private final Map<String, Integer> parked = new ConcurrentHashMap<>();
   private final Set<String> postponed = new HashSet<>();
@@ -28,9 +34,17 @@ final class PassivatedIndex {
   private boolean outdated;
   private boolean startsOver;
 
-  PassivatedIndex(HostedSegment segment) {
+  PassivatedIndex(
+      HostedSegment segment,
+      SegmentThreads threads,
+      BiFunction<String, ChildEntry, Optional<Instant>> dueTime) {
     this.segment = segment;
-    this.host = segment.host;
+    this.threads = threads;
+    this.dueTime = dueTime;
+  }
+
+  HostedSegment segment() {
+    return segment;
   }
 
   DueTimes times() {
@@ -41,12 +55,14 @@ final class PassivatedIndex {
     return parked;
   }
 
-  void add(String child, ChildEntry entry) {
-    host.passivated().dueTime(child, entry).ifPresent(time -> times.add(new Due(time, child)));
-    countParked(child, entry);
+  @Override
+  public void passivated(String child, ChildEntry entry) {
+    dueTime.apply(child, entry).ifPresent(time -> times.add(new Due(time, child)));
+    written(child, entry);
   }
 
-  void countParked(String child, ChildEntry entry) {
+  @Override
+  public void written(String child, ChildEntry entry) {
     if (entry.parked() == 0) {
       if (parked.remove(child) != null && moreParked) {
         startOverLater();
@@ -58,8 +74,8 @@ final class PassivatedIndex {
     }
   }
 
-  /** The registry may have passivated children that were never added. */
-  void invalidate() {
+  @Override
+  public void invalidate() {
     outdated = true;
   }
 
@@ -68,7 +84,7 @@ final class PassivatedIndex {
     if (postponed.size() >= DueTimes.CAPACITY / 4) {
       startOverLater();
     } else if (postponed.add(child)) {
-      host.threads().after(RETRY_MILLIS, () -> {
+      threads.after(RETRY_MILLIS, () -> {
         postponed.remove(child);
         times.add(new Due(Instant.MIN, child));
       });
@@ -78,7 +94,7 @@ final class PassivatedIndex {
   private void startOverLater() {
     if (!startsOver) {
       startsOver = true;
-      host.threads().after(START_OVER_MILLIS, () -> {
+      threads.after(START_OVER_MILLIS, () -> {
         startsOver = false;
         invalidate();
       });
@@ -96,7 +112,6 @@ final class PassivatedIndex {
     Map<String, ChildEntry> unwritten = new HashMap<>();
     segment.supervisor().forEachPassivated(unwritten::put);
     return segment
-        .loader()
         .scan(
             entries -> {
               entries.putAll(unwritten);
@@ -107,7 +122,7 @@ final class PassivatedIndex {
               moreParked = false;
               found
                   .parked()
-                  .forEach((child, entry) -> countParked(
+                  .forEach((child, entry) -> written(
                       child, Objects.requireNonNullElse(segment.supervisor().known(child), entry)));
             })
         .thenApply(read -> {
@@ -120,11 +135,11 @@ final class PassivatedIndex {
 
   private Found select(Map<String, ChildEntry> entries, Due from) {
     List<Due> due = entries.entrySet().stream()
-        .flatMap(each -> host
-            .passivated()
-            .dueTime(each.getKey(), each.getValue())
-            .map(time -> new Due(time, each.getKey()))
-            .stream())
+        .flatMap(
+            each -> dueTime
+                .apply(each.getKey(), each.getValue())
+                .map(time -> new Due(time, each.getKey()))
+                .stream())
         .filter(each -> each.compareTo(from) >= 0)
         .sorted()
         .limit(DueTimes.CAPACITY + 1) // the last one becomes the cutoff

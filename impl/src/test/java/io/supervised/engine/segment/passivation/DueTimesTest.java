@@ -1,8 +1,8 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.passivation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.supervised.engine.segment.hosting.DueTimes.Due;
+import io.supervised.engine.segment.passivation.DueTimes.Due;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

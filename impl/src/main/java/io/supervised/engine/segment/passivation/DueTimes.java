@@ -1,4 +1,4 @@
-package io.supervised.engine.segment.hosting;
+package io.supervised.engine.segment.passivation;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -2,20 +2,15 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
-import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.StateFlush;
-import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.SupervisedBean;
-import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
-import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.Backoff;
 import io.supervised.engine.segment.DeclaredChild;
-import io.supervised.engine.segment.SegmentContext;
+import io.supervised.engine.segment.SegmentEnvironment;
 import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
@@ -28,20 +23,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides a segment's supervisor with this node's identity, resources and permissions, which it may query at any time.
- * For the thread of the segments.
- */
-abstract class HostContext implements SegmentContext {
+/** Provides the supervisors of all segments with this node's identity and resources. For the thread of the segments. */
+final class HostEnvironment implements SegmentEnvironment {
 
-  final int number;
-  final SegmentHost host;
+  private final SegmentHost host;
   private @Nullable Member member; // this node at the last query
   private ClusterNode self = new ClusterNode("", new UUID(0, 0));
   private @Nullable StoredSpec last; // the specification of the last start
 
-  HostContext(int number, SegmentHost host) {
-    this.number = number;
+  HostEnvironment(SegmentHost host) {
     this.host = host;
   }
 
@@ -73,11 +63,6 @@ abstract class HostContext implements SegmentContext {
   @Override
   public Duration tombstoneRetention() {
     return host.plan().tombstoneRetention();
-  }
-
-  @Override
-  public void purge(List<String> children, TombstoneHorizon horizon) {
-    host.reader().purge(number, children, horizon);
   }
 
   @Override
@@ -130,20 +115,6 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(
-      int segment, String child) {
-    CompletableFuture<Optional<DesiredState.SavedState>> state = new CompletableFuture<>();
-    host.threads()
-        .read(
-            () -> host.registry()
-                .state(host.reader().key(segment, child))
-                .map(new StoredPages(host, segment, child)::inline),
-            read -> host.threads().execute(() -> state.complete(read)),
-            failed -> host.threads().execute(() -> state.completeExceptionally(failed)));
-    return state;
-  }
-
-  @Override
   public CompletionStage<CallReport> calls(List<String> named, int busiest) {
     return CompletableFuture.supplyAsync(
         () -> host.children().calls(named, busiest), host.threads().replying());
@@ -155,32 +126,29 @@ abstract class HostContext implements SegmentContext {
   }
 
   @Override
-  public CompletionStage<Optional<String>> whyUnsaved(String child) {
-    CompletableFuture<Optional<String>> reason = host.children()
-        .find(child)
-        .flatMap(LiveChild::state)
-        .map(StateOperations::whyUnsaved)
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
-    return reason.isDone() ? reason : reason.thenApplyAsync(same -> same, host.threads()::execute);
-  }
-
-  @Override
   public boolean isShuttingDown() {
-    return host.state().heldSegments().leaving() || JvmShutdown.hasBegun();
+    return host.state().heldSegments().leaving() || isJvmShuttingDown();
   }
 
-  @Override
-  public boolean mayWrite() {
-    return WriteRule.mayWrite(host.state(), number);
-  }
-
-  @Override
-  public boolean mayAcknowledge(GridView before, GridView after) {
-    return WriteRule.mayAcknowledge(host.state(), number, before, after);
+  /** After SIGTERM, a server may already have removed resources that children need. */
+  private static boolean isJvmShuttingDown() {
+    Thread probe = new Thread(() -> {}, "supervised-probe");
+    try {
+      Runtime.getRuntime().addShutdownHook(probe);
+      Runtime.getRuntime().removeShutdownHook(probe);
+      return false;
+    } catch (IllegalStateException shuttingDown) {
+      return true;
+    }
   }
 
   @Override
   public CompletionStage<List<String>> saveStates() {
     return StateFlush.of(host.children());
+  }
+
+  @Override
+  public Optional<String> memoryShortage() {
+    return host.memoryShortage();
   }
 }

@@ -1,0 +1,43 @@
+package io.supervised.engine.segment;
+
+import io.supervised.Token;
+import io.supervised.engine.registry.ChildEntry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Runs the instances of one segment's children for its {@link SegmentSupervisor}. No method blocks. */
+public interface SegmentChildren {
+
+  /** Reports that the children run as far as they should, so the core may count the segment as running. */
+  void opened();
+
+  /** Reports that nothing runs in the segment any more. */
+  void closed();
+
+  /**
+   * Answered by {@link SegmentSupervisor#started} if the start succeeds, and finally by
+   * {@link SegmentSupervisor#ended}.
+   */
+  void start(StartRequest request);
+
+  /** Answered by {@link SegmentSupervisor#ended}. */
+  void stop(String child, Token token);
+
+  /** Reports that the child has ended, and no call needs to wait here for its next start. */
+  void onChildStopped(String child);
+
+  /** Answered by {@link SegmentSupervisor#restartDue}. */
+  void restartAfter(String child, Token token, Duration delay);
+
+  /**
+   * The reason why stopping a running child would lose its state, if it would. Completed on the thread of the segments.
+   */
+  default CompletionStage<Optional<String>> whyUnsaved(String child) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** Answered by {@link SegmentPassivation#expire}, if the bean of this passivated child lets unused children expire. */
+  default void expireLater(String child, ChildEntry passivated) {}
+}

@@ -1,0 +1,96 @@
+package io.supervised.engine.segment;
+
+import io.supervised.ClusterNode;
+import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.segment.group.GroupDependencies;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The identity, settings, beans and clock of the node, which all its segments share. No method blocks. */
+public interface SegmentEnvironment {
+
+  /** The backoff for restarts. */
+  Backoff backoff();
+
+  /** A random number from 0 to 1. */
+  double random();
+
+  /** The listener for the lifecycle events of children. */
+  SegmentEvents events();
+
+  /** The minimum time for which a tombstone is retained. */
+  Duration tombstoneRetention();
+
+  /** The declaration of a child by a bean of this node; empty if no bean declares it. */
+  Optional<DeclaredChild> declared(String child);
+
+  /**
+   * Compares two specifications by value, which may be slow. Yields the existing one as text if they differ, and empty
+   * if they are equal. Completed on the thread of the segments.
+   */
+  CompletionStage<Optional<String>> difference(StoredSpec existing, StoredSpec wanted);
+
+  /** The bean of a child, if this node has it. */
+  default Optional<SupervisedBean> bean(StoredSpec spec) {
+    return Optional.empty();
+  }
+
+  /**
+   * Reconstructs the identity of a {@link ChildEntry#isLegacyPassivation legacy passivation}; empty if that is
+   * impossible. Completed on the thread of the segments.
+   *
+   * @param wanted the specification that a caller expects, if any
+   */
+  default CompletionStage<Optional<DesiredState.Passivated>> identify(
+      String child, Optional<StoredSpec> wanted) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** Whether a child with this specification may run on this node at all. */
+  boolean canRunHere(StoredSpec spec);
+
+  /**
+   * Returns an equal specification that this node already has, if any: a bean may have many children, most with the
+   * same one.
+   */
+  default StoredSpec intern(StoredSpec spec) {
+    return spec;
+  }
+
+  /** The child's ties to the rest of its group, if it belongs to one. */
+  Optional<GroupDependencies> groupDependencies(String child);
+
+  /** As {@link Registrar#calls}. */
+  CompletionStage<CallReport> calls(List<String> named, int busiest);
+
+  /** The problems of all components of this node. */
+  default CompletionStage<List<Problem>> nodeProblems() {
+    return CompletableFuture.completedFuture(List.of());
+  }
+
+  /** Whether this node is shutting down, so that resources that children need may be gone. */
+  boolean isShuttingDown();
+
+  ClusterNode self();
+
+  Instant now();
+
+  /** As {@link Registrar#saveStates}. */
+  default CompletionStage<List<String>> saveStates() {
+    return CompletableFuture.completedFuture(List.of());
+  }
+
+  /** The reason for refusing new children, if a node is near its heap limit. */
+  default Optional<String> memoryShortage() {
+    return Optional.empty();
+  }
+}

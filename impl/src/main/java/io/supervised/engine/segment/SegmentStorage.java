@@ -1,0 +1,65 @@
+package io.supervised.engine.segment;
+
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.Version;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The registry as a {@link SegmentSupervisor} sees it: the entries and states of one segment. No method blocks. */
+public interface SegmentStorage {
+
+  /** Answered by {@link SegmentSupervisor#loaded} or {@link SegmentSupervisor#notLoaded}. */
+  void load();
+
+  /** Answered by {@link SegmentSupervisor#written} or {@link SegmentSupervisor#superseded}. */
+  void put(String child, ChildEntry entry);
+
+  /** Replicates a state for the child's next activation. */
+  CompletionStage<WriteOutcome> writeState(String child, ChildEntry state);
+
+  /** Deletes the state of a child that has been terminated or has left the segment. */
+  void deleteState(String child, StoredSpec spec, Version version);
+
+  /** Removes tombstones from the registry. */
+  void purge(List<String> children, TombstoneHorizon horizon);
+
+  /** Reads the replicated state that a child has left in another segment; completed on the thread of the segments. */
+  CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int segment, String child);
+
+  /** Hands off a child to another segment. Answered by {@link SegmentSupervisor#onHandoffResult}. */
+  void handOff(String child, ChildEntry next, SegmentHint to);
+
+  /** Answered by {@link SegmentSupervisor#retryWrite}, after a short delay. */
+  void retryLater(String child);
+
+  /** Whether this node holds the segment under a valid lease. */
+  boolean mayWrite();
+
+  /** Whether a write between these views of the data grid has reached all members. */
+  boolean mayAcknowledge(GridView before, GridView after);
+
+  /** Reads the current entry of a name. Completes on the thread of the segments, and exceptionally if the replica may be stale. */
+  default CompletionStage<Optional<ChildEntry>> lookUp(String name) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** Whether passivated children are evicted at all. */
+  default boolean evicts() {
+    return false;
+  }
+
+  /** Whether the registry has the latest entry of a name, and no read that may return an older one is in flight. */
+  default boolean isSettled(String name) {
+    return false;
+  }
+
+  /** The segment has passivated a child, or has read the entry of a passivated one. */
+  default void passivated(String name, ChildEntry entry) {}
+}

@@ -1,0 +1,315 @@
+package io.supervised.engine.segment.hosting;
+
+import io.supervised.StateUnavailableException;
+import io.supervised.Token;
+import io.supervised.engine.child.state.WriteOutcome;
+import io.supervised.engine.core.GridView;
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.InFlightWrites;
+import io.supervised.engine.registry.StoredSpec;
+import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.Version;
+import io.supervised.engine.segment.Handover;
+import io.supervised.engine.segment.Registrar.Kind;
+import io.supervised.engine.segment.Registrar.Reply;
+import io.supervised.engine.segment.SegmentHint;
+import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.SegmentStorage;
+import io.supervised.engine.segment.SegmentSupervisor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads and writes the registry for one held segment. Nothing is evicted while a read is in flight, or its result could revive an older entry.
+ * For the thread of the segments.
+ */
+final class RegistryStorage implements SegmentStorage {
+
+  private static final long WRITE_RETRY_MILLIS = 20;
+  private static final long ROW_RETRY_MILLIS = 500;
+  private static final long LOAD_RETRY_MILLIS = 10;
+  private static final long AWAIT_REPLICA_MILLIS = 200;
+  private static final long REFRESH_RETRY_MILLIS = 200;
+
+  private final HostedSegment segment;
+  private final int number;
+  private final SegmentHost host;
+  private final PassivationListener passivation;
+  final InFlightWrites writes = new InFlightWrites();
+  final SegmentStates states;
+  private int reads;
+
+  RegistryStorage(HostedSegment segment) {
+    this.segment = segment;
+    this.number = segment.number;
+    this.host = segment.host;
+    this.states = new SegmentStates(number, host);
+    this.passivation = host.listenerFor(segment);
+  }
+
+  // ---- reading
+
+  @Override
+  public void load() {
+    if (!host.registry().isOpen()) {
+      host.threads().after(LOAD_RETRY_MILLIS, this::load); // the node is about to join
+      return;
+    }
+    Token opening = segment.requireOpenToken();
+    read(this::resident, segment.supervisor()::loaded, failed -> {
+      if (failed instanceof StateUnavailableException) { // the problem list reports it
+        host.threads().after(AWAIT_REPLICA_MILLIS, () -> loadAgain(opening));
+      } else {
+        SegmentLog.LOG.notLoaded(number, failed);
+        segment.supervisor().notLoaded();
+      }
+    });
+  }
+
+  private void loadAgain(Token opening) {
+    if (opening.equals(segment.requireOpenToken()) && !segment.supervisor().isClosed()) {
+      load();
+    }
+  }
+
+  /** Reads the segment without its evicted children, except for those that the supervisor has loaded. */
+  private SegmentReader.Names resident() {
+    return host.reader().resident(number, segment.supervisor().evicted()::resolved);
+  }
+
+  boolean isReading() {
+    return reads > 0;
+  }
+
+  /** Reads an open segment again. A stale replica must not revive an evicted child, so that case waits for a current one. */
+  void refresh() {
+    SegmentSupervisor supervisor = segment.supervisor();
+    boolean strict = supervisor.evicted().isInUse();
+
+    read(() -> strict ? current(this::resident) : resident(), supervisor::refreshed, failed -> {
+      SegmentLog.LOG.debugf(failed, "segment %d not read again", number);
+      if (strict && supervisor.isOpen()) {
+        host.threads().after(REFRESH_RETRY_MILLIS, this::refresh);
+      }
+    });
+  }
+
+  void readAll(Consumer<Map<String, ChildEntry>> known, Consumer<Throwable> failure) {
+    read(this::all, known, failure);
+  }
+
+  private SegmentReader.Names all() {
+    return current(() -> host.reader().all(number));
+  }
+
+  private void read(
+      Callable<SegmentReader.Names> source,
+      Consumer<Map<String, ChildEntry>> known,
+      Consumer<Throwable> failure) {
+    reads++;
+    host.threads()
+        .read(
+            source,
+            names -> host.threads().execute(() -> {
+              reads--;
+              segment.supervisor().evicted().omitted(names.omitted());
+              if (names.omitted() > 0) {
+                passivation.invalidate();
+              }
+              known.accept(names.entries());
+            }),
+            failed -> host.threads().execute(() -> {
+              reads--;
+              failure.accept(failed);
+            }));
+  }
+
+  /** Reduces all entries to a summary on another thread, so that no segment waits to open. Completes with whether they were read. */
+  <T> CompletionStage<Boolean> scan(
+      Function<Map<String, ChildEntry>, T> summary, Consumer<T> result) {
+    reads++;
+    return offload(() -> summary.apply(all().entries())).handle((found, failure) -> {
+      reads--;
+      if (failure == null) {
+        result.accept(found);
+      } else {
+        SegmentLog.LOG.debugf(failure, "segment %d not scanned", number);
+      }
+      return failure == null;
+    });
+  }
+
+  @Override
+  public CompletionStage<Optional<ChildEntry>> lookUp(String name) {
+    return offload(() -> current(() -> host.reader().entry(number, name)));
+  }
+
+  /** Completes on the thread of the segments, also after a failure; is cancelled if the node has stopped. */
+  private <T> CompletionStage<T> offload(Supplier<T> read) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    host.threads().replying().execute(() -> {
+      try {
+        T value = read.get();
+        if (!host.threads().execute(() -> result.complete(value))) {
+          result.cancel(false);
+        }
+      } catch (RuntimeException | Error failed) {
+        if (!host.threads().execute(() -> result.completeExceptionally(failed))) {
+          result.cancel(false);
+        }
+      }
+    });
+    return result;
+  }
+
+  /** A data grid that is split or merging may answer from a stale replica, and an evicted child would then seem not to exist. */
+  private <T> T current(Supplier<T> read) {
+    GridView before = host.registry().view();
+    checkUnchanged(before);
+    T result = read.get();
+    checkUnchanged(before);
+    return result;
+  }
+
+  private void checkUnchanged(GridView before) {
+    if (!WriteRule.mayAcknowledge(host.state(), number, before, host.registry().view())) {
+      throw new IllegalStateException("the replica of segment " + number + " may be stale");
+    }
+  }
+
+  @Override
+  public boolean evicts() {
+    return number != HeldSegments.LOCAL && host.registry().evicts();
+  }
+
+  @Override
+  public boolean isSettled(String name) {
+    return reads == 0 && writes.of(name).isEmpty();
+  }
+
+  @Override
+  public void passivated(String name, ChildEntry entry) {
+    passivation.passivated(name, entry);
+  }
+
+  // ---- writing
+
+  @Override
+  public void put(String child, ChildEntry entry) {
+    writes.add(child, entry);
+    passivation.written(child, entry);
+    host.groups().onEntry(child, entry);
+    host.reader().learn(number, child, entry);
+    host.registry().put(host.reader().key(number, child), entry);
+  }
+
+  @Override
+  public CompletionStage<WriteOutcome> writeState(String child, ChildEntry state) {
+    return states.pendingWrites().write(child, state);
+  }
+
+  @Override
+  public void deleteState(String child, StoredSpec spec, Version version) {
+    ChildEntry entry = segment.supervisor().known(child);
+    if (entry != null && entry.desired() instanceof DesiredState.Ended) {
+      states.deleteTerminated(child, spec, version);
+    } else {
+      states.deleteMoved(child, spec, version);
+    }
+  }
+
+  @Override
+  public void retryLater(String child) {
+    host.threads().after(WRITE_RETRY_MILLIS, () -> segment.supervisor().retryWrite(child));
+  }
+
+  @Override
+  public void handOff(String child, ChildEntry next, SegmentHint to) {
+    if (states.pendingWrites().inFlight(child).isPresent()) {
+      host.threads()
+          .execute(() ->
+              segment.supervisor().onHandoffResult(child, to.moves(), false)); // not replicated yet
+      return;
+    }
+    var unused = next.storedSpec()
+        .flatMap(spec -> states.row(child, spec))
+        .map(row ->
+            states.replicate(row, segment.supervisor().nextVersion(), () -> isMoving(child, to)))
+        .orElse(CompletableFuture.completedStage(true))
+        .thenAccept(replicated -> {
+          Consumer<Boolean> arrived =
+              done -> segment.supervisor().onHandoffResult(child, to.moves(), done);
+          if (replicated) {
+            send(Handover.of(child, number, next), to, arrived);
+          } else {
+            host.threads().after(ROW_RETRY_MILLIS, () -> arrived.accept(false));
+          }
+        });
+  }
+
+  private boolean isMoving(String child, SegmentHint to) {
+    ChildEntry entry = segment.supervisor().known(child);
+    return entry != null
+        && entry.desired() instanceof DesiredState.Moved
+        && entry.moves() == to.moves();
+  }
+
+  /**
+   * Hands off a child to another segment and makes its home segment refer there; reports whether both steps have
+   * succeeded.
+   */
+  private void send(Handover handover, SegmentHint to, Consumer<Boolean> arrived) {
+    int home = host.reader().homeOf(handover.child());
+    CompletionStage<Reply> received =
+        host.commands().send(to.segment(), registrar -> registrar.receive(handover));
+    CompletionStage<Reply> referred = home == handover.from()
+        ? received
+        : received.thenCompose(reply -> reply.kind() == Kind.DONE
+            ? host.commands()
+                .send(
+                    home, registrar -> registrar.refer(handover.child(), to.segment(), to.moves()))
+            : received);
+    var unused = referred.whenComplete((reply, failure) -> {
+      boolean done = failure == null && reply.kind() == Kind.DONE;
+      host.threads().execute(() -> arrived.accept(done));
+    });
+  }
+
+  @Override
+  public void purge(List<String> children, TombstoneHorizon horizon) {
+    host.reader().purge(number, children, horizon);
+  }
+
+  @Override
+  public CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int from, String child) {
+    CompletableFuture<Optional<DesiredState.SavedState>> state = new CompletableFuture<>();
+    host.threads()
+        .read(
+            () -> host.registry()
+                .state(host.reader().key(from, child))
+                .map(new StoredPages(host, from, child)::inline),
+            read -> host.threads().execute(() -> state.complete(read)),
+            failed -> host.threads().execute(() -> state.completeExceptionally(failed)));
+    return state;
+  }
+
+  @Override
+  public boolean mayWrite() {
+    return WriteRule.mayWrite(host.state(), number);
+  }
+
+  @Override
+  public boolean mayAcknowledge(GridView before, GridView after) {
+    return WriteRule.mayAcknowledge(host.state(), number, before, after);
+  }
+}
