@@ -15,11 +15,11 @@ import io.supervised.engine.call.CallFrame.Settled;
 import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
-import io.supervised.engine.call.FrameCodec.MalformedFrameException;
 import io.supervised.engine.call.IncomingCalls.Arrival;
 import io.supervised.engine.child.CallChains;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.core.NodeId;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -195,7 +195,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     Envelope envelope;
     try {
       envelope = FrameCodec.decode(bytes, offset, length);
-    } catch (MalformedFrameException malformed) {
+    } catch (IOException malformed) {
       if (warned.compareAndSet(false, true)) {
         CallLog.LOG.malformed(String.valueOf(malformed.getMessage()));
       }

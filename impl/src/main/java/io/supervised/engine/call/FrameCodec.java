@@ -1,5 +1,7 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.call.CallFrame.Abandoned;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Bytes;
@@ -17,16 +19,8 @@ import io.supervised.engine.call.CallFrame.Threw;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.call.CallFrame.Unsendable;
 import io.supervised.engine.core.NodeId;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * Encodes envelopes as version, envelope, kind and fields. Arguments and results are opaque here.
@@ -60,30 +54,15 @@ final class FrameCodec {
 
   private FrameCodec() {}
 
-  /** Thrown for bytes that are not an envelope of this version. */
-  static final class MalformedFrameException extends Exception {
-
-    private static final long serialVersionUID = 1L;
-
-    MalformedFrameException(String message) {
-      super(message);
-    }
-  }
-
   static byte[] encode(Envelope envelope) {
-    ByteArrayOutputStream bytes =
-        new ByteArrayOutputStream(HEADER_BYTES + sizeOf(envelope.frame()));
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeByte(VERSION);
-      write(out, envelope.from());
-      write(out, envelope.to());
-      out.writeLong(envelope.number());
-      out.writeLong(envelope.stamp());
-      write(out, envelope.frame());
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
+    WireOutput out = new WireOutput(HEADER_BYTES + sizeOf(envelope.frame()));
+    out.writeByte(VERSION);
+    out.writeUuid(envelope.from().incarnation());
+    out.writeUuid(envelope.to().incarnation());
+    out.writeLong(envelope.number());
+    out.writeLong(envelope.stamp());
+    write(out, envelope.frame());
+    return out.toByteArray();
   }
 
   private static int sizeOf(CallFrame frame) {
@@ -93,12 +72,12 @@ final class FrameCodec {
     return frame instanceof Returned returned ? 16 + returned.result().length() : 32;
   }
 
-  private static void write(DataOutputStream out, CallFrame frame) throws IOException {
+  private static void write(WireOutput out, CallFrame frame) {
     if (frame instanceof Request request) {
       boolean plain = request.context().isEmpty();
       out.writeByte(plain ? REQUEST : REQUEST_WITH_CONTEXT);
       write(out, request.id());
-      write(out, request.child());
+      out.writeText(request.child());
       out.writeLong(request.type());
       out.writeLong(request.method());
       out.writeLong(request.deadline());
@@ -118,14 +97,14 @@ final class FrameCodec {
     } else if (frame instanceof Unsendable unsendable) {
       out.writeByte(UNSENDABLE);
       write(out, unsendable.id());
-      write(out, unsendable.message());
-      write(out, unsendable.type());
-      write(out, unsendable.path());
+      out.writeText(unsendable.message());
+      out.writeText(unsendable.type());
+      out.writeText(unsendable.path());
     } else if (frame instanceof Refused refused) {
       out.writeByte(REFUSED);
       write(out, refused.id());
       out.writeByte(refused.reason().code());
-      write(out, refused.detail());
+      out.writeText(refused.detail());
     } else if (frame instanceof Settled settled) {
       out.writeByte(SETTLED);
       out.writeLong(settled.stream());
@@ -142,7 +121,7 @@ final class FrameCodec {
     } else if (frame instanceof Probe probe) {
       out.writeByte(PROBE);
       write(out, CallId.NONE);
-      write(out, probe.origin());
+      out.writeUuid(probe.origin().incarnation());
       out.writeLong(probe.number());
       write(out, probe.path());
       write(out, probe.call());
@@ -150,7 +129,7 @@ final class FrameCodec {
       out.writeByte(DEADLOCKED);
       write(out, CallId.NONE);
       write(out, deadlocked.call());
-      write(out, deadlocked.cycle());
+      out.writeText(deadlocked.cycle());
     } else if (frame instanceof TakesContext) {
       out.writeByte(TAKES_CONTEXT);
       write(out, CallId.NONE);
@@ -163,77 +142,61 @@ final class FrameCodec {
     }
   }
 
-  private static void write(DataOutputStream out, CallId id) throws IOException {
+  private static void write(WireOutput out, CallId id) {
     out.writeLong(id.stream());
     out.writeLong(id.number());
   }
 
-  private static void write(DataOutputStream out, NodeId id) throws IOException {
-    out.writeLong(id.incarnation().getMostSignificantBits());
-    out.writeLong(id.incarnation().getLeastSignificantBits());
-  }
-
-  private static void write(DataOutputStream out, List<String> texts) throws IOException {
+  private static void write(WireOutput out, List<String> texts) {
     out.writeInt(texts.size());
     for (String text : texts) {
-      write(out, text);
+      out.writeText(text);
     }
   }
 
-  private static void write(DataOutputStream out, String text) throws IOException {
-    write(out, Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static void write(DataOutputStream out, Bytes bytes) throws IOException {
-    out.writeInt(bytes.length());
-    out.write(bytes.array(), bytes.offset(), bytes.length());
+  private static void write(WireOutput out, Bytes bytes) {
+    out.writeBytes(bytes.array(), bytes.offset(), bytes.length());
   }
 
   /**
    * Reads an envelope. It refers to the bytes, which must not be modified.
    *
-   * @throws MalformedFrameException if the bytes are not an envelope, or have another version
+   * @throws IOException if the bytes are not an envelope, or have another version
    */
-  static Envelope decode(byte[] bytes, int offset, int length) throws MalformedFrameException {
-    ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
-    try {
-      int version = in.get();
-      if (version != VERSION) {
-        throw new MalformedFrameException("it has version " + version + " instead of " + VERSION);
-      }
-      NodeId from = id(in);
-      NodeId to = id(in);
-      Envelope envelope = new Envelope(from, to, in.getLong(), in.getLong(), frame(in));
-      if (in.hasRemaining()) {
-        throw new MalformedFrameException(in.remaining() + " trailing bytes");
-      }
-      return envelope;
-    } catch (BufferUnderflowException truncated) {
-      throw new MalformedFrameException("it is truncated");
+  static Envelope decode(byte[] bytes, int offset, int length) throws IOException {
+    WireInput in = new WireInput(bytes, offset, length);
+    int version = in.readUnsignedByte();
+    if (version != VERSION) {
+      throw new IOException("it has version " + version + " instead of " + VERSION);
     }
+    NodeId from = id(in);
+    NodeId to = id(in);
+    Envelope envelope = new Envelope(from, to, in.readLong(), in.readLong(), frame(in));
+    in.requireEnd();
+    return envelope;
   }
 
-  private static CallFrame frame(ByteBuffer in) throws MalformedFrameException {
-    int kind = in.get();
+  private static CallFrame frame(WireInput in) throws IOException {
+    int kind = (byte) in.readUnsignedByte();
     return switch (kind) {
       case REQUEST -> request(in, false);
       case REQUEST_WITH_CONTEXT -> request(in, true);
       case RETURNED -> new Returned(call(in), content(in));
       case THREW -> new Threw(call(in), content(in));
-      case UNSENDABLE -> new Unsendable(call(in), text(in), text(in), text(in));
+      case UNSENDABLE -> new Unsendable(call(in), in.readText(), in.readText(), in.readText());
       case REFUSED -> refused(in);
-      case SETTLED -> new Settled(in.getLong());
-      case BEACON -> new Beacon(in.get() != 0);
+      case SETTLED -> new Settled(in.readLong());
+      case BEACON -> new Beacon(in.readBoolean());
       case ABANDONED -> new Abandoned(call(in));
       case LEAVING -> new Leaving();
       case LEAVING_NOTED -> new LeavingNoted();
       case PROBE -> {
         call(in);
-        yield new Probe(id(in), in.getLong(), texts(in), call(in));
+        yield new Probe(id(in), in.readLong(), texts(in), call(in));
       }
       case DEADLOCKED -> {
         call(in);
-        yield new Deadlocked(call(in), text(in));
+        yield new Deadlocked(call(in), in.readText());
       }
       case TAKES_CONTEXT -> {
         call(in);
@@ -241,79 +204,58 @@ final class FrameCodec {
       }
       case HISTORY -> {
         call(in);
-        yield new Past(in.get() != 0, in.get() != 0, texts(in));
+        yield new Past(in.readBoolean(), in.readBoolean(), texts(in));
       }
       default -> unknown(kind, in);
     };
   }
 
-  private static Request request(ByteBuffer in, boolean withContext)
-      throws MalformedFrameException {
+  private static Request request(WireInput in, boolean withContext) throws IOException {
     return new Request(
         call(in),
-        text(in),
-        in.getLong(),
-        in.getLong(),
-        in.getLong(),
+        in.readText(),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
         texts(in),
         content(in),
         withContext ? texts(in) : List.of());
   }
 
-  private static UnknownRequest unknown(int kind, ByteBuffer in) throws MalformedFrameException {
+  private static UnknownRequest unknown(int kind, WireInput in) throws IOException {
     if (kind < FIRST_REFUSABLE_KIND) {
-      throw new MalformedFrameException("its kind is " + kind);
+      throw new IOException("its kind is " + kind);
     }
     UnknownRequest request = new UnknownRequest(call(in), kind);
-    in.position(in.limit());
+    in.skip(in.remaining());
     return request;
   }
 
-  private static Refused refused(ByteBuffer in) throws MalformedFrameException {
-    Refused refused = new Refused(call(in), RefusalReason.withCode(in.get()), text(in));
+  private static Refused refused(WireInput in) throws IOException {
+    Refused refused =
+        new Refused(call(in), RefusalReason.withCode(in.readUnsignedByte()), in.readText());
     if (refused.reason() == RefusalReason.ELSEWHERE
         && !refused.detail().matches("\\d{1,9}( \\d{1,18})?")) {
-      throw new MalformedFrameException("it names no segment, but " + refused.detail());
+      throw new IOException("it names no segment, but " + refused.detail());
     }
     return refused;
   }
 
-  private static CallId call(ByteBuffer in) {
-    return new CallId(in.getLong(), in.getLong());
+  private static CallId call(WireInput in) throws IOException {
+    return new CallId(in.readLong(), in.readLong());
   }
 
-  private static NodeId id(ByteBuffer in) {
-    return new NodeId(new UUID(in.getLong(), in.getLong()));
+  private static NodeId id(WireInput in) throws IOException {
+    return new NodeId(in.readUuid());
   }
 
-  private static List<String> texts(ByteBuffer in) throws MalformedFrameException {
-    int count = length(in);
-    List<String> texts = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      texts.add(text(in));
-    }
-    return texts;
+  private static List<String> texts(WireInput in) throws IOException {
+    int count = in.readInt();
+    return count == 0 ? List.of() : in.readList(count, in::readText);
   }
 
-  private static String text(ByteBuffer in) throws MalformedFrameException {
-    Bytes bytes = content(in);
-    return new String(bytes.array(), bytes.offset(), bytes.length(), StandardCharsets.UTF_8);
-  }
-
-  private static Bytes content(ByteBuffer in) throws MalformedFrameException {
-    int length = length(in);
-    Bytes bytes = new Bytes(in.array(), in.arrayOffset() + in.position(), length);
-    in.position(in.position() + length);
-    return bytes;
-  }
-
-  /** Reads a length, and checks it against the rest of the frame. */
-  private static int length(ByteBuffer in) throws MalformedFrameException {
-    int length = in.getInt();
-    if (length < 0 || length > in.remaining()) {
-      throw new MalformedFrameException(
-          "it declares a length of " + length + " where " + in.remaining() + " are left");
-    }
-    return length;
+  private static Bytes content(WireInput in) throws IOException {
+    int length = in.readInt();
+    return new Bytes(in.array(), in.skip(length), length);
   }
 }

@@ -1,8 +1,7 @@
 package io.supervised.engine.codec;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import java.io.IOException;
 
 /**
@@ -20,17 +19,17 @@ public record PendingWork(long due, int parked, int messages) {
   public static PendingWork of(Snapshot record) {
     byte[] section = LedgerSection.of(record);
     try {
-      return section == null ? NONE : read(new DataInputStream(new ByteArrayInputStream(section)));
+      return section == null ? NONE : read(new WireInput(section));
     } catch (IOException damaged) {
       return new PendingWork(0, 0, 0); // the activation reports the damage
     }
   }
 
-  public static PendingWork read(DataInputStream in) throws IOException {
+  public static PendingWork read(WireInput in) throws IOException {
     return new PendingWork(in.readLong(), in.readInt(), in.readInt());
   }
 
-  public void write(DataOutputStream out) throws IOException {
+  public void write(WireOutput out) {
     out.writeLong(due);
     out.writeInt(parked);
     out.writeInt(messages);

@@ -4,22 +4,18 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,45 +38,41 @@ public final class EntryCodec {
 
   /** Encodes an entry. */
   public static byte[] of(ChildEntry entry) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(192);
-    DataOutputStream out = new DataOutputStream(bytes);
-    try {
-      out.writeByte(FORMAT);
-      write(entry.decided(), out);
-      write(entry.written(), out);
-      write(entry.desired(), out);
-      out.writeBoolean(entry.report() != null);
-      if (entry.report() != null) {
-        write(entry.report(), out);
-      }
-      DesiredState.SavedState kept =
-          entry.desired() instanceof DesiredState.SavedState state ? state : null;
-      boolean temporary = entry.desired() instanceof DesiredState.Ended ended && ended.temporary();
-      write(
-          entry.history(),
-          kept != null || temporary || entry.desired() instanceof DesiredState.Passivated,
-          out);
-      if (kept != null) {
-        out.writeLong(kept.state().lineageRound());
-      } else if (temporary) {
-        out.writeBoolean(true);
-      } else if (entry.desired() instanceof DesiredState.Passivated passivated) {
-        out.writeBoolean(false);
-        write(passivated.startId(), out);
-        passivated.spec().write(out);
-        if (!passivated.work().isNone()) {
-          passivated.work().write(out);
-        }
-      }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
+    WireOutput out = new WireOutput(192);
+    out.writeByte(FORMAT);
+    write(entry.decided(), out);
+    write(entry.written(), out);
+    write(entry.desired(), out);
+    out.writeBoolean(entry.report() != null);
+    if (entry.report() != null) {
+      write(entry.report(), out);
     }
-    return bytes.toByteArray();
+    DesiredState.SavedState kept =
+        entry.desired() instanceof DesiredState.SavedState state ? state : null;
+    boolean temporary = entry.desired() instanceof DesiredState.Ended ended && ended.temporary();
+    write(
+        entry.history(),
+        kept != null || temporary || entry.desired() instanceof DesiredState.Passivated,
+        out);
+    if (kept != null) {
+      out.writeLong(kept.state().lineageRound());
+    } else if (temporary) {
+      out.writeBoolean(true);
+    } else if (entry.desired() instanceof DesiredState.Passivated passivated) {
+      out.writeBoolean(false);
+      out.writeUuid(passivated.startId());
+      passivated.spec().write(out);
+      if (!passivated.work().isNone()) {
+        passivated.work().write(out);
+      }
+    }
+    return out.toByteArray();
   }
 
   /** Decodes the entry of a key; empty if a newer version wrote it in a format that this one does not know. */
   public static Optional<ChildEntry> read(String key, byte[] frame) {
-    try (DataInputStream in = open(frame)) {
+    WireInput in = new WireInput(frame);
+    try {
       if (in.readUnsignedByte() != FORMAT) {
         return Optional.empty();
       }
@@ -177,117 +169,88 @@ public final class EntryCodec {
         : Optional.empty();
   }
 
-  private static DataInputStream open(byte[] frame) {
-    return new DataInputStream(new ByteArrayInputStream(frame));
-  }
-
-  private static void write(DesiredState desired, DataOutputStream out) throws IOException {
+  private static void write(DesiredState desired, WireOutput out) {
     if (desired instanceof DesiredState.Started started) {
       out.writeByte(STARTED);
-      write(started.operation(), out);
+      out.writeUuid(started.operation());
       started.spec().write(out);
     } else if (desired instanceof DesiredState.Ended ended) {
       out.writeByte(ENDED);
-      write(ended.operation(), out);
+      out.writeUuid(ended.operation());
     } else if (desired instanceof DesiredState.Passivated passivated) {
       // Release d8b219a reads this much, and ignores the trailing operation and specification.
       out.writeByte(ENDED);
-      write(DesiredState.Passivated.marker(passivated.startId()), out);
+      out.writeUuid(DesiredState.Passivated.marker(passivated.startId()));
     } else if (desired instanceof DesiredState.Placed placed) {
       out.writeByte(PLACED);
       out.writeInt(placed.segment());
     } else if (desired instanceof DesiredState.Moved moved) {
       out.writeByte(MOVED);
-      write(moved.startId(), out);
+      out.writeUuid(moved.startId());
       moved.spec().write(out);
       out.writeInt(moved.segment());
     } else if (desired instanceof DesiredState.Groups groups) {
       out.writeByte(GROUPS);
-      out.writeInt(groups.constraints().size());
-      for (String constraint : groups.constraints()) {
-        out.writeUTF(constraint);
-      }
+      out.writeAll(groups.constraints(), out::writeUTF);
     } else if (desired instanceof DesiredState.SavedState kept) {
       out.writeByte(SAVED_STATE);
-      write(kept.startId(), out);
-      write(kept.state(), out);
+      out.writeUuid(kept.startId());
+      out.writeInt(kept.state().version());
+      out.writeBytes(kept.state().bytes());
     } else {
       out.writeByte(DECLARED);
     }
   }
 
-  private static DesiredState desired(DataInputStream in) throws IOException {
+  private static DesiredState desired(WireInput in) throws IOException {
     int kind = in.readUnsignedByte();
     return switch (kind) {
       case DECLARED -> new DesiredState.AsDeclared();
-      case STARTED -> new DesiredState.Started(uuid(in), StoredSpec.read(in));
-      case ENDED -> new DesiredState.Ended(uuid(in));
+      case STARTED -> new DesiredState.Started(in.readUuid(), StoredSpec.read(in));
+      case ENDED -> new DesiredState.Ended(in.readUuid());
       case PLACED -> new DesiredState.Placed(in.readInt());
-      case GROUPS -> new DesiredState.Groups(texts(in));
-      case SAVED_STATE -> new DesiredState.SavedState(uuid(in), snapshot(in));
-      case MOVED -> new DesiredState.Moved(uuid(in), StoredSpec.read(in), in.readInt());
+      case GROUPS -> new DesiredState.Groups(in.readList(in::readUTF));
+      case SAVED_STATE ->
+        new DesiredState.SavedState(in.readUuid(), new Snapshot(in.readInt(), in.readBytes()));
+      case MOVED -> new DesiredState.Moved(in.readUuid(), StoredSpec.read(in), in.readInt());
       default -> throw new NewerEntryException("desired " + kind);
     };
   }
 
-  private static void write(Snapshot state, DataOutputStream out) throws IOException {
-    out.writeInt(state.version());
-    out.writeInt(state.bytes().length);
-    out.write(state.bytes());
-  }
-
-  private static Snapshot snapshot(DataInputStream in) throws IOException {
-    int version = in.readInt();
-    int length = in.readInt();
-    if (length < 0 || length > in.available()) {
-      throw new IOException(length + " bytes of state");
-    }
-    return new Snapshot(version, in.readNBytes(length));
-  }
-
   /** Reads the trailing fields. Previous versions recorded neither the round in which a state originated, nor which names can be purged. */
-  private static DesiredState withTrailingFields(DesiredState desired, DataInputStream in)
+  private static DesiredState withTrailingFields(DesiredState desired, WireInput in)
       throws IOException {
     if (desired instanceof DesiredState.Ended ended) {
-      boolean temporary = in.available() > 0 && in.readBoolean();
-      return ended.isLegacyPassivation() && in.available() > 0
+      boolean temporary = in.remaining() > 0 && in.readBoolean();
+      return ended.isLegacyPassivation() && in.remaining() > 0
           ? new DesiredState.Passivated(
-              uuid(in),
+              in.readUuid(),
               StoredSpec.read(in),
-              in.available() > 0 ? PendingWork.read(in) : PendingWork.NONE)
+              in.remaining() > 0 ? PendingWork.read(in) : PendingWork.NONE)
           : new DesiredState.Ended(ended.operation(), temporary);
     } else if (desired instanceof DesiredState.SavedState kept) {
       Snapshot state = kept.state();
       return new DesiredState.SavedState(
           kept.startId(),
-          in.available() == 0 ? state.withOldestLineage() : state.withLineage(in.readLong()));
+          in.remaining() == 0 ? state.withOldestLineage() : state.withLineage(in.readLong()));
     }
     return desired;
   }
 
-  private static List<String> texts(DataInputStream in) throws IOException {
-    int size = in.readInt();
-    List<String> texts = new ArrayList<>();
-    for (int i = 0; i < size; i++) {
-      texts.add(in.readUTF());
-    }
-    return texts;
-  }
-
-  private static void write(ChildInfo report, DataOutputStream out) throws IOException {
+  private static void write(ChildInfo report, WireOutput out) {
     out.writeUTF(report.bean());
     out.writeUTF(report.state().name());
     out.writeUTF(report.node().name());
-    write(report.node().incarnation(), out);
+    out.writeUuid(report.node().incarnation());
     write(report.token(), out);
     out.writeLong(report.restarts());
     out.writeLong(report.since().toEpochMilli());
     out.writeUTF(report.reason().orElse(""));
   }
 
-  private static void write(SupervisionHistory history, boolean moreFollows, DataOutputStream out)
-      throws IOException {
-    write(history.recentRestarts(), out);
+  private static void write(SupervisionHistory history, boolean moreFollows, WireOutput out) {
+    out.writeShort(history.recentRestarts().size());
+    history.recentRestarts().forEach(time -> out.writeLong(time.toEpochMilli()));
     out.writeShort(history.ticks().size());
     for (Map.Entry<String, Instant> tick : history.ticks().entrySet()) {
       out.writeUTF(tick.getKey());
@@ -305,14 +268,15 @@ public final class EntryCodec {
     }
   }
 
-  private static void write(MoveHistory moveHistory, DataOutputStream out) throws IOException {
+  private static void write(MoveHistory moveHistory, WireOutput out) {
     out.writeLong(moveHistory.moves());
-    write(moveHistory.lastOperation(), out);
+    out.writeUuid(moveHistory.lastOperation());
     write(moveHistory.minToken(), out);
   }
 
-  private static SupervisionHistory history(DataInputStream in) throws IOException {
-    List<Instant> recentRestarts = times(in);
+  private static SupervisionHistory history(WireInput in) throws IOException {
+    List<Instant> recentRestarts =
+        in.readList(in.readUnsignedShort(), () -> Instant.ofEpochMilli(in.readLong()));
     Map<String, Instant> ticks = new HashMap<>();
     for (int left = in.readUnsignedShort(); left > 0; left--) {
       ticks.put(in.readUTF(), Instant.ofEpochMilli(in.readLong()));
@@ -320,32 +284,16 @@ public final class EntryCodec {
     GroupStatus groupStatus = in.readBoolean()
         ? new GroupStatus(token(in), in.readLong(), in.readBoolean())
         : GroupStatus.NONE;
-    MoveHistory moveHistory = in.available() == 0
+    MoveHistory moveHistory = in.remaining() == 0
         ? MoveHistory.NONE
-        : new MoveHistory(in.readLong(), uuid(in), token(in));
+        : new MoveHistory(in.readLong(), in.readUuid(), token(in));
     return new SupervisionHistory(recentRestarts, ticks, groupStatus, moveHistory);
   }
 
-  private static void write(List<Instant> times, DataOutputStream out) throws IOException {
-    out.writeShort(times.size());
-    for (Instant time : times) {
-      out.writeLong(time.toEpochMilli());
-    }
-  }
-
-  private static List<Instant> times(DataInputStream in) throws IOException {
-    int size = in.readUnsignedShort();
-    List<Instant> times = new ArrayList<>();
-    for (int i = 0; i < size; i++) {
-      times.add(Instant.ofEpochMilli(in.readLong()));
-    }
-    return times;
-  }
-
-  private static ChildInfo report(String name, DataInputStream in) throws IOException {
+  private static ChildInfo report(String name, WireInput in) throws IOException {
     String bean = in.readUTF();
     ChildState state = EnumNames.read(ChildState.class, in);
-    ClusterNode node = new ClusterNode(in.readUTF(), uuid(in));
+    ClusterNode node = new ClusterNode(in.readUTF(), in.readUuid());
     Token token = token(in);
     long restarts = in.readLong();
     Instant since = Instant.ofEpochMilli(in.readLong());
@@ -353,32 +301,23 @@ public final class EntryCodec {
     return new ChildInfo(name, bean, state, node, token, restarts, since).because(reason);
   }
 
-  static void write(Version version, DataOutputStream out) throws IOException {
+  static void write(Version version, WireOutput out) {
     write(version.grant(), out);
     out.writeLong(version.sequence());
   }
 
-  static Version version(DataInputStream in) throws IOException {
+  static Version version(WireInput in) throws IOException {
     return new Version(token(in), in.readLong());
   }
 
-  private static void write(Token token, DataOutputStream out) throws IOException {
+  private static void write(Token token, WireOutput out) {
     out.writeLong(token.round());
     out.writeUTF(token.proposer());
     out.writeLong(token.grant());
     out.writeLong(token.restart());
   }
 
-  private static Token token(DataInputStream in) throws IOException {
+  private static Token token(WireInput in) throws IOException {
     return new Token(in.readLong(), in.readUTF(), in.readLong(), in.readLong());
-  }
-
-  private static void write(UUID id, DataOutputStream out) throws IOException {
-    out.writeLong(id.getMostSignificantBits());
-    out.writeLong(id.getLeastSignificantBits());
-  }
-
-  private static UUID uuid(DataInputStream in) throws IOException {
-    return new UUID(in.readLong(), in.readLong());
   }
 }

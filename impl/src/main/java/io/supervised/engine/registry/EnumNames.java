@@ -1,6 +1,6 @@
 package io.supervised.engine.registry;
 
-import java.io.DataInputStream;
+import io.supervised.engine.base.wire.WireInput;
 import java.io.IOException;
 
 /** Reads constants that were written by their names. */
@@ -8,7 +8,7 @@ final class EnumNames {
 
   private EnumNames() {}
 
-  static <E extends Enum<E>> E read(Class<E> type, DataInputStream in) throws IOException {
+  static <E extends Enum<E>> E read(Class<E> type, WireInput in) throws IOException {
     String name = in.readUTF();
     try {
       return Enum.valueOf(type, name);

@@ -1,13 +1,9 @@
 package io.supervised.engine.registry;
 
 import io.supervised.Token;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.Snapshot;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -148,34 +144,25 @@ public final class RestartMarks {
   }
 
   private byte[] encode() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      for (Map.Entry<Long, Map<Integer, Version>> restart : marks.entrySet()) {
-        for (Map.Entry<Integer, Version> mark : restart.getValue().entrySet()) {
-          out.writeLong(restart.getKey());
-          out.writeInt(mark.getKey());
-          EntryCodec.write(mark.getValue(), out);
-        }
-      }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
+    return WireOutput.encode(out ->
+        marks.forEach((round, segments) -> segments.forEach((segment, version) -> {
+          out.writeLong(round);
+          out.writeInt(segment);
+          EntryCodec.write(version, out);
+        })));
   }
 
   private static NavigableMap<Long, Map<Integer, Version>> decode(byte @Nullable [] frame) {
     NavigableMap<Long, Map<Integer, Version>> decoded = new TreeMap<>();
     Snapshot content =
         state(KEY, frame).filter(state -> state.version() == FORMAT).orElse(Snapshot.NONE);
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.bytes()))) {
-      while (in.available() > 0) {
+    return WireInput.decode(content.bytes(), in -> {
+      while (in.remaining() > 0) {
         decoded
             .computeIfAbsent(in.readLong(), none -> new HashMap<>())
             .put(in.readInt(), EntryCodec.version(in));
       }
-    } catch (IOException malformed) {
-      throw new UncheckedIOException(malformed);
-    }
-    return decoded;
+      return decoded;
+    });
   }
 }

@@ -1,11 +1,7 @@
 package io.supervised.engine.registry;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,29 +21,22 @@ public record SegmentListing(Map<String, byte[]> entries, int omitted) {
 
   /** The wire format: the omitted count, then the key, length and bytes of each entry. */
   public byte[] toBytes() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeInt(omitted);
-      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-        out.writeUTF(entry.getKey());
-        out.writeInt(entry.getValue().length);
-        out.write(entry.getValue());
-      }
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
+    WireOutput out = new WireOutput();
+    out.writeInt(omitted);
+    entries.forEach((key, entry) -> {
+      out.writeUTF(key);
+      out.writeBytes(entry);
+    });
+    return out.toByteArray();
   }
 
   public static SegmentListing fromBytes(byte[] bytes) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+    return WireInput.decode(bytes, in -> {
       SegmentListing listing = new SegmentListing(new HashMap<>(), in.readInt());
-      while (in.available() > 0) {
-        listing.entries.put(in.readUTF(), in.readNBytes(in.readInt()));
+      while (in.remaining() > 0) {
+        listing.entries.put(in.readUTF(), in.readBytes());
       }
       return listing;
-    } catch (IOException malformed) {
-      throw new UncheckedIOException(malformed);
-    }
+    });
   }
 }

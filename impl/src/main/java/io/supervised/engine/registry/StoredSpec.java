@@ -2,12 +2,9 @@ package io.supervised.engine.registry;
 
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -97,50 +94,41 @@ public final class StoredSpec {
 
   /** The specification as bytes. */
   public byte[] encoded() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      write(new DataOutputStream(bytes));
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
+    return WireOutput.encode(this::write);
   }
 
   /** Decodes a specification. */
   public static StoredSpec decoded(byte[] bytes) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-      return read(in);
-    } catch (IOException malformed) {
-      throw new UncheckedIOException("not a specification", malformed);
-    }
+    return WireInput.decode(bytes, StoredSpec::read);
   }
 
-  void write(DataOutputStream out) throws IOException {
+  void write(WireOutput out) {
     out.writeUTF(bean);
     out.writeUTF(restart.name());
     out.writeInt(limit.maxRestarts());
     out.writeLong(limit.window().toMillis());
     out.writeLong(stopMillis);
     out.writeUTF(constraint);
-    out.writeInt(arguments.length);
-    out.write(arguments);
+    out.writeBytes(arguments);
   }
 
-  static StoredSpec read(DataInputStream in) throws IOException {
+  static StoredSpec read(WireInput in) throws IOException {
     String bean = in.readUTF();
     Restart restart = EnumNames.read(Restart.class, in);
     RestartLimit limit = limit(in);
     long stopMillis = in.readLong();
     String constraint = in.readUTF();
-    int length = in.readInt();
-    if (length < 0 || length > in.available()) {
-      throw new IOException(length + " bytes of arguments");
-    }
-    byte[] arguments = length == 0 ? NO_ARGUMENTS : in.readNBytes(length);
-    return new StoredSpec(bean, restart, limit, stopMillis, constraint, arguments);
+    byte[] arguments = in.readBytes();
+    return new StoredSpec(
+        bean,
+        restart,
+        limit,
+        stopMillis,
+        constraint,
+        arguments.length == 0 ? NO_ARGUMENTS : arguments);
   }
 
-  private static RestartLimit limit(DataInputStream in) throws IOException {
+  private static RestartLimit limit(WireInput in) throws IOException {
     int maxRestarts = in.readInt();
     long millis = in.readLong();
     try {

@@ -10,6 +10,7 @@ import io.supervised.engine.call.CallFrame.Refused;
 import io.supervised.engine.call.CallFrame.TakesContext;
 import io.supervised.engine.call.CallFrame.UnknownRequest;
 import io.supervised.engine.core.NodeId;
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +55,7 @@ class FrameCodecTest {
     assertThat(decoded(frame(placed)).frame()).isEqualTo(placed);
     assertThat(decoded(frame(moved)).frame()).isEqualTo(moved);
     assertThatThrownBy(() -> decoded(frame(new Refused(CALL, RefusalReason.ELSEWHERE, "70 "))))
-        .isInstanceOf(FrameCodec.MalformedFrameException.class);
+        .isInstanceOf(IOException.class);
   }
 
   @Test

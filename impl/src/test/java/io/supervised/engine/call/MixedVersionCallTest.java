@@ -14,6 +14,7 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.core.NodeId;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -90,7 +91,7 @@ class MixedVersionCallTest {
     public boolean send(UUID to, byte[] frame) {
       try {
         return sent.add(FrameCodec.decode(frame, 0, frame.length).frame());
-      } catch (FrameCodec.MalformedFrameException impossible) {
+      } catch (IOException impossible) {
         throw new AssertionError(impossible);
       }
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.core.NodeId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ class PeerSessionsTest {
         != null;
   }
 
-  private long numberOfNext() throws FrameCodec.MalformedFrameException {
+  private long numberOfNext() throws IOException {
     sessions.send(requireNonNull(sessions.sessionTo(PEER)), new CallFrame.Beacon(false));
     byte[] last = sent.get(sent.size() - 1);
     return FrameCodec.decode(last, 0, last.length).number();
@@ -71,8 +72,7 @@ class PeerSessionsTest {
   }
 
   @Test
-  void sequence_numbers_continue_for_a_readmitted_incarnation()
-      throws FrameCodec.MalformedFrameException {
+  void sequence_numbers_continue_for_a_readmitted_incarnation() throws IOException {
     long first = numberOfNext();
     assertThat(numberOfNext()).isEqualTo(first + 1);
     evictPeer();

@@ -14,6 +14,7 @@ import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References;
 import io.supervised.engine.core.NodeId;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +83,7 @@ class SlowPeerTest {
       }
       try {
         return arrived.add(FrameCodec.decode(frame, 0, frame.length));
-      } catch (FrameCodec.MalformedFrameException impossible) {
+      } catch (IOException impossible) {
         throw new AssertionError(impossible);
       }
     }

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.backup;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
@@ -14,19 +14,15 @@ import java.util.UUID;
  */
 public record BackupHeader(UUID id, String cluster, Instant taken, int segments) {
 
-  void write(DataOutputStream out) throws IOException {
-    out.writeLong(id.getMostSignificantBits());
-    out.writeLong(id.getLeastSignificantBits());
+  void write(WireOutput out) {
+    out.writeUuid(id);
     out.writeUTF(cluster);
     out.writeLong(taken.toEpochMilli());
     out.writeInt(segments);
   }
 
-  static BackupHeader read(DataInputStream in) throws IOException {
+  static BackupHeader read(WireInput in) throws IOException {
     return new BackupHeader(
-        new UUID(in.readLong(), in.readLong()),
-        in.readUTF(),
-        Instant.ofEpochMilli(in.readLong()),
-        in.readInt());
+        in.readUuid(), in.readUTF(), Instant.ofEpochMilli(in.readLong()), in.readInt());
   }
 }

@@ -1,8 +1,8 @@
 package io.supervised.engine.admin.backup;
 
+import io.supervised.engine.base.wire.WireInput;
 import io.supervised.engine.registry.SavedChild;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class BackupReader {
   private long position;
   private long recordStart;
 
-  private record Frame(int type, DataInputStream payload) {}
+  private record Frame(int type, WireInput payload) {}
 
   private BackupReader(InputStream source, int maxChildBytes) {
     this.maxChildBytes = maxChildBytes;
@@ -79,9 +79,8 @@ public final class BackupReader {
     return new BackupSummary(header, BackupTrailer.read(frame.payload()), children, position);
   }
 
-  private SavedChild readChild(DataInputStream in) throws IOException {
-    SavedChild child = new SavedChild(
-        in.readUTF(), in.readInt(), in.readNBytes(in.readInt()), in.readNBytes(in.readInt()));
+  private SavedChild readChild(WireInput in) throws IOException {
+    SavedChild child = new SavedChild(in.readUTF(), in.readInt(), in.readBytes(), in.readBytes());
     if (!child.isReadable()) {
       throw BackupLog.LOG.newerFormat("the entry at byte " + recordStart);
     }
@@ -98,7 +97,7 @@ public final class BackupReader {
     } else if (length > Math.max(maxChildBytes, MIN_TRAILER_LIMIT)) {
       throw BackupLog.LOG.recordTooLarge(recordStart, length, maxChildBytes);
     }
-    return new Frame(type, new DataInputStream(new ByteArrayInputStream(readChecked(length))));
+    return new Frame(type, new WireInput(readChecked(length)));
   }
 
   private byte[] readChecked(int length) throws IOException {

@@ -1,9 +1,8 @@
 package io.supervised.engine.admin.backup;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,27 +14,13 @@ import java.util.List;
  */
 public record BackupTrailer(long round, List<String> constraints, List<String> warnings) {
 
-  void write(DataOutputStream out) throws IOException {
+  void write(WireOutput out) {
     out.writeLong(round);
-    for (List<String> texts : List.of(constraints, warnings)) {
-      out.writeInt(texts.size());
-      for (String text : texts) {
-        out.writeUTF(text);
-      }
-    }
+    out.writeAll(constraints, out::writeUTF);
+    out.writeAll(warnings, out::writeUTF);
   }
 
-  static BackupTrailer read(DataInputStream in) throws IOException {
-    long round = in.readLong();
-    List<String> constraints = readTexts(in);
-    return new BackupTrailer(round, constraints, readTexts(in));
-  }
-
-  private static List<String> readTexts(DataInputStream in) throws IOException {
-    List<String> texts = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      texts.add(in.readUTF());
-    }
-    return texts;
+  static BackupTrailer read(WireInput in) throws IOException {
+    return new BackupTrailer(in.readLong(), in.readList(in::readUTF), in.readList(in::readUTF));
   }
 }

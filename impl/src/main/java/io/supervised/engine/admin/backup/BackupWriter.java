@@ -1,12 +1,13 @@
 package io.supervised.engine.admin.backup;
 
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.registry.SavedChild;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -24,42 +25,37 @@ final class BackupWriter {
   private final CRC32C checksum = new CRC32C();
   private final DataOutputStream file;
   private final CheckedOutputStream checked;
-  private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-  private final DataOutputStream payload = new DataOutputStream(buffer);
 
   BackupWriter(OutputStream target, BackupHeader header) throws IOException {
     file = new DataOutputStream(new BufferedOutputStream(target));
     checked = new CheckedOutputStream(file, checksum);
     file.writeLong(MAGIC);
     file.writeInt(FORMAT);
-    header.write(payload);
-    endRecord(HEADER);
+    writeRecord(HEADER, header::write);
   }
 
   void write(SavedChild child) throws IOException {
-    payload.writeUTF(child.name());
-    payload.writeInt(child.segment());
-    payload.writeInt(child.entry().length);
-    payload.write(child.entry());
-    payload.writeInt(child.state().length);
-    payload.write(child.state());
-    endRecord(CHILD);
+    writeRecord(CHILD, out -> {
+      out.writeUTF(child.name());
+      out.writeInt(child.segment());
+      out.writeBytes(child.entry());
+      out.writeBytes(child.state());
+    });
   }
 
   void finish(BackupTrailer trailer) throws IOException {
-    trailer.write(payload);
-    endRecord(TRAILER);
+    writeRecord(TRAILER, trailer::write);
     file.flush();
   }
 
-  private void endRecord(int type) throws IOException {
+  private void writeRecord(int type, Consumer<WireOutput> content) throws IOException {
+    byte[] payload = WireOutput.encode(content);
     checked.write(ByteBuffer.allocate(1 + Integer.BYTES)
         .put((byte) type)
-        .putInt(buffer.size())
+        .putInt(payload.length)
         .array());
     file.writeInt((int) checksum.getValue()); // so that a reader can trust the length
-    buffer.writeTo(checked);
+    checked.write(payload);
     file.writeInt((int) checksum.getValue());
-    buffer.reset();
   }
 }

@@ -1,20 +1,12 @@
 package io.supervised.engine.child.ledger;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.UnreadableStateException;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.LongFunction;
 
 /** The stored form of a {@link Ledger}; see docs/internals/state-format.md. */
@@ -38,33 +30,19 @@ final class LedgerCodec {
     return (long) FIXED_BYTES + route + message.type().length() + message.payload().length;
   }
 
-  private interface Content {
-    void writeTo(DataOutputStream out) throws IOException;
-  }
-
-  private static byte[] bytesOf(Content content) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      content.writeTo(out);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
-  }
-
   static byte[] write(Ledger ledger) {
     BacklogPage page = ledger.backlog().page();
     List<PendingMessage> changed = ledger.backlog().changed();
     boolean extended = page != null
         || ledger.terminating()
         || changed.stream().anyMatch(each -> each.attempts().status() != statusIn1(each.route()));
-    return bytesOf(out -> {
+    return WireOutput.encode(out -> {
       ledger.work().write(out);
       out.writeByte(extended ? FORMAT_2 : FORMAT_1);
       if (extended) {
         out.writeBoolean(ledger.terminating());
         out.writeLong(page == null ? 0 : page.id());
-        write(ledger.backlog().removed(), out);
+        out.writeAll(ledger.backlog().removed(), out::writeText);
       }
       write(changed, extended, out);
       write(ledger.keys(), out);
@@ -73,7 +51,7 @@ final class LedgerCodec {
   }
 
   static byte[] write(BacklogPage page) {
-    return bytesOf(out -> {
+    return WireOutput.encode(out -> {
       out.writeLong(page.id());
       write(page.content().all(), true, out);
     });
@@ -84,8 +62,7 @@ final class LedgerCodec {
     return route instanceof Route.ToSelf ? Attempts.Status.NOT_APPLIED : Attempts.Status.IN_DOUBT;
   }
 
-  private static void write(List<PendingMessage> messages, boolean extended, DataOutputStream out)
-      throws IOException {
+  private static void write(List<PendingMessage> messages, boolean extended, WireOutput out) {
     out.writeInt(messages.size());
     for (PendingMessage message : messages) {
       write(message, out);
@@ -95,16 +72,8 @@ final class LedgerCodec {
     }
   }
 
-  private static void write(List<String> texts, DataOutputStream out) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      write(text.getBytes(UTF_8), out);
-    }
-  }
-
-  private static void write(PendingMessage message, DataOutputStream out) throws IOException {
-    out.writeLong(message.id().stream().getMostSignificantBits());
-    out.writeLong(message.id().stream().getLeastSignificantBits());
+  private static void write(PendingMessage message, WireOutput out) {
+    out.writeUuid(message.id().stream());
     out.writeLong(message.id().sequence());
     out.writeBoolean(message.isReminder());
     if (message.route() instanceof Route.ToSelf self) {
@@ -113,17 +82,17 @@ final class LedgerCodec {
     } else if (message.route() instanceof Route.ToChild other) {
       out.writeUTF(other.child());
       out.writeLong(other.type());
-      write(other.context(), out);
+      out.writeAll(other.context(), out::writeText);
     }
     out.writeLong(message.time());
     out.writeUTF(message.type());
-    write(message.payload(), out);
+    out.writeBytes(message.payload());
     out.writeInt(message.attempts().failures());
     out.writeLong(message.attempts().next());
     out.writeUTF(message.attempts().lastFailure());
   }
 
-  private static void write(ReceiptLog log, DataOutputStream out) throws IOException {
+  private static void write(ReceiptLog log, WireOutput out) {
     out.writeBoolean(!log.isEmpty());
     if (!log.isEmpty()) {
       out.writeLong(log.chain().head());
@@ -131,17 +100,13 @@ final class LedgerCodec {
       out.writeInt(log.chain().slots());
       out.writeLong(log.chain().newest());
       out.writeLong(log.forgottenUntil());
-      write(log.tail(), out);
+      out.writeBytes(log.tail());
     }
   }
 
-  private static void write(byte[] bytes, DataOutputStream out) throws IOException {
-    out.writeInt(bytes.length);
-    out.write(bytes);
-  }
-
   static Ledger read(byte[] section, LongFunction<BacklogPage> pages) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(section))) {
+    WireInput in = new WireInput(section);
+    try {
       var unused = PendingWork.read(in);
       int format = in.readUnsignedByte();
       if (format == FORMAT_1) {
@@ -153,7 +118,7 @@ final class LedgerCodec {
       long id = in.readLong();
       BacklogPage page = id == 0 ? null : pages.apply(id);
       Backlog backlog = page == null ? Backlog.EMPTY : page.content().basedOn(page);
-      for (String label : texts(in)) {
+      for (String label : in.readList(in::readText)) {
         backlog = backlog.remove(label);
       }
       return new Ledger(addTo(backlog, true, in), log(in), log(in), terminating);
@@ -163,7 +128,8 @@ final class LedgerCodec {
   }
 
   static BacklogPage readPage(long id, byte[] page) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(page))) {
+    WireInput in = new WireInput(page);
+    try {
       if (page.length == 0 || in.readLong() != id) {
         throw unreadable("the page " + Long.toHexString(id) + " is missing");
       }
@@ -177,18 +143,17 @@ final class LedgerCodec {
     return new UnreadableStateException(LedgerLog.LOG.unreadableLedger(cause), 0);
   }
 
-  private static Backlog addTo(Backlog before, boolean extended, DataInputStream in)
-      throws IOException {
+  private static Backlog addTo(Backlog before, boolean extended, WireInput in) throws IOException {
     Backlog backlog = before;
     for (int left = in.readInt(); left > 0; left--) {
-      MessageId id = new MessageId(new UUID(in.readLong(), in.readLong()), in.readLong());
+      MessageId id = new MessageId(in.readUuid(), in.readLong());
       Route route = route(in);
       backlog = backlog.put(new PendingMessage(
           id,
           route,
           in.readLong(),
           in.readUTF(),
-          bytes(in),
+          in.readBytes(),
           new Attempts(
               in.readInt(),
               in.readLong(),
@@ -198,7 +163,7 @@ final class LedgerCodec {
     return backlog;
   }
 
-  private static Attempts.Status status(DataInputStream in) throws IOException {
+  private static Attempts.Status status(WireInput in) throws IOException {
     int code = in.readUnsignedByte();
     if (code >= STATUSES.size()) {
       throw new StreamCorruptedException("delivery status " + code);
@@ -206,34 +171,18 @@ final class LedgerCodec {
     return STATUSES.get(code);
   }
 
-  private static Route route(DataInputStream in) throws IOException {
+  private static Route route(WireInput in) throws IOException {
     return in.readBoolean()
         ? new Route.ToSelf(in.readUTF(), in.readLong())
-        : new Route.ToChild(in.readUTF(), in.readLong(), texts(in));
+        : new Route.ToChild(in.readUTF(), in.readLong(), List.copyOf(in.readList(in::readText)));
   }
 
-  private static List<String> texts(DataInputStream in) throws IOException {
-    List<String> texts = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      texts.add(new String(bytes(in), UTF_8));
-    }
-    return List.copyOf(texts);
-  }
-
-  private static ReceiptLog log(DataInputStream in) throws IOException {
+  private static ReceiptLog log(WireInput in) throws IOException {
     return in.readBoolean()
         ? new ReceiptLog(
             new ReceiptLog.Chain(in.readLong(), in.readInt(), in.readInt(), in.readLong()),
             in.readLong(),
-            bytes(in))
+            in.readBytes())
         : ReceiptLog.EMPTY;
-  }
-
-  private static byte[] bytes(DataInputStream in) throws IOException {
-    int length = in.readInt();
-    if (length < 0 || length > in.available()) {
-      throw new EOFException();
-    }
-    return in.readNBytes(length);
   }
 }

@@ -1,5 +1,7 @@
 package io.supervised.engine.child.ledger;
 
+import io.supervised.engine.base.wire.WireInput;
+import io.supervised.engine.base.wire.WireOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.UUID;
  * @param id the digest of the key, or the stream of the message
  * @param time in epoch milliseconds
  * @param check the fingerprint of the call, or the sequence number of the message
- * @param outcome of a keyed call; a view that is read only by index
+ * @param outcome of a keyed call; a view of an array, which is read only by index
  */
 public record Receipt(UUID id, long time, long check, ByteBuffer outcome) {
   private static final int HEADER = 4 * Long.BYTES + Integer.BYTES;
@@ -22,31 +24,30 @@ public record Receipt(UUID id, long time, long check, ByteBuffer outcome) {
   }
 
   static byte[] write(List<Receipt> receipts) {
-    ByteBuffer out =
-        ByteBuffer.allocate(receipts.stream().mapToInt(Receipt::size).sum());
+    WireOutput out = new WireOutput(receipts.stream().mapToInt(Receipt::size).sum());
     for (Receipt each : receipts) {
-      out.putLong(each.id.getMostSignificantBits())
-          .putLong(each.id.getLeastSignificantBits())
-          .putLong(each.time)
-          .putLong(each.check)
-          .putInt(each.outcome.limit())
-          .put(each.outcome.duplicate());
+      out.writeUuid(each.id);
+      out.writeLong(each.time);
+      out.writeLong(each.check);
+      out.writeBytes(each.outcome.array(), each.outcome.arrayOffset(), each.outcome.limit());
     }
-    return out.array();
+    return out.toByteArray();
   }
 
   static List<Receipt> read(byte[] bytes, int offset) {
-    List<Receipt> receipts = new ArrayList<>();
-    ByteBuffer in = ByteBuffer.wrap(bytes).position(offset);
-    while (in.hasRemaining()) {
-      UUID id = new UUID(in.getLong(), in.getLong());
-      long time = in.getLong();
-      long check = in.getLong();
-      int length = in.getInt();
-      receipts.add(new Receipt(id, time, check, in.slice(in.position(), length)));
-      in.position(in.position() + length);
-    }
-    return receipts;
+    return WireInput.decode(bytes, in -> {
+      List<Receipt> receipts = new ArrayList<>();
+      in.skip(offset);
+      while (in.remaining() > 0) {
+        UUID id = in.readUuid();
+        long time = in.readLong();
+        long check = in.readLong();
+        int length = in.readInt();
+        receipts.add(new Receipt(
+            id, time, check, ByteBuffer.wrap(bytes, in.skip(length), length).slice()));
+      }
+      return receipts;
+    });
   }
 
   /** The last receipt with an id. */

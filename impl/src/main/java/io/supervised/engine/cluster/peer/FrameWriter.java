@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster.peer;
 
+import io.supervised.engine.base.wire.WireOutput;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.ClusterSettings;
 import io.supervised.engine.core.Epoch;
@@ -10,70 +11,50 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.Message.Rival;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Proposal;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.util.Collection;
-import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the fields of messages; {@link FrameReader} reads them. */
-final class FrameWriter extends DataOutputStream {
+/** Writes the types of the core that control messages contain; {@link FrameReader} reads them. */
+final class FrameWriter extends WireOutput {
 
-  /** Precedes the fields of format level 2, where level 1 has the number of members. */
+  /** Precedes the host lists and the generation. A record without them has the number of members here. */
   static final int ELASTIC_RECORD = -2;
 
-  FrameWriter(OutputStream out) {
-    super(out);
+  void node(NodeId id) {
+    writeUuid(id.incarnation());
   }
 
-  /** Writes one element. */
-  interface Element<T extends @Nullable Object> {
-    void write(T element) throws IOException;
-  }
-
-  void uuid(UUID uuid) throws IOException {
-    writeLong(uuid.getMostSignificantBits());
-    writeLong(uuid.getLeastSignificantBits());
-  }
-
-  void node(NodeId id) throws IOException {
-    uuid(id.incarnation());
-  }
-
-  void nodeOrNull(@Nullable NodeId id) throws IOException {
+  void nodeOrNull(@Nullable NodeId id) {
     writeBoolean(id != null);
     if (id != null) {
       node(id);
     }
   }
 
-  void address(Address address) throws IOException {
+  void address(Address address) {
     writeUTF(address.host());
     writeInt(address.port());
   }
 
-  void epoch(Epoch epoch) throws IOException {
+  void epoch(Epoch epoch) {
     writeLong(epoch.round());
     node(epoch.leader());
   }
 
-  void grant(GrantId grant) throws IOException {
+  void grant(GrantId grant) {
     epoch(grant.epoch());
     writeLong(grant.number());
   }
 
-  void rival(Rival rival) throws IOException {
+  void rival(Rival rival) {
     grant(rival.yields());
     grant(rival.stays());
   }
 
-  void member(Member member) throws IOException {
+  void member(Member member) {
     node(member.id());
     writeUTF(member.name());
     address(member.address());
-    uuid(member.data());
+    writeUuid(member.data());
     ClusterSettings settings = member.settings();
     writeInt(settings.segments());
     writeUTF(settings.registry());
@@ -83,55 +64,31 @@ final class FrameWriter extends DataOutputStream {
     writeUTF(settings.tieBreaker());
     writeUTF(settings.partition());
     writeUTF(settings.eligible());
-    list(member.labels(), this::writeUTF);
+    writeAll(member.labels(), this::writeUTF);
   }
 
-  void record(EpochRecord record) throws IOException {
+  void record(EpochRecord record) {
     epoch(record.epoch());
     if (!record.hostLists().isEmpty() || !record.generation().equals(Epoch.NONE)) {
       writeInt(ELASTIC_RECORD);
-      list(record.hostLists(), hosts -> writeUTF(hosts.text()));
+      writeAll(record.hostLists(), hosts -> writeUTF(hosts.text()));
       epoch(record.generation());
     }
-    list(record.enrolled().values(), this::enrolled);
-    byNode(record.ghosts(), this::address);
+    writeAll(record.enrolled().values(), this::enrolled);
+    writeMap(record.ghosts(), this::node, this::address);
   }
 
-  private void enrolled(Enrolled enrolled) throws IOException {
+  private void enrolled(Enrolled enrolled) {
     member(enrolled.member());
     epoch(enrolled.since());
     writeBoolean(enrolled.inSync());
   }
 
-  void proposalOrNull(@Nullable Proposal proposal) throws IOException {
+  void proposalOrNull(@Nullable Proposal proposal) {
     writeBoolean(proposal != null);
     if (proposal != null) {
       epoch(proposal.ballot());
       record(proposal.epoch());
-    }
-  }
-
-  <T extends @Nullable Object> void list(Collection<T> elements, Element<? super T> element)
-      throws IOException {
-    writeInt(elements.size());
-    for (T each : elements) {
-      element.write(each);
-    }
-  }
-
-  <T> void bySegment(Map<Integer, T> segments, Element<? super T> element) throws IOException {
-    writeInt(segments.size());
-    for (Map.Entry<Integer, T> each : segments.entrySet()) {
-      writeInt(each.getKey());
-      element.write(each.getValue());
-    }
-  }
-
-  <T> void byNode(Map<NodeId, T> nodes, Element<? super T> element) throws IOException {
-    writeInt(nodes.size());
-    for (Map.Entry<NodeId, T> each : nodes.entrySet()) {
-      node(each.getKey());
-      element.write(each.getValue());
     }
   }
 }

@@ -15,7 +15,6 @@ import java.io.IOException;
 record Hello(String cluster, int wire, NodeId node, Address address) {
 
   private static final int MAGIC = 0x53555056; // SUPV
-  private static final int MAX_BYTES = 2_048;
 
   /** The received bytes are not a hello. */
   static final class ForeignProtocolException extends IOException {
@@ -27,13 +26,14 @@ record Hello(String cluster, int wire, NodeId node, Address address) {
   }
 
   void writeTo(DataOutputStream out) throws IOException {
-    FrameWriter fields = new FrameWriter(out);
+    FrameWriter fields = new FrameWriter();
     fields.writeInt(MAGIC);
     fields.writeInt(wire);
     fields.writeUTF(cluster);
     fields.node(node);
     fields.address(address);
-    fields.flush();
+    out.write(fields.toByteArray());
+    out.flush();
   }
 
   /** Reads a hello, and nothing of what comes after it. */
@@ -42,7 +42,8 @@ record Hello(String cluster, int wire, NodeId node, Address address) {
       throw new ForeignProtocolException("it uses another protocol");
     }
     int wire = in.readInt();
-    FrameReader fields = new FrameReader(in, MAX_BYTES);
-    return new Hello(fields.text(), wire, fields.node(), fields.address());
+    String cluster = in.readUTF();
+    NodeId node = new FrameReader(in.readNBytes(2 * Long.BYTES)).node();
+    return new Hello(cluster, wire, node, new Address(in.readUTF(), in.readInt()));
   }
 }

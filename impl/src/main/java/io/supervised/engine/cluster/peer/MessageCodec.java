@@ -26,12 +26,9 @@ import io.supervised.engine.core.Message.Seek;
 import io.supervised.engine.core.Message.Table;
 import io.supervised.engine.core.Message.Yield;
 import io.supervised.engine.core.NodeId;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,12 +78,12 @@ public final class MessageCodec {
   /** Decodes a frame; empty if only newer releases know its kind. */
   static Optional<Message> decode(byte[] frame) throws IOException {
     FrameReader in = open(frame);
-    int kind = in.unsignedByte();
+    int kind = in.readUnsignedByte();
     if (kind > LAST) {
       return Optional.empty();
     }
     Message message = read(in, kind);
-    in.end();
+    in.requireEnd();
     return Optional.of(message);
   }
 
@@ -103,37 +100,27 @@ public final class MessageCodec {
   public static Acceptor decodeAcceptor(byte[] frame) throws IOException {
     FrameReader in = open(frame);
     Acceptor row = new Acceptor(in.epoch(), in.epoch(), in.proposalOrNull());
-    in.end();
+    in.requireEnd();
     return row;
   }
 
-  private interface Fields {
-    void writeTo(FrameWriter out) throws IOException;
-  }
-
-  private static byte[] frame(Fields fields) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    FrameWriter out = new FrameWriter(bytes);
-    try {
-      out.writeByte(VERSION);
-      fields.writeTo(out);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
+  private static byte[] frame(Consumer<FrameWriter> fields) {
+    FrameWriter out = new FrameWriter();
+    out.writeByte(VERSION);
+    fields.accept(out);
+    return out.toByteArray();
   }
 
   private static FrameReader open(byte[] frame) throws IOException {
-    FrameReader in =
-        new FrameReader(new DataInputStream(new ByteArrayInputStream(frame)), frame.length);
-    int version = in.unsignedByte();
+    FrameReader in = new FrameReader(frame);
+    int version = in.readUnsignedByte();
     if (version != VERSION) {
       throw new IOException("version " + version + " where " + VERSION + " is spoken");
     }
     return in;
   }
 
-  private static void write(FrameWriter out, Message message) throws IOException {
+  private static void write(FrameWriter out, Message message) {
     if (message instanceof Renew renew) {
       out.writeByte(RENEW);
       out.epoch(renew.epoch());
@@ -152,13 +139,13 @@ public final class MessageCodec {
     } else if (message instanceof Message.Links links) {
       out.writeByte(LINKS);
       out.epoch(links.epoch());
-      out.list(links.missing(), out::node);
-      out.list(links.candidates(), out::node);
+      out.writeAll(links.missing(), out::node);
+      out.writeAll(links.candidates(), out::node);
     } else if (message instanceof Message.Exclude command) {
       out.writeByte(EXCLUDE);
       out.epoch(command.epoch());
       out.node(command.node());
-      out.list(command.unreachable(), out::member);
+      out.writeAll(command.unreachable(), out::member);
     } else if (message instanceof Seek seek) {
       out.writeByte(SEEK);
       out.member(seek.member());
@@ -168,7 +155,7 @@ public final class MessageCodec {
       out.writeUTF(refuse.reason());
     } else if (message instanceof Neighbours neighbours) {
       out.writeByte(NEIGHBOURS);
-      out.list(neighbours.addresses(), out::address);
+      out.writeAll(neighbours.addresses(), out::address);
     } else if (message instanceof Elsewhere) {
       out.writeByte(ELSEWHERE);
     } else if (message instanceof Leaving leaving) {
@@ -186,18 +173,18 @@ public final class MessageCodec {
     }
   }
 
-  private static void writeBallotMessage(FrameWriter out, Message message) throws IOException {
+  private static void writeBallotMessage(FrameWriter out, Message message) {
     if (message instanceof Prepare prepare) {
       out.writeByte(PREPARE);
       out.epoch(prepare.base());
       out.epoch(prepare.ballot());
-      out.list(prepare.suspects(), out::node);
+      out.writeAll(prepare.suspects(), out::node);
     } else if (message instanceof Promise promise) {
       out.writeByte(PROMISE);
       out.epoch(promise.base());
       out.epoch(promise.ballot());
       out.proposalOrNull(promise.accepted());
-      out.byNode(promise.waits(), out::writeLong);
+      out.writeMap(promise.waits(), out::node, out::writeLong);
       out.writeLong(promise.age());
       out.writeBoolean(promise.inSync());
     } else if (message instanceof Accept accept) {
@@ -221,37 +208,37 @@ public final class MessageCodec {
     }
   }
 
-  private static void writeSegmentMessage(FrameWriter out, Message message) throws IOException {
+  private static void writeSegmentMessage(FrameWriter out, Message message) {
     if (message instanceof Report report) {
       out.writeByte(REPORT);
       out.epoch(report.epoch());
-      out.bySegment(report.claims(), out::grant);
+      out.writeMap(report.claims(), out::writeInt, out::grant);
       out.writeBoolean(report.inSync());
     } else if (message instanceof Grant grant) {
       out.writeByte(GRANT);
       out.epoch(grant.epoch());
-      out.bySegment(grant.segments(), out::writeLong);
+      out.writeMap(grant.segments(), out::writeInt, out::writeLong);
     } else if (message instanceof Held held) {
       out.writeByte(HELD);
       out.epoch(held.epoch());
-      out.bySegment(held.segments(), out::grant);
+      out.writeMap(held.segments(), out::writeInt, out::grant);
     } else if (message instanceof Move move) {
       out.writeByte(MOVE);
       out.epoch(move.epoch());
-      out.bySegment(move.segments(), out::grant);
+      out.writeMap(move.segments(), out::writeInt, out::grant);
     } else if (message instanceof Yield command) {
       out.writeByte(YIELD);
       out.epoch(command.epoch());
-      out.bySegment(command.segments(), out::rival);
+      out.writeMap(command.segments(), out::writeInt, out::rival);
     } else if (message instanceof Release release) {
       out.writeByte(RELEASE);
       out.epoch(release.epoch());
-      out.bySegment(release.segments(), out::grant);
+      out.writeMap(release.segments(), out::writeInt, out::grant);
     } else if (message instanceof Table table) {
       out.writeByte(TABLE);
       out.epoch(table.epoch());
       out.writeLong(table.version());
-      out.<@Nullable NodeId>list(table.holders(), out::nodeOrNull);
+      out.<@Nullable NodeId>writeAll(table.holders(), out::nodeOrNull);
     } else {
       throw new IllegalArgumentException("no frame for " + message);
     }
@@ -259,39 +246,42 @@ public final class MessageCodec {
 
   private static Message read(FrameReader in, int kind) throws IOException {
     return switch (kind) {
-      case SEEK -> new Seek(in.member(), in.flag());
-      case REFUSE -> new Refuse(in.text());
+      case SEEK -> new Seek(in.member(), in.readBoolean());
+      case REFUSE -> new Refuse(in.readUTF());
       case ELSEWHERE -> new Elsewhere();
-      case NEIGHBOURS -> new Neighbours(in.list(in::address));
+      case NEIGHBOURS -> new Neighbours(in.readList(in::address));
       case PREPARE -> new Prepare(in.epoch(), in.epoch(), in.nodes());
       case PROMISE ->
         new Promise(
             in.epoch(),
             in.epoch(),
             in.proposalOrNull(),
-            in.byNode(in::number),
-            in.number(),
-            in.flag());
+            in.byNode(in::readLong),
+            in.readLong(),
+            in.readBoolean());
       case ACCEPT -> new Accept(in.epoch(), in.epoch(), in.record());
       case ACCEPTED -> new Accepted(in.epoch(), in.epoch());
       case REJECT -> new Reject(in.epoch(), in.epoch());
       case COMMIT -> new Commit(in.record());
-      case RENEW -> new Renew(in.epoch(), in.number(), in.flag(), in.number(), in.flag());
-      case RENEWED -> new Renewed(in.epoch(), in.number());
-      case RENEWED_WITH_CLAIM -> new Message.RenewedWithClaim(new Renewed(in.epoch(), in.number()));
-      case REPORT -> new Report(in.epoch(), in.bySegment(in::grant), in.flag());
-      case GRANT -> new Grant(in.epoch(), in.bySegment(in::number));
+      case RENEW ->
+        new Renew(in.epoch(), in.readLong(), in.readBoolean(), in.readLong(), in.readBoolean());
+      case RENEWED -> new Renewed(in.epoch(), in.readLong());
+      case RENEWED_WITH_CLAIM ->
+        new Message.RenewedWithClaim(new Renewed(in.epoch(), in.readLong()));
+      case REPORT -> new Report(in.epoch(), in.bySegment(in::grant), in.readBoolean());
+      case GRANT -> new Grant(in.epoch(), in.bySegment(in::readLong));
       case HELD -> new Held(in.epoch(), in.bySegment(in::grant));
       case MOVE -> new Move(in.epoch(), in.bySegment(in::grant));
       case YIELD -> new Yield(in.epoch(), in.bySegment(in::rival));
       case RELEASE -> new Release(in.epoch(), in.bySegment(in::grant));
-      case TABLE -> new Table(in.epoch(), in.number(), in.<@Nullable NodeId>list(in::nodeOrNull));
-      case LEAVING -> new Leaving(in.flag());
+      case TABLE ->
+        new Table(in.epoch(), in.readLong(), in.<@Nullable NodeId>readList(in::nodeOrNull));
+      case LEAVING -> new Leaving(in.readBoolean());
       case FAREWELL -> new Farewell();
-      case DRAIN -> new Drain(in.flag());
+      case DRAIN -> new Drain(in.readBoolean());
       case REBALANCE -> new Rebalance();
       case LINKS -> new Message.Links(in.epoch(), in.nodes(), in.nodes());
-      case EXCLUDE -> new Message.Exclude(in.epoch(), in.node(), in.list(in::member));
+      case EXCLUDE -> new Message.Exclude(in.epoch(), in.node(), in.readList(in::member));
       default -> throw new IOException("unknown kind " + kind);
     };
   }

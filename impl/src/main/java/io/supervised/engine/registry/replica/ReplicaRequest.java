@@ -1,16 +1,17 @@
 package io.supervised.engine.registry.replica;
 
-import static io.supervised.engine.registry.replica.ReplicaCodec.BYTES;
+import static io.supervised.engine.base.wire.WireCodec.BYTES;
+import static io.supervised.engine.base.wire.WireCodec.FLAG;
+import static io.supervised.engine.base.wire.WireCodec.INT;
+import static io.supervised.engine.base.wire.WireCodec.LONG;
+import static io.supervised.engine.base.wire.WireCodec.TEXT;
 import static io.supervised.engine.registry.replica.ReplicaCodec.DIGEST;
-import static io.supervised.engine.registry.replica.ReplicaCodec.FLAG;
-import static io.supervised.engine.registry.replica.ReplicaCodec.INT;
-import static io.supervised.engine.registry.replica.ReplicaCodec.LONG;
 import static io.supervised.engine.registry.replica.ReplicaCodec.REPLICA;
 import static io.supervised.engine.registry.replica.ReplicaCodec.REPORT;
 import static io.supervised.engine.registry.replica.ReplicaCodec.TABLE;
-import static io.supervised.engine.registry.replica.ReplicaCodec.TEXT;
 import static io.supervised.engine.registry.replica.ReplicaCodec.VIEW;
 
+import io.supervised.engine.base.wire.WireCodec;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.ReplicaId;
@@ -21,8 +22,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The requests between replicas, with their codes in the wire format. */
-record ReplicaRequest<Q, R>(
-    int code, ReplicaCodec<Q> payload, ReplicaCodec<R> reply, Duration timeout) {
+record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, Duration timeout) {
 
   /**
    * A node's reply to one that is leaving.
@@ -41,7 +41,7 @@ record ReplicaRequest<Q, R>(
   private static final Duration CONTROL = Duration.ofSeconds(3);
   private static final Duration PAGE = Duration.ofSeconds(10);
   private static final Duration BULK = Duration.ofMinutes(1);
-  private static final ReplicaCodec<Successor> SUCCESSOR = new ReplicaCodec<>(
+  private static final WireCodec<Successor> SUCCESSOR = new WireCodec<>(
       (out, successor) -> {
         out.writeBoolean(successor.stays());
         out.writeBoolean(successor.hasQuorum());
@@ -76,7 +76,7 @@ record ReplicaRequest<Q, R>(
   static final ReplicaRequest<Boolean, Copy> COPY = new ReplicaRequest<>(
       9,
       FLAG,
-      new ReplicaCodec<>(
+      new WireCodec<>(
           (out, copy) -> {
             out.writeBoolean(copy.current());
             VIEW.write(out, copy.view());

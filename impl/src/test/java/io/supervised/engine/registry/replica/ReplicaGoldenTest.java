@@ -3,6 +3,7 @@ package io.supervised.engine.registry.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.base.wire.WireCodec;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.InSyncTable;
 import io.supervised.engine.core.NodeId;
@@ -59,7 +60,7 @@ class ReplicaGoldenTest {
         line("reply-" + request.code(), request.reply(), reply));
   }
 
-  private static <T> String line(String label, ReplicaCodec<T> codec, T value) {
+  private static <T> String line(String label, WireCodec<T> codec, T value) {
     byte[] bytes = codec.encode(value);
     assertThat(codec.encode(codec.decode(bytes))).as(label).isEqualTo(bytes);
     return GoldenFile.line(label, bytes);
