@@ -95,6 +95,20 @@ public interface Child<T> {
   <R extends @Nullable Object> CompletionStage<R> callAsync(Call<? super T, R, ?> call);
 
   /**
+   * Calls a method asynchronously and ignores any result, with the guarantees of {@link #callAsync}. If the method returns a stage, the
+   * call ends when that stage completes.
+   *
+   * @param call calls one method of the child, for example {@code Cart::clear}
+   * @return a stage that completes with null, or with the exception described at {@link #call}
+   * @throws OverloadedException if too many calls from this node to the child are in flight
+   * @throws SerializationException if an argument cannot be serialized
+   * @throws IllegalArgumentException if the lambda does not call exactly one method
+   */
+  default CompletionStage<Void> runAsync(Command<? super T, ?> call) {
+    throw new UnsupportedOperationException("runAsync");
+  }
+
+  /**
    * Makes a one-way (fire-and-forget) call. It is ordered with other calls and runs at most once.
    * A later failure is only logged, on this node or on the child's node.
    *

@@ -21,6 +21,11 @@ public interface ChildContext {
    */
   String name();
 
+  /** {@return the id of a {@link SupervisedEntity}, as accepted by {@link Entities#get(String)}} For any other child it is the {@link #name()}. */
+  default String id() {
+    return name();
+  }
+
   /**
    * {@return the name of the child's supervisor} It is one of {@code supervised.supervisors}, or
    * empty for the default supervisor.

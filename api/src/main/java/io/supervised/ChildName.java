@@ -17,6 +17,9 @@ import java.lang.annotation.Target;
  * injects a {@link Child} reference. The type is the bean class or one of its interfaces. Injection
  * does not check that the child exists; a call to a missing child throws
  * {@link NoSuchChildException}.
+ *
+ * <p>For a {@link SupervisedEntity}, the value is the id: {@code @Inject @ChildName("main") Stock stock} is the same as
+ * {@code stocks.get("main")}.
  */
 @Qualifier
 @Documented
@@ -25,7 +28,7 @@ import java.lang.annotation.Target;
 public @interface ChildName {
 
   /**
-   * The child's name.
+   * The child's name, or the entity's id.
    *
    * @return the name
    */

@@ -386,4 +386,16 @@ public interface Supervisor {
    * @throws SupervisedException if no stub can be created for the type; the message states why
    */
   <T> Child<T> child(Class<T> type, String name);
+
+  /**
+   * Returns the entities of a type in this supervisor, without any remote call.
+   *
+   * @param <T> the type through which the entities are called
+   * @param type a {@link SupervisedEntity} class, or an interface that one such bean and no other supervised bean implements
+   * @return the entities
+   * @throws IllegalArgumentException if the type does not identify one entity type
+   */
+  default <T> Entities<T> entities(Class<T> type) {
+    throw new UnsupportedOperationException("entities");
+  }
 }

@@ -19,7 +19,9 @@ record BeanStub(SupervisedBean bean, Supplier<ClusterSupervisor> supervisor)
   @SuppressWarnings(
       "NullAway") // javac 17 hides the @Nullable of an array in another module's class file
   public @Nullable Object invoke(Method method, @Nullable Object[] arguments) throws Throwable {
-    if (bean.instances() > 1) {
+    if (bean.entity().isPresent()) {
+      throw ExtensionLog.LOG.whichEntity(bean.type().getSimpleName());
+    } else if (bean.instances() > 1) {
       throw ExtensionLog.LOG.whichOne(bean.name(), bean.instances(), bean.type().getSimpleName());
     }
     ClusterSupervisor node = supervisor.get();
@@ -30,7 +32,9 @@ record BeanStub(SupervisedBean bean, Supplier<ClusterSupervisor> supervisor)
 
   @Override
   public @Nullable String child() {
-    return bean.instances() == 1 && !bean.everyNode() ? bean.name() : null;
+    return bean.instances() == 1 && !bean.everyNode() && bean.entity().isEmpty()
+        ? bean.name()
+        : null;
   }
 
   @Override

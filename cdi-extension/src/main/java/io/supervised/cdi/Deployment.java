@@ -3,6 +3,7 @@ package io.supervised.cdi;
 import static java.util.Objects.requireNonNull;
 
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.definition.Alternatives;
@@ -18,6 +19,7 @@ import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallMode;
@@ -170,11 +172,25 @@ final class Deployment {
     }
     Optional<StateRules> state = new AnnotatedState(type, name, supervised, config)
         .rules(objection -> objectTo(type, objection));
-    if (AnnotatedPolicy.sleeps(supervised) && state.isEmpty()) {
+    boolean entity = EntityType.of(type).isPresent();
+    if (entity && state.isEmpty()) {
+      objectTo(type, "is an entity, but has no state: put @Keep on the fields that it must retain");
+    } else if (AnnotatedPolicy.sleeps(supervised) && state.isEmpty()) {
       String member = supervised.passivateAfter().isEmpty() ? "maxActive" : "passivateAfter";
       objectTo(type, "has " + member + ", but no state to restore: use expireAfter, or add @Keep");
     }
     BeanPolicy annotated = AnnotatedPolicy.of(supervised, objection -> objectTo(type, objection));
+    if (entity) {
+      annotated = AnnotatedPolicy.ofEntity(type, annotated, objection -> objectTo(type, objection));
+    } else if (requireNonNull(types.get(type)).type().isAnnotationPresent(SupervisedEntity.class)) {
+      objectTo(type, "has @SupervisedEntity only through an extension: put it on the class");
+    }
+    BeanPolicy policy =
+        config.policy(name, annotated, AnnotatedPolicy.saysMostRestarts(supervised));
+    policy
+        .onDemand()
+        .ifPresent(
+            demand -> AnnotatedPolicy.checkExpiry(demand, objection -> objectTo(type, objection)));
     Schedules schedules = Schedules.of(
         type, config::value, adapter.scheduleMappers(), objection -> objectTo(type, objection));
     return schedules.applyTo(new SupervisedBean(
@@ -184,7 +200,7 @@ final class Deployment {
         everyNode,
         autoStart,
         factory,
-        config.policy(name, annotated, AnnotatedPolicy.saysMostRestarts(supervised)),
+        policy,
         List.of(),
         List.of(),
         state));

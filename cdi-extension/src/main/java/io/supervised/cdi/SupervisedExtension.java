@@ -3,6 +3,7 @@ package io.supervised.cdi;
 import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.inject.ChildScoped;
@@ -41,7 +42,9 @@ public class SupervisedExtension implements Extension {
         TransactionInterceptor.class.getName());
   }
 
-  public <T> void find(@Observes @WithAnnotations(Supervised.class) ProcessAnnotatedType<T> event) {
+  public <T> void find(
+      @Observes @WithAnnotations({Supervised.class, SupervisedEntity.class})
+          ProcessAnnotatedType<T> event) {
     state.find(event.getAnnotatedType());
   }
 

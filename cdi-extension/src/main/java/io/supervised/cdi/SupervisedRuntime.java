@@ -108,6 +108,7 @@ public final class SupervisedRuntime {
     List<String> problems = new ArrayList<>(LibraryCopies.problems(loader));
     problems.addAll(deployment.problems());
     problems.addAll(childPoints.problems(configured));
+    problems.addAll(childPoints.checkUnnamed(configured, container));
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
     problems.addAll(config.problems());
     // In a test without the database, transactional state is replicated like any other.

@@ -59,7 +59,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       List<SupervisedBean> beans,
       SupervisorListener listener,
       ClassLoader loader) {
-    this(configuration, beans, listener, loader, new NodeSlot());
+    this(configuration, beans, listener, loader, new NodeSlot(beans));
   }
 
   private ClusterSupervisor(

@@ -4,10 +4,13 @@ import io.supervised.Child;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,9 +21,18 @@ import org.jspecify.annotations.Nullable;
 final class NodeSlot implements ChildReference.RouterProvider {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
+  private final List<SupervisedBean> beans;
   private volatile @Nullable Node node;
   private volatile @Nullable Runnable start;
   private volatile Consumer<Node> beforeJoin = connected -> {};
+
+  NodeSlot(List<SupervisedBean> beans) {
+    this.beans = beans;
+  }
+
+  EntityType entityType(Class<?> type) {
+    return EntityType.of(type, beans).orElseThrow(() -> EngineLog.LOG.noEntityType(type.getName()));
+  }
 
   /** Sets the node that is starting, or null after it has stopped. */
   void set(@Nullable Node running) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.Child;
 import io.supervised.ChildSpec;
+import io.supervised.Entities;
 import io.supervised.PlannedMove;
 import io.supervised.StartResult;
 import io.supervised.StartResult.AlreadyStarted;
@@ -51,6 +52,11 @@ public class ScopedSupervisor extends ScopedQueries {
   @Override
   public <T> Child<T> child(Class<T> type, String name) {
     return slot.child(type, scope, scope.full(name), deadline);
+  }
+
+  @Override
+  public <T> Entities<T> entities(Class<T> type) {
+    return new ScopedEntities<>(type, slot.entityType(type), this, scope, slot);
   }
 
   @Override

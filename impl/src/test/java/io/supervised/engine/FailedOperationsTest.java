@@ -216,7 +216,7 @@ class FailedOperationsTest {
   }
 
   private NodeSlot slot(int number) {
-    NodeSlot slot = new NodeSlot();
+    NodeSlot slot = new NodeSlot(List.of());
     slot.set(node(number));
     return slot;
   }

@@ -94,7 +94,7 @@ class IsolatedNodeStateTest {
   }
 
   private Supervisor supervisor(int number) {
-    NodeSlot slot = new NodeSlot();
+    NodeSlot slot = new NodeSlot(List.of());
     slot.set(nodes.get(number));
     return new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty());
   }

@@ -135,7 +135,7 @@ class IsolatedNodeTest {
         SupervisorListener.NONE,
         IsolatedNodeTest.class.getClassLoader(),
         References.NONE));
-    NodeSlot slot = new NodeSlot();
+    NodeSlot slot = new NodeSlot(List.of());
     slot.set(node);
     sites.add(new Site(
         node, new ScopedSupervisor(SupervisorScope.unnamed(Set.of()), slot, Optional.empty())));

@@ -8,6 +8,7 @@ import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.PendingMessage;
 import io.supervised.engine.child.ledger.Route;
@@ -123,7 +124,7 @@ public final class BackupCheck {
   private static Supervised annotation(Class<?> type) {
     return Stream.<Class<?>>concat(
             Stream.of(type), Stream.of(type.getAnnotations()).map(Annotation::annotationType))
-        .flatMap(annotated -> Stream.ofNullable(annotated.getAnnotation(Supervised.class)))
+        .flatMap(annotated -> EntityType.definition(annotated).stream())
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(type.getName() + " is not @Supervised"));
   }

@@ -29,6 +29,16 @@ final class OnDemandReader {
     int mostAwake = annotated.passivates()
         ? keys.number(prefix + "max-active", 1, Integer.MAX_VALUE, annotated.maxActive())
         : annotated.maxActive();
-    return new OnDemand(annotated.names(), unused, annotated.passivates(), mostAwake);
+    Optional<Duration> expiry = annotated
+        .entity()
+        .map(entity -> keys.duration(
+            prefix + "expire-after",
+            SECOND,
+            OnDemand.MAX_EXPIRY,
+            "a duration from 1s to 3650d",
+            annotated.expiry().orElse(Duration.ZERO)))
+        .filter(duration -> !duration.isZero());
+    return new OnDemand(
+        annotated.names(), unused, annotated.passivates(), mostAwake, annotated.entity(), expiry);
   }
 }

@@ -3,9 +3,11 @@ package io.supervised.cdi.definition;
 import io.supervised.RestartLimit;
 import io.supervised.Strategy;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.GroupPosition;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
@@ -20,6 +22,7 @@ import java.util.regex.PatternSyntaxException;
 /** Reads the supervision policy from a bean's annotation. */
 public final class AnnotatedPolicy {
 
+  private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration YEAR = Duration.ofDays(365);
 
   private AnnotatedPolicy() {}
@@ -34,6 +37,49 @@ public final class AnnotatedPolicy {
         place(annotation, objections),
         rebalance(annotation.rebalance(), objections),
         onDemand(annotation, objections));
+  }
+
+  /** Adds the rules of an entity type to the policy of the {@linkplain EntityType#definition annotation that it stands for}. */
+  public static BeanPolicy ofEntity(Class<?> type, BeanPolicy policy, Consumer<String> objections) {
+    EntityType entity = EntityType.of(type).orElseThrow();
+    OnDemand demand = policy.onDemand().orElseThrow();
+    SupervisedEntity annotation = EntityType.annotation(type).orElseThrow();
+    if (type.isAnnotationPresent(Supervised.class)) {
+      objections.accept("has both @Supervised and @SupervisedEntity: remove one");
+    }
+    if (entity.name().length() > EntityType.MAX_NAME_LENGTH) {
+      objections.accept("its name '" + entity.name() + "' has more than "
+          + EntityType.MAX_NAME_LENGTH + " characters; shorten it");
+    }
+    if (annotation.passivateAfter().isEmpty()) {
+      objections.accept("has an empty passivateAfter: give a duration, or remove the attribute");
+    }
+    Optional<Duration> expiry = duration(
+        annotation.expireAfter(),
+        SECOND,
+        OnDemand.MAX_EXPIRY,
+        "expireAfter",
+        "from one second to 3650 days",
+        objections);
+    return policy.withOnDemand(new OnDemand(
+        entity.names(),
+        demand.idleTimeout(),
+        true,
+        demand.maxActive(),
+        Optional.of(entity),
+        expiry));
+  }
+
+  /** Checks the times of an entity once the configuration has been applied. */
+  public static void checkExpiry(OnDemand demand, Consumer<String> objections) {
+    demand
+        .expiry()
+        .ifPresent(expiry -> demand
+            .idleTimeout()
+            .filter(idle -> expiry.compareTo(idle) <= 0)
+            .ifPresent(idle -> objections.accept("expires after " + Durations.format(expiry)
+                + ", but is passivated only after " + Durations.format(idle)
+                + ": lengthen expireAfter, or shorten passivateAfter")));
   }
 
   private static Optional<OnDemand> onDemand(Supervised annotation, Consumer<String> objections) {
@@ -81,7 +127,7 @@ public final class AnnotatedPolicy {
 
   private static Optional<Duration> unused(
       String member, String text, Consumer<String> objections) {
-    return duration(text, Duration.ofSeconds(1), member, "from one second to 365 days", objections);
+    return duration(text, SECOND, YEAR, member, "from one second to 365 days", objections);
   }
 
   private static RebalanceRule rebalance(String text, Consumer<String> objections) {
@@ -131,19 +177,25 @@ public final class AnnotatedPolicy {
     return duration(
         text,
         Duration.ofNanos(1),
+        YEAR,
         "shutdownTimeout",
         "greater than zero and at most 365 days",
         objections);
   }
 
   private static Optional<Duration> duration(
-      String text, Duration least, String member, String form, Consumer<String> objections) {
+      String text,
+      Duration least,
+      Duration most,
+      String member,
+      String form,
+      Consumer<String> objections) {
     if (text.isEmpty()) {
       return Optional.empty();
     }
     try {
       Duration duration = Durations.parse(text);
-      if (duration.compareTo(least) >= 0 && duration.compareTo(YEAR) <= 0) {
+      if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
         return Optional.of(duration);
       }
     } catch (DateTimeParseException notADuration) {

@@ -7,6 +7,7 @@ import io.supervised.Supervised;
 import io.supervised.TransactionalState;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.state.StateRules;
@@ -44,7 +45,7 @@ public record AnnotatedState(
         objections.accept(
             "has @TransactionalState, but no state: put @Keep on fields, or remove it");
       }
-      if (annotation.durability() != Durability.HANDOFF) {
+      if (annotation.durability() != Durability.HANDOFF && EntityType.of(type).isEmpty()) {
         objections.accept(
             "has a durability, but no state: implement Stateful, put @Keep on fields, or remove it");
       }

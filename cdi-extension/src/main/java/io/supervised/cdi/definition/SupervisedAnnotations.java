@@ -1,6 +1,7 @@
 package io.supervised.cdi.definition;
 
 import io.supervised.Supervised;
+import io.supervised.engine.child.bean.EntityType;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.lang.annotation.Annotation;
 import java.util.Collection;
@@ -18,7 +19,10 @@ public final class SupervisedAnnotations {
   private SupervisedAnnotations() {}
 
   public static Optional<Supervised> of(AnnotatedType<?> type) {
-    return find(type.getAnnotations(), new HashSet<>());
+    Class<?> bean = type.getJavaClass();
+    return find(type.getAnnotations(), new HashSet<>())
+        .flatMap(found ->
+            EntityType.of(bean).isPresent() ? EntityType.definition(bean) : Optional.of(found));
   }
 
   private static Optional<Supervised> find(Collection<Annotation> annotations, Set<Class<?>> seen) {

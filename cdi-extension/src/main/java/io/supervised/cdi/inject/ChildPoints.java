@@ -3,13 +3,18 @@ package io.supervised.cdi.inject;
 import io.supervised.Child;
 import io.supervised.ChildName;
 import io.supervised.ChildSpec;
+import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.base.stub.StubRules;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.util.AnnotationLiteral;
 import java.lang.annotation.Annotation;
@@ -22,10 +27,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the injection points that ask for a {@link Child}, or for a proxy by {@link ChildName}. It adds a bean for each requested type
+ * Handles the injection points that ask for a {@link Child}, for {@link Entities}, or for a proxy by {@link ChildName}. It adds a bean for each requested type
  * and qualifier, and that bean inspects the point where it is injected.
  */
 public final class ChildPoints {
@@ -34,11 +40,14 @@ public final class ChildPoints {
   private record Asked(Type type, boolean named) {}
 
   private final List<InjectionPoint> points = new ArrayList<>();
+  private final List<InjectionPoint> others = new ArrayList<>();
 
-  /** Records the point if it asks for a child. */
+  /** Records a point of any kind. */
   public void see(InjectionPoint point) {
-    if (named(point) != null || isReference(point.getType())) {
+    if (named(point) != null || isWrapper(point.getType())) {
       points.add(point);
+    } else if (!point.isDelegate()) {
+      others.add(point);
     }
   }
 
@@ -53,27 +62,85 @@ public final class ChildPoints {
     return problems;
   }
 
+  /** Finds the points that receive an on-demand bean without a name. Returns a problem for each entity, and logs a warning for any other bean. */
+  public List<String> checkUnnamed(Collection<SupervisedBean> beans, BeanManager container) {
+    List<String> problems = new ArrayList<>();
+    for (SupervisedBean bean : beans) {
+      if (bean.policy().onDemand().isPresent()) {
+        String type = bean.type().getSimpleName();
+        Stream.concat(
+                points.stream().filter(point -> isOnlyChild(point, bean, beans)),
+                others.stream().filter(point -> resolvesTo(point, bean.type(), container)))
+            .map(point -> String.valueOf(point.getMember()))
+            .distinct()
+            .forEach(member -> bean.entity()
+                .ifPresentOrElse(
+                    entity -> problems.add(ExtensionLog.LOG.entityWithoutId(member, type)),
+                    () -> ExtensionLog.LOG.onDemandWithoutName(member, type, bean.name())));
+      }
+    }
+    others.clear();
+    return problems;
+  }
+
+  private static boolean isOnlyChild(
+      InjectionPoint point, SupervisedBean bean, Collection<SupervisedBean> beans) {
+    Class<?> type = typeOf(point.getType());
+    return named(point) == null
+        && is(Child.class, point.getType())
+        && type != null
+        && onlyChild(type, beans).filter(bean.name()::equals).isPresent();
+  }
+
+  private static boolean resolvesTo(InjectionPoint point, Class<?> bean, BeanManager container) {
+    Class<?> type = typeOf(point.getType());
+    if (type == null || type == Object.class || !type.isAssignableFrom(bean)) {
+      return false;
+    }
+    Set<Bean<?>> found =
+        container.getBeans(point.getType(), point.getQualifiers().toArray(Annotation[]::new));
+    try {
+      // With isolated archives, the extension's BeanManager may not see the bean.
+      return found.isEmpty() ? type == bean : container.resolve(found).getBeanClass() == bean;
+    } catch (AmbiguousResolutionException several) {
+      return false; // the container reports it
+    }
+  }
+
   private static Optional<String> objection(
       InjectionPoint point, Collection<SupervisedBean> beans) {
     Class<?> type = typeOf(point.getType());
     if (type == null) {
       return Optional.of(
-          "Child needs the bean class or one of its interfaces as type argument, as in"
-              + " Child<Cart>");
+          "Child and Entities need the bean class or one of its interfaces as type argument, as in Child<Cart>");
     }
     List<String> objections = type.isInterface() ? List.of() : StubRules.definitionErrors(type);
     if (!objections.isEmpty()) {
       return Optional.of(String.join("; ", objections));
     }
     ChildName name = named(point);
-    if (name != null) {
-      return objection(name.value());
+    Optional<EntityType> entity = EntityType.of(type, beans);
+    if (is(Entities.class, point.getType())) {
+      return entity.isPresent() && name == null
+          ? Optional.empty()
+          : Optional.of(
+              "Entities needs a @SupervisedEntity class, or an interface of exactly one, as type argument, and takes no @ChildName");
+    } else if (name != null) {
+      return entity.isPresent() ? objection(entity.get(), name.value()) : objection(name.value());
     }
     return onlyChild(type, beans).isEmpty()
         ? Optional.of("the type " + type.getSimpleName()
             + " does not identify exactly one bean with one child. Select the child with"
             + " @ChildName(\"name\")")
         : Optional.empty();
+  }
+
+  /** An id that looks like a child name is refused, since it would silently address another entity. */
+  private static Optional<String> objection(EntityType entity, String id) {
+    return EntityType.isId(id) && !id.startsWith(entity.prefix())
+        ? Optional.empty()
+        : Optional.of("the @ChildName of an entity is its id, of 1 to " + Entities.MAX_ID_LENGTH
+            + " characters and without the prefix '" + entity.prefix() + "'");
   }
 
   /** Validates a name with the same rules and message as {@code ChildSpec}. */
@@ -113,27 +180,38 @@ public final class ChildPoints {
     }
   }
 
-  /** Returns the {@link Child} or the proxy that an injection point asks for. */
+  /** Returns the {@link Child}, the {@link Entities} or the proxy that an injection point asks for. */
   public static Object produce(
       InjectionPoint point, Collection<SupervisedBean> beans, Supervisor supervisor) {
     Class<?> type = typeOf(point.getType());
     if (type == null) {
       throw new IllegalStateException("checked at deployment");
     }
+    if (is(Entities.class, point.getType())) {
+      return supervisor.entities(type);
+    }
     ChildName name = named(point);
-    Child<?> child =
-        supervisor.child(type, name == null ? onlyChild(type, beans).orElseThrow() : name.value());
-    return isReference(point.getType()) ? child : child.proxy();
+    String local = name == null
+        ? onlyChild(type, beans).orElseThrow()
+        : EntityType.of(type, beans)
+            .map(entity -> entity.childName(name.value()))
+            .orElse(name.value());
+    Child<?> child = supervisor.child(type, local);
+    return is(Child.class, point.getType()) ? child : child.proxy();
   }
 
-  private static boolean isReference(Type asked) {
+  private static boolean isWrapper(Type asked) {
+    return is(Child.class, asked) || is(Entities.class, asked);
+  }
+
+  private static boolean is(Class<?> wrapper, Type asked) {
     return asked instanceof ParameterizedType parameterized
-        && parameterized.getRawType() == Child.class;
+        && parameterized.getRawType() == wrapper;
   }
 
   /** The type by which the child is called. */
   private static @Nullable Class<?> typeOf(Type asked) {
-    Type type = asked instanceof ParameterizedType parameterized && isReference(asked)
+    Type type = asked instanceof ParameterizedType parameterized && isWrapper(asked)
         ? parameterized.getActualTypeArguments()[0]
         : asked;
     Type raw = type instanceof ParameterizedType parameterized ? parameterized.getRawType() : type;

@@ -87,6 +87,26 @@ public interface ExtensionLog extends BasicLogger {
   String notInjectable(String point, String reason);
 
   @Message(
+      id = 5930,
+      value =
+          "%s injects the entity %s without an id. Inject Entities<%2$s> and call get(id), or add @ChildName with the id")
+  String entityWithoutId(String point, String type);
+
+  @Message(
+      id = 5931,
+      value =
+          "This %s is a stub without an id, so the call did not run. Inject Entities<%1$s> and call get(id)")
+  NotExecutedException whichEntity(String type);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 5932,
+      value =
+          "%s injects the on-demand bean %s without a name, so all callers share one child, '%s'. Select a child with"
+              + " Supervisor.child or @ChildName, or make the bean a @SupervisedEntity and inject Entities<%2$s>")
+  void onDemandWithoutName(String point, String type, String child);
+
+  @Message(
       id = 114,
       value = "Data source '%s' was not found in JNDI or as a CDI bean. Check"
           + " supervised.quorum.data-source and supervised.store.data-source")

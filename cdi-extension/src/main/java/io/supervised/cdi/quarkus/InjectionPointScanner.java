@@ -3,6 +3,7 @@ package io.supervised.cdi.quarkus;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildName;
+import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
 import jakarta.enterprise.context.Dependent;
@@ -30,12 +31,16 @@ final class InjectionPointScanner {
   private record Point(DeclarationInfo declaration, Type type, boolean namesChild) {}
 
   private final List<Point> points = new ArrayList<>();
-  private final Set<String> relevantTypes =
-      new HashSet<>(Set.of(Child.class.getName(), Supervisor.class.getName()));
+  private final Set<String> relevantTypes = new HashSet<>(
+      Set.of(Child.class.getName(), Entities.class.getName(), Supervisor.class.getName()));
 
   void scan(BeanInfo bean, Messages messages) {
     boolean supervised = BeanEnhancer.isEnhanced(bean);
     if (supervised) {
+      bean.types().stream()
+          .map(InjectionPointScanner::erasure)
+          .filter(type -> !type.startsWith("java."))
+          .forEach(relevantTypes::add);
       relevantTypes.add(bean.declaringClass().name());
     }
     boolean outlivesChild = !supervised && !bean.scope().name().equals(Dependent.class.getName());

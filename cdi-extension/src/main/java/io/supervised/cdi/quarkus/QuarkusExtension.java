@@ -2,6 +2,7 @@ package io.supervised.cdi.quarkus;
 
 import io.supervised.ChildName;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.SupervisorName;
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.SupervisedExtension;
@@ -42,6 +43,7 @@ public class QuarkusExtension implements BuildCompatibleExtension {
     ClusterObservers.KINDS.forEach(add);
     Stream.of(
             Supervised.class,
+            SupervisedEntity.class,
             ChildName.class,
             ClusterWide.class,
             DataGrid.class,

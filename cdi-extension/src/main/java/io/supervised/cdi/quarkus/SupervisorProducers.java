@@ -4,6 +4,7 @@ import io.supervised.CallerIdentity;
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildName;
+import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.SupervisorName;
 import io.supervised.cdi.SupervisedRuntime;
@@ -72,6 +73,12 @@ public class SupervisorProducers {
   @SuppressWarnings("unchecked") // created for the type of the injection point
   <T> Child<T> child(InjectionPoint point) {
     return (Child<T>) produce(point, node.runtime());
+  }
+
+  @Produces
+  @SuppressWarnings("unchecked") // created for the type of the injection point
+  <T> Entities<T> entities(InjectionPoint point) {
+    return (Entities<T>) produce(point, node.runtime());
   }
 
   private static Object produce(InjectionPoint point, SupervisedRuntime runtime) {

@@ -291,6 +291,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   private boolean startsOnDemand(CallId id) {
     PendingCall call = outgoing.find(id);
     return call != null
+        && CallRouter.mayCreate(call.context())
         && cluster.startsOnDemand(
             call.child(),
             bean -> methods.accepts(bean, call.plan().type(), call.plan().key(), call.context()));

@@ -82,10 +82,17 @@ public interface CallLog extends BasicLogger {
 
   @Message(
       id = 181,
-      value = "Child '%s' is a %s, which does not match the requested type or lacks the method; the"
-          + " call did not run. Call it through that class or one of its interfaces, and check"
-          + " that all nodes run the same version")
+      value =
+          "Child '%s' is a %s, which does not match the requested type or lacks the method; the call did not run. All beans share one namespace,"
+              + " so a child of another bean may have taken the name: use @SupervisedEntity, whose ids are separate for each type, or give each bean"
+              + " its own prefix with @Supervised(names = ...). If the class is the expected one, check that all nodes run the same version")
   WrongTypeException wrongType(String child, String bean);
+
+  @Message(
+      id = 5920,
+      value =
+          "The proxy of '%s' from Entities.ifExists cannot be serialized. Pass the id, or the result of Entities.get")
+  String existingOnly(String child);
 
   @Message(
       id = 182,

@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import io.supervised.Supervised;
+import io.supervised.engine.child.bean.EntityType;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +39,7 @@ final class CallPlans {
 
   /** Whether a class is annotated as a supervised bean, but is not deployed as one. */
   boolean isUndiscovered(Class<?> type) {
-    return type.isAnnotationPresent(Supervised.class)
+    return EntityType.definition(type).isPresent()
         && beans.stream().noneMatch(type::isAssignableFrom);
   }
 }

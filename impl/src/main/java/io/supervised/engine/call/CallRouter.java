@@ -17,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class CallRouter {
 
   private static final int DIRECT_RETRIES = 16;
+
+  /** The name and value that end the context of a call which must not create its child.  */
+  private static final List<String> EXISTING_ONLY = List.of("\0existing", "");
 
   private final ChildLocations cluster;
   private final LocalCallContext local;
@@ -37,6 +41,7 @@ public final class CallRouter {
   private final CallPlans plans;
   private final CallerCounts counts;
   private final @Nullable CallIdentity key;
+  private final boolean existingOnly;
 
   CallRouter(
       ChildLocations cluster,
@@ -57,9 +62,10 @@ public final class CallRouter {
     this.callbacks = callbacks;
     this.counts = new CallerCounts();
     this.key = null;
+    this.existingOnly = false;
   }
 
-  private CallRouter(CallRouter base, CallIdentity key) {
+  private CallRouter(CallRouter base, @Nullable CallIdentity key, boolean existingOnly) {
     this.cluster = base.cluster;
     this.local = base.local;
     this.plans = base.plans;
@@ -70,11 +76,23 @@ public final class CallRouter {
     this.callbacks = base.callbacks;
     this.counts = base.counts;
     this.key = key;
+    this.existingOnly = existingOnly;
   }
 
-  /** Returns a router whose calls have an idempotency key. */
-  CallRouter withKey(CallIdentity identity) {
-    return new CallRouter(this, identity);
+  /** Returns a router whose calls have an idempotency key, or never create their child. */
+  CallRouter with(@Nullable CallIdentity identity, boolean existingOnly) {
+    return new CallRouter(this, identity, existingOnly);
+  }
+
+  /** The part of a call's context that the propagation has captured. */
+  static List<String> propagated(List<String> context) {
+    return CallIdentity.removeFrom(
+        mayCreate(context) ? context : context.subList(0, context.size() - 2));
+  }
+
+  /** Whether a call with this context may create its child on demand. */
+  static boolean mayCreate(List<String> context) {
+    return context.size() < 2 || !context.get(context.size() - 2).equals(EXISTING_ONLY.get(0));
   }
 
   private @Nullable CallIdentity keyOf(CallPlan plan, @Nullable Object[] arguments) {
@@ -350,6 +368,9 @@ public final class CallRouter {
     }
     local.chains().awaitOutputGate();
     List<String> context = local.propagation().capture(child, false);
+    if (existingOnly) {
+      context = Stream.concat(context.stream(), EXISTING_ONLY.stream()).toList();
+    }
     boolean isLocal = identity == null && local.children().find(child) != null;
     return new PendingCall(
         child,

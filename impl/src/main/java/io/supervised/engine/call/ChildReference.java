@@ -34,6 +34,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   private final RouterProvider routers;
   private final @Nullable Duration within;
   private final @Nullable CallIdentity key;
+  private final boolean existingOnly;
   private volatile @Nullable Receivers receivers;
 
   /** Supplies the router for calls. */
@@ -55,7 +56,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
    * @param localName the name within that supervisor
    */
   public ChildReference(StubClass<T> type, String name, String localName, RouterProvider routers) {
-    this(type, name, localName, routers, null, null);
+    this(type, name, localName, routers, null, null, false);
   }
 
   private ChildReference(
@@ -64,8 +65,10 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
       String localName,
       RouterProvider routers,
       @Nullable Duration within,
-      @Nullable CallIdentity key) {
+      @Nullable CallIdentity key,
+      boolean existingOnly) {
     this.key = key;
+    this.existingOnly = existingOnly;
     this.type = type;
     this.name = name;
     this.localName = localName;
@@ -93,12 +96,14 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     return type.type();
   }
 
-  /** The deadline for a serialized form; null for the default. Throws if that form would lose a key. */
+  /** The deadline for a serialized form; null for the default. Throws if that form would lose a key or {@link #existingOnly()}. */
   @Nullable
   Duration deadline() {
     if (key != null) {
       throw new SerializationException(
           LedgerLog.LOG.keyedReference(name), Child.class.getName(), "");
+    } else if (existingOnly) {
+      throw new SerializationException(CallLog.LOG.existingOnly(name), type().getName(), "");
     }
     return within;
   }
@@ -155,6 +160,15 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
   }
 
   @Override
+  @SuppressWarnings("unchecked") // the result is always null
+  public CompletionStage<Void> runAsync(Command<? super T, ?> call) {
+    RecordedCall recorded = unchecked(() -> Recorder.record(type, call::on));
+    CompletionStage<?> ended =
+        router().callAsync(name, type(), recorded.method(), recorded.args(), within, value -> null);
+    return (CompletionStage<Void>) ended;
+  }
+
+  @Override
   public void cast(Command<? super T, ?> call) {
     RecordedCall recorded = unchecked(() -> Recorder.record(type, call::on));
     router().cast(name, type(), recorded.method(), recorded.args(), within);
@@ -203,17 +217,29 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     if (deadline.isNegative() || deadline.isZero()) {
       throw CallLog.LOG.deadlineNotPositive(deadline);
     }
-    return new ChildReference<>(type, name, localName, routers, deadline, key);
+    return new ChildReference<>(type, name, localName, routers, deadline, key, existingOnly);
   }
 
   @Override
   public Child<T> withIdempotencyKey(String idempotencyKey) {
     return new ChildReference<>(
-        type, name, localName, routers, within, CallIdentity.Keyed.of(idempotencyKey));
+        type,
+        name,
+        localName,
+        routers,
+        within,
+        CallIdentity.Keyed.of(idempotencyKey),
+        existingOnly);
+  }
+
+  /** Returns a reference whose calls fail if the child does not exist, instead of starting it on demand. */
+  public Child<T> existingOnly() {
+    return new ChildReference<>(type, name, localName, routers, within, key, true);
   }
 
   private CallRouter router() {
-    return key == null ? routers.routerFor(name) : routers.routerFor(name).withKey(key);
+    CallRouter router = routers.routerFor(name);
+    return key == null && !existingOnly ? router : router.with(key, existingOnly);
   }
 
   @Override
@@ -242,7 +268,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
         && routers == reference.routers
         && type.type() == reference.type.type()
         && Objects.equals(within, reference.within)
-        && Objects.equals(key, reference.key);
+        && Objects.equals(key, reference.key)
+        && existingOnly == reference.existingOnly;
   }
 
   @Override

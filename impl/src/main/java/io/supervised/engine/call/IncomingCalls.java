@@ -104,7 +104,7 @@ final class IncomingCalls {
             : new IncomingCall.Invocation(target.method(), call.arguments().get()),
         call.deadline(),
         call.chain(),
-        method -> local.propagation().enter(type, method, CallIdentity.removeFrom(call.context())),
+        method -> local.propagation().enter(type, method, CallRouter.propagated(call.context())),
         concurrent ? reply : call.child(),
         here -> cluster.callerOf(call.caller()),
         () -> tryBegin(call, reply),
@@ -134,8 +134,9 @@ final class IncomingCalls {
     } else {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
-      boolean noSuchChild =
-          cluster.isKnownAbsent(absent) && !cluster.startsOnDemand(absent, called);
+      boolean noSuchChild = cluster.isKnownAbsent(absent)
+          && !cluster.startsOnDemand(
+              absent, CallRouter.mayCreate(reply.call.context()) ? called : bean -> false);
       RefusalReason retryReason =
           local.children().awaitsStore(absent) ? RefusalReason.NO_STORE : RefusalReason.NOT_HERE;
       reply.refused(noSuchChild ? RefusalReason.NO_SUCH_CHILD : retryReason, failure);

@@ -73,6 +73,11 @@ public final class LiveChild implements ChildContext, Callee, Movable {
   }
 
   @Override
+  public String id() {
+    return bean().entity().map(type -> type.idOf(name())).orElseGet(this::name);
+  }
+
+  @Override
   public String supervisor() {
     return plan.supervisor();
   }

@@ -4,6 +4,7 @@ import io.supervised.Child;
 import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
@@ -130,7 +131,8 @@ public final class StateTypeCheck {
         || QUEUES.contains(type)
         || type.getName().equals("kotlin.collections.ArrayDeque")
         || JdkTypes.isAllowed(type)
-        || type.isAnnotationPresent(Supervised.class)) {
+        || type.isAnnotationPresent(Supervised.class)
+        || type.isAnnotationPresent(SupervisedEntity.class)) {
       return;
     } else if (JdkTypes.isJdkClass(type)) {
       checkJdk(type, path);

@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
 import io.supervised.NotExecutedException;
+import io.supervised.QuorumLostException;
 import io.supervised.StartupException;
 import io.supervised.Token;
 import io.supervised.engine.base.text.DurationText;
@@ -192,6 +193,23 @@ public interface EngineLog extends BasicLogger {
       id = 38,
       value = "The supervisor has not started yet or has stopped. %s was not executed")
   NotExecutedException commandWithoutNode(String what);
+
+  @Message(
+      id = 5900,
+      value =
+          "%s does not identify one entity type. Use a @SupervisedEntity class, or an interface that exactly one such bean implements")
+  IllegalArgumentException noEntityType(String type);
+
+  @Message(
+      id = 5901,
+      value = "Invalid id for an entity of type '%s': it is %s. Use a text of 1 to %d characters")
+  IllegalArgumentException invalidId(String type, String fault, int maxLength);
+
+  @Message(
+      id = 5902,
+      value =
+          "The entities of type '%s' cannot be looked up, because this node has lost quorum and its view may be outdated. Retry later, or on another node")
+  QuorumLostException entitiesWithoutQuorum(String type);
 
   @LogMessage(level = Logger.Level.ERROR)
   @Message(

@@ -40,8 +40,7 @@ public final class BeanNames {
   }
 
   private static String annotated(Class<?> type) {
-    Supervised annotation = type.getAnnotation(Supervised.class);
-    return annotation == null ? "" : annotation.name();
+    return EntityType.definition(type).map(Supervised::name).orElse("");
   }
 
   /** Beans by each of their names. */

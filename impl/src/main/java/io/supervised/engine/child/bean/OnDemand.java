@@ -11,9 +11,23 @@ import java.util.regex.Pattern;
  * @param idleTimeout how long a child may be idle before it stops; empty for no limit
  * @param passivates whether it is then passivated, so that the next call finds its state
  * @param maxActive the maximum number of active children per node, above which the least recently used are passivated
+ * @param entity the type whose entities the children are, if any
+ * @param expiry how long a passivated entity may be idle before it is terminated; empty for no limit
  */
 public record OnDemand(
-    Pattern names, Optional<Duration> idleTimeout, boolean passivates, int maxActive) {
+    Pattern names,
+    Optional<Duration> idleTimeout,
+    boolean passivates,
+    int maxActive,
+    Optional<EntityType> entity,
+    Optional<Duration> expiry) {
+  public static final Duration MAX_EXPIRY = Duration.ofDays(3_650);
+
+  /** Creates settings for children that are not entities. */
+  public OnDemand(
+      Pattern names, Optional<Duration> idleTimeout, boolean passivates, int maxActive) {
+    this(names, idleTimeout, passivates, maxActive, Optional.empty(), Optional.empty());
+  }
 
   /** Creates settings without a limit on active children. */
   public OnDemand(Pattern names, Optional<Duration> idleTimeout, boolean passivates) {

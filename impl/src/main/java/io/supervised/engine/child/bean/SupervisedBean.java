@@ -164,4 +164,9 @@ public record SupervisedBean(
   public boolean hasTransactionalState() {
     return type.isAnnotationPresent(TransactionalState.class);
   }
+
+  /** The type whose entities its children are, if any. */
+  public Optional<EntityType> entity() {
+    return policy.onDemand().flatMap(OnDemand::entity);
+  }
 }

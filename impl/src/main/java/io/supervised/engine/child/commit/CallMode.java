@@ -5,6 +5,7 @@ import io.supervised.Concurrent;
 import io.supervised.Pipelined;
 import io.supervised.ReadOnly;
 import io.supervised.engine.base.stub.Declarations;
+import io.supervised.engine.child.bean.EntityType;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,9 @@ public record CallMode(boolean atomic, boolean readOnly, boolean concurrent, boo
 
   private static boolean isAtomic(@Nullable Class<?> type) {
     return type != null
-        && (type.isAnnotationPresent(Atomic.class) || isAtomic(type.getSuperclass()));
+        && (type.isAnnotationPresent(Atomic.class)
+            || EntityType.annotation(type).isPresent()
+            || isAtomic(type.getSuperclass()));
   }
 
   /** Whether the call may change the state while another call is rolled back. */

@@ -8,6 +8,8 @@ import io.supervised.ClusterNode;
 import io.supervised.Constraint.NearTo;
 import io.supervised.Responsibility;
 import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
@@ -172,6 +174,11 @@ public final class Directory {
     return state.get().hasQuorum();
   }
 
+  /** Unlike a negated {@link #hasQuorum}, this tolerates the short gaps of a failover. */
+  public boolean hasLostQuorum() {
+    return state.get().hasLostQuorum();
+  }
+
   public boolean isMine(String name) {
     return nodeFor(name).filter(localNode()::equals).isPresent();
   }
@@ -239,6 +246,13 @@ public final class Directory {
         .filter(entry ->
             entry.isPassivated() || describe(name, entry, segmentOf(name)).isPresent())
         .isPresent();
+  }
+
+  /** The children of a bean whose full names start with a prefix. The bean may have any of its names, or be absent from this node. */
+  public BeanChildren childrenOf(String bean, String prefix) {
+    SupervisedBean known = BeanNames.index(names.beans()).get(bean);
+    return new BeanChildren(
+        registry, segments, known == null ? List.of(bean) : BeanNames.all(known), prefix);
   }
 
   public PassivatedChildren passivated() {

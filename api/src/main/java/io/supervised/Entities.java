@@ -1,0 +1,167 @@
+package io.supervised;
+
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entities of one {@link SupervisedEntity} type, by id. Inject it, or use {@link Supervisor#entities}. Thread-safe.
+ *
+ * <pre>
+ * &#64;Inject Entities&lt;Order&gt; orders;
+ *
+ * orders.get(42).add("tea");
+ * Optional&lt;Status&gt; status = orders.ifExists(42).map(Order::status);
+ * orders.delete(42);</pre>
+ *
+ * <p>An id is any text of 1 to {@value #MAX_ID_LENGTH} Unicode code points, and is compared exactly. A {@code long} or a {@code UUID} stands
+ * for its text, so {@code 42} and {@code "42"} are the same id. Each type has its own ids. All methods throw
+ * {@link IllegalArgumentException} for a text id that is null, empty or too long.
+ *
+ * <p>{@link #ifExists(String)}, {@link #ids()} and {@link #count()} cover active and passivated entities on all nodes, and activate none. They
+ * throw {@link NotExecutedException} if this node is not running or has lost quorum.
+ *
+ * @param <T> the entity class or one of its interfaces
+ */
+public interface Entities<T> {
+
+  /** The maximum length of an id, in Unicode code points. */
+  int MAX_ID_LENGTH = 200;
+
+  /**
+   * Returns a {@linkplain Child#proxy proxy} of an entity, without any remote call. A call through it creates the entity if it does not exist.
+   *
+   * @param id the id
+   * @return the proxy
+   */
+  default T get(String id) {
+    return child(id).proxy();
+  }
+
+  /**
+   * As {@link #get(String)}, for an id that is a number.
+   *
+   * @param id the id
+   * @return the proxy
+   */
+  default T get(long id) {
+    return get(Long.toString(id));
+  }
+
+  /**
+   * As {@link #get(String)}, for an id that is a UUID.
+   *
+   * @param id the id
+   * @return the proxy
+   */
+  default T get(UUID id) {
+    return get(id.toString());
+  }
+
+  /**
+   * Returns a reference to an entity, for asynchronous calls, deadlines, idempotency keys and reliable messages. A call or message through it
+   * creates the entity if it does not exist. Its {@link Child#name() name} identifies the entity in the methods of {@link Supervisor}.
+   *
+   * @param id the id
+   * @return the reference
+   */
+  Child<T> child(String id);
+
+  /**
+   * As {@link #child(String)}, for an id that is a number.
+   *
+   * @param id the id
+   * @return the reference
+   */
+  default Child<T> child(long id) {
+    return child(Long.toString(id));
+  }
+
+  /**
+   * As {@link #child(String)}, for an id that is a UUID.
+   *
+   * @param id the id
+   * @return the reference
+   */
+  default Child<T> child(UUID id) {
+    return child(id.toString());
+  }
+
+  /**
+   * Returns a proxy of an entity if it exists. Neither this method nor the proxy ever creates an entity: if the entity is deleted or expires
+   * meanwhile, a call throws {@link NoSuchChildException}. The proxy cannot be serialized.
+   *
+   * @param id the id
+   * @return the proxy; empty if the entity does not exist
+   */
+  Optional<T> ifExists(String id);
+
+  /**
+   * As {@link #ifExists(String)}, for an id that is a number.
+   *
+   * @param id the id
+   * @return the proxy; empty if the entity does not exist
+   */
+  default Optional<T> ifExists(long id) {
+    return ifExists(Long.toString(id));
+  }
+
+  /**
+   * As {@link #ifExists(String)}, for an id that is a UUID.
+   *
+   * @param id the id
+   * @return the proxy; empty if the entity does not exist
+   */
+  default Optional<T> ifExists(UUID id) {
+    return ifExists(id.toString());
+  }
+
+  /**
+   * Deletes an entity with its state, reminders and idempotency keys, with the guarantees of {@link Supervisor#terminateChild}. It neither
+   * creates nor activates the entity. The id can be used again, and then starts with an empty state.
+   *
+   * @param id the id
+   * @return false if the entity did not exist
+   * @throws NotExecutedException if the entity certainly was not deleted
+   * @throws OutcomeUnknownException if the deletion is not confirmed in time; it can be repeated
+   */
+  boolean delete(String id);
+
+  /**
+   * As {@link #delete(String)}, for an id that is a number.
+   *
+   * @param id the id
+   * @return false if the entity did not exist
+   */
+  default boolean delete(long id) {
+    return delete(Long.toString(id));
+  }
+
+  /**
+   * As {@link #delete(String)}, for an id that is a UUID.
+   *
+   * @param id the id
+   * @return false if the entity did not exist
+   */
+  default boolean delete(UUID id) {
+    return delete(id.toString());
+  }
+
+  /** {@return an unordered stream of all ids, read one page at a time} The guarantees of {@link #ids(String, int)} apply. */
+  Stream<String> ids();
+
+  /**
+   * Returns one page of the ids. An entity that exists from the first page to the last is on exactly one page, even if it is passivated,
+   * activated or failed over meanwhile. An entity that is created or deleted meanwhile may be omitted. A cursor is valid on every node.
+   *
+   * @param from {@link IdPage#next} of the previous page; null for the first page
+   * @param limit the maximum page size, at least 1
+   * @return the page
+   * @throws IllegalArgumentException if the limit is less than 1, or {@code from} is not a cursor
+   */
+  IdPage ids(@Nullable String from, int limit);
+
+  /** {@return the number of entities} The cost grows with the number of children in the cluster. */
+  long count();
+}

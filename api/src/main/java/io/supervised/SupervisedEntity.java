@@ -1,0 +1,83 @@
+package io.supervised;
+
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import jakarta.enterprise.inject.Stereotype;
+import java.lang.annotation.Documented;
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+
+/**
+ * Declares a type of entities: a supervised bean with one child for each id, such as an order or an account. {@link Entities} calls,
+ * lists and deletes them.
+ *
+ * <pre>
+ * &#64;SupervisedEntity
+ * public class Cart {
+ *   &#64;Keep private List&lt;String&gt; items = new ArrayList&lt;&gt;();
+ *
+ *   public void add(String item) {
+ *     items.add(item);
+ *   }
+ * }</pre>
+ *
+ * <p>The first call to an id creates the entity. Its state is replicated before each call is answered ({@link Durability#EACH_CALL}), a
+ * call that throws an exception is rolled back ({@link Atomic}), and an idle entity is passivated. The class needs {@link Keep} fields or
+ * {@link Stateful}. Otherwise the rules and the {@code supervised.bean.<name>} configuration keys of {@link Supervised} apply.
+ *
+ * <p>It is a definition error to combine this annotation with {@code @Supervised}, or to inject the class without an id. The annotation
+ * can also be applied through a stereotype. Subclasses do not inherit it.
+ */
+@Supervised(onDemand = true, durability = Durability.EACH_CALL)
+@Stereotype
+@Documented
+@Retention(RUNTIME)
+@Target(TYPE)
+public @interface SupervisedEntity {
+
+  /**
+   * The name of the type, unique among the supervised beans. It is stored with each entity, whose child name is {@code name/id}. Default:
+   * the simple class name with a lower-case first letter. To rename the class, set this attribute to the previous name, or use
+   * {@link FormerNames}.
+   *
+   * @return 1 to 99 of the characters {@code A-Z a-z 0-9 . _ -}, or the empty string for the default
+   */
+  String name() default "";
+
+  /**
+   * The idle time after which an entity is passivated; see {@link Supervised#passivateAfter()}.
+   *
+   * <p>Default: 10 minutes. Configuration key: {@code supervised.bean.<name>.passivate-after}.
+   *
+   * @return 1 second to 365 days
+   */
+  String passivateAfter() default "10m";
+
+  /**
+   * The idle time after which a passivated entity is deleted with its state, without being activated. It is measured from the last call,
+   * message or scheduled run, by the nodes' wall clocks, and continues across failovers and restarts. An entity does not expire while it
+   * has a reminder or an undelivered message. The next call to its id creates a new entity.
+   *
+   * <p>Default: never. Configuration key: {@code supervised.bean.<name>.expire-after}.
+   *
+   * @return longer than {@link #passivateAfter()} and at most 3,650 days, or the empty string for never
+   */
+  String expireAfter() default "";
+
+  /**
+   * The maximum number of active entities of this type per node; see {@link Supervised#maxActive()}.
+   *
+   * <p>Default: no limit. Configuration key: {@code supervised.bean.<name>.max-active}.
+   *
+   * @return at least 1
+   */
+  int maxActive() default Integer.MAX_VALUE;
+
+  /**
+   * The version of the state format; see {@link Supervised#stateVersion()}. Default: 0.
+   *
+   * @return 0 or more
+   */
+  int stateVersion() default 0;
+}

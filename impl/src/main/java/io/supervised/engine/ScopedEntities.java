@@ -1,0 +1,84 @@
+package io.supervised.engine;
+
+import io.supervised.Child;
+import io.supervised.Entities;
+import io.supervised.IdPage;
+import io.supervised.Supervisor;
+import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.child.bean.EntityType;
+import io.supervised.engine.node.EngineLog;
+import io.supervised.engine.segment.directory.BeanChildren;
+import io.supervised.engine.segment.directory.Directory;
+import io.supervised.engine.segment.directory.SupervisorScope;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The entities of one type within one supervisor. Thread-safe. */
+record ScopedEntities<T>(
+    Class<T> type, EntityType entity, Supervisor supervisor, SupervisorScope scope, NodeSlot slot)
+    implements Entities<T> {
+  private static final int PAGE_SIZE = 1_000;
+
+  @Override
+  public Child<T> child(String id) {
+    return supervisor.child(type, name(id));
+  }
+
+  @Override
+  public Optional<T> ifExists(String id) {
+    ChildReference<T> child = (ChildReference<T>) child(id);
+    return children().contains(child.fullName())
+        ? Optional.of(child.existingOnly().proxy())
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean delete(String id) {
+    return supervisor.terminateChild(name(id));
+  }
+
+  @Override
+  public Stream<String> ids() {
+    return Stream.iterate(
+            Optional.of(ids(null, PAGE_SIZE)),
+            Optional::isPresent,
+            page -> page.flatMap(IdPage::next).map(from -> ids(from, PAGE_SIZE)))
+        .flatMap(page -> page.orElseThrow().ids().stream());
+  }
+
+  @Override
+  public IdPage ids(@Nullable String from, int limit) {
+    return children()
+        .page(from, limit, (name, entry) -> entity.idOf(scope.local(name)), IdPage::new);
+  }
+
+  @Override
+  public long count() {
+    return children().count();
+  }
+
+  /** A node without a current view must not claim that an entity is absent. */
+  private BeanChildren children() {
+    Directory directory = slot.node()
+        .orElseThrow(() -> EngineLog.LOG.commandWithoutNode("The lookup of " + this))
+        .directory();
+    if (directory.hasLostQuorum()) {
+      throw EngineLog.LOG.entitiesWithoutQuorum(entity.name());
+    }
+    return directory.childrenOf(entity.name(), scope.prefix() + entity.prefix());
+  }
+
+  private String name(@Nullable String id) {
+    if (id == null || !EntityType.isId(id)) {
+      String fault = id == null ? "null" : id.isEmpty() ? "empty" : "too long";
+      throw EngineLog.LOG.invalidId(entity.name(), fault, MAX_ID_LENGTH);
+    }
+    return entity.childName(id);
+  }
+
+  @Override
+  public String toString() {
+    return "entities of type '" + entity.name() + "'";
+  }
+}

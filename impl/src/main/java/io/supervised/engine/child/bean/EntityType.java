@@ -1,0 +1,126 @@
+package io.supervised.engine.child.bean;
+
+import io.supervised.Entities;
+import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A type of entities, which maps their ids to child names of the form {@code type/id}. These names are a stored format.
+ *
+ * <p>A child name cannot contain control characters or unpaired surrogates. Each of these in an id, and the escape character itself, is
+ * written as the escape character and the character with two bits flipped. A name therefore has at most 99 + 1 + 2 * 200 = 500 characters.
+ *
+ * @param name the {@linkplain BeanNames#identity identity} of the bean
+ */
+public record EntityType(String name) {
+  public static final int MAX_NAME_LENGTH = 99;
+
+  private static final char SEPARATOR = '/';
+  private static final char ESCAPE = '\u2426';
+  private static final int FLIPPED_BITS = 0x2400;
+  private static final String ID =
+      "(?:[^\\u2426]|\\u2426[\\u2400-\\u241f\\u247f-\\u249f\\uf800-\\uffff&])" + "{1,"
+          + Entities.MAX_ID_LENGTH + "}";
+
+  /** The entity type that a class declares, if any. */
+  public static Optional<EntityType> of(Class<?> type) {
+    return annotation(type)
+        .map(entity ->
+            new EntityType(BeanNames.identity(type, BeanNames.declared(type, entity.name()))));
+  }
+
+  /** The entity type that a class declares, or else that of the only bean which implements or extends it. */
+  public static Optional<EntityType> of(Class<?> type, Collection<SupervisedBean> beans) {
+    List<SupervisedBean> candidates =
+        beans.stream().filter(bean -> type.isAssignableFrom(bean.type())).toList();
+    return of(type)
+        .or(() -> candidates.size() == 1 ? candidates.get(0).entity() : Optional.empty());
+  }
+
+  /** The annotation of a class or of one of its stereotypes. */
+  public static Optional<SupervisedEntity> annotation(Class<?> type) {
+    return Optional.ofNullable(find(type, new HashSet<>()));
+  }
+
+  private static @Nullable SupervisedEntity find(Class<?> type, Set<Class<?>> seen) {
+    SupervisedEntity found = type.getAnnotation(SupervisedEntity.class);
+    for (Annotation each : type.getAnnotations()) {
+      if (found == null && seen.add(each.annotationType())) {
+        found = find(each.annotationType(), seen);
+      }
+    }
+    return found;
+  }
+
+  /** The {@code @Supervised} annotation of a class, or the one that its entity annotation stands for, which never expires active children. */
+  public static Optional<Supervised> definition(Class<?> type) {
+    return annotation(type)
+        .map(EntityType::definition)
+        .or(() -> Optional.ofNullable(type.getAnnotation(Supervised.class)));
+  }
+
+  private static Supervised definition(SupervisedEntity entity) {
+    Supervised defaults = SupervisedEntity.class.getAnnotation(Supervised.class);
+    return (Supervised) Proxy.newProxyInstance(
+        Supervised.class.getClassLoader(),
+        new Class<?>[] {Supervised.class},
+        (proxy, member, arguments) -> switch (member.getName()) {
+          case "name" -> entity.name();
+          case "passivateAfter" -> entity.passivateAfter();
+          case "maxActive" -> entity.maxActive();
+          case "stateVersion" -> entity.stateVersion();
+          default -> member.invoke(defaults, arguments);
+        });
+  }
+
+  /** The start of all child names of this type. */
+  public String prefix() {
+    return name + SEPARATOR;
+  }
+
+  /** Matches the child names of this type. */
+  public Pattern names() {
+    return Pattern.compile(Pattern.quote(prefix()) + ID);
+  }
+
+  public static boolean isId(String id) {
+    return !id.isEmpty() && id.codePointCount(0, id.length()) <= Entities.MAX_ID_LENGTH;
+  }
+
+  /** The child name for a {@linkplain #isId valid} id. */
+  public String childName(String id) {
+    StringBuilder child = new StringBuilder(prefix());
+    id.codePoints().forEach(each -> {
+      if (each == ESCAPE
+          || Character.isISOControl(each)
+          || Character.getType(each) == Character.SURROGATE) {
+        child.append(ESCAPE).append((char) (each ^ FLIPPED_BITS));
+      } else {
+        child.appendCodePoint(each);
+      }
+    });
+    return child.toString();
+  }
+
+  /** The id in a child name of this type; any other name is returned unchanged. */
+  public String idOf(String child) {
+    if (!child.startsWith(prefix())) {
+      return child;
+    }
+    StringBuilder id = new StringBuilder();
+    for (int at = prefix().length(); at < child.length(); at++) {
+      boolean escaped = child.charAt(at) == ESCAPE && at + 1 < child.length();
+      id.append(escaped ? (char) (child.charAt(++at) ^ FLIPPED_BITS) : child.charAt(at));
+    }
+    return id.toString();
+  }
+}

@@ -1,0 +1,73 @@
+package io.supervised.engine.segment.directory;
+
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The started children of one bean whose names have a prefix, active or passivated. It reads decisions and not reports, so a failover or a
+ * passivation does not change the result. Thread-safe.
+ */
+public final class BeanChildren {
+  private final ChildRegistry registry;
+  private final int segments;
+  private final List<String> beanNames;
+  private final String prefix;
+
+  BeanChildren(ChildRegistry registry, int segments, List<String> beanNames, String prefix) {
+    this.registry = registry;
+    this.segments = segments;
+    this.beanNames = beanNames;
+    this.prefix = prefix;
+  }
+
+  public boolean contains(String name) {
+    return registry.of(name).filter(this::isOfBean).isPresent();
+  }
+
+  /**
+   * One page, as {@link io.supervised.Supervisor#children(String, int)}.
+   *
+   * @param element maps a name and its entry to an element of the page
+   */
+  public <T, P> P page(
+      @Nullable String from,
+      int limit,
+      BiFunction<String, ChildEntry, T> element,
+      BiFunction<List<T>, Optional<String>, P> page) {
+    return new ChildPager(segments, registry::in)
+        .read(
+            from,
+            limit,
+            (key, entry) -> find(key, entry).map(found -> element.apply(key, found)),
+            page);
+  }
+
+  public long count() {
+    return IntStream.range(0, segments)
+        .mapToLong(segment -> registry.in(segment).entrySet().stream()
+            .filter(each -> find(each.getKey(), each.getValue()).isPresent())
+            .count())
+        .sum();
+  }
+
+  /** A child is listed in the segment that its name hashes to, so that it appears once even while it moves. */
+  private Optional<ChildEntry> find(String key, ChildEntry entry) {
+    if (!key.startsWith(prefix) || RegistryKey.segment(key).isPresent()) {
+      return Optional.empty();
+    }
+    boolean elsewhere = entry.desired() instanceof DesiredState.Placed
+        || entry.desired() instanceof DesiredState.Moved;
+    return (elsewhere ? registry.of(key) : Optional.of(entry)).filter(this::isOfBean);
+  }
+
+  private boolean isOfBean(ChildEntry entry) {
+    return entry.storedSpec().filter(spec -> beanNames.contains(spec.bean())).isPresent();
+  }
+}
