@@ -14,7 +14,6 @@ import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.LockTable;
-import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeMonitor;
 import io.supervised.engine.node.NodePlan;
@@ -64,8 +63,7 @@ final class AdminWiring {
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",
-        request ->
-            Response.of(Map.of("segments", MaintenanceWiring.acceptLoss(node).size())));
+        request -> Response.of(Map.of("segments", node.acceptLoss().size())));
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
     return routes;
   }

@@ -134,6 +134,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   private void join(long startNanos) {
     Node joining = Node.connect(plan);
+    MaintenanceWiring.install(joining);
     slot.set(joining); // from here on, children and observers can use the supervisor
     try {
       joining.join();

@@ -129,9 +129,6 @@ class ArchitectureTest {
     return noClasses()
         .that()
         .resideInAPackage(ENGINE + "." + area + "..")
-        .and()
-        .haveNameNotMatching(
-            ".*[.](CallRouter|MaintenanceWiring|NodeCallees|RestoreMonitor|Node|NodeWiring|NodePlan)([$].*)?")
         .should()
         .dependOnClassesThat(resideInAPackage(ENGINE + "..").and(not(resideInAnyPackage(allowed))));
   }

@@ -16,7 +16,6 @@ import io.supervised.Token;
 import io.supervised.engine.admin.backup.BackupContext;
 import io.supervised.engine.admin.backup.ClusterRestore;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.testing.BackupCluster;
 import java.io.ByteArrayInputStream;

@@ -12,7 +12,6 @@ import io.supervised.engine.cluster.ReplicaOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.node.MaintenanceWiring;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
@@ -66,7 +65,7 @@ class PartitionedStateTest {
     assertUnavailable(a, lost);
     assertThatThrownBy(() -> a.terminateChild(lost.get(0)))
         .isInstanceOf(StateUnavailableException.class);
-    assertThat(MaintenanceWiring.acceptLoss(node(a))).hasSize(single.segments() / 2);
+    assertThat(node(a).acceptLoss()).hasSize(single.segments() / 2);
     assertThat(problems(a)).isEmpty();
     NAMES.forEach(
         name -> assertThat(StoredCounter.add(a, name, 1)).isIn(101, lost.contains(name) ? 1 : 101));

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Abandoned;
 import io.supervised.engine.call.CallFrame.Beacon;
@@ -54,7 +55,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
    *
    * @param beans the classes of all beans
    * @param chains the call chains in which the code of children runs
-   * @param scheduler runs a task after a delay in milliseconds
+   * @param scheduler runs retries and sweeps, which may block on the network
    * @param blockingExecutor runs tasks that may block on other processes, each on its own thread
    * @param callbacks runs the completion callbacks of calls; never rejects a task and never blocks
    * @param clock monotonic, in nanoseconds
@@ -67,7 +68,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
       CallChains chains,
       Codec codec,
       FrameChannel channel,
-      DelayedExecutor scheduler,
+      Scheduler scheduler,
       Executor blockingExecutor,
       Executor callbacks,
       LongSupplier clock) {
@@ -105,12 +106,6 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
         outgoing,
         deadlocks,
         callbacks);
-  }
-
-  /** Runs a task after a delay in milliseconds. */
-  @FunctionalInterface
-  public interface DelayedExecutor {
-    void run(int millis, Runnable task);
   }
 
   /** Receives the event histories of other nodes; must not block. */

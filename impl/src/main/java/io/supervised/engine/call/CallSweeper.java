@@ -1,6 +1,6 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.call.CallExchange.DelayedExecutor;
+import io.supervised.engine.base.thread.Scheduler;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -9,7 +9,7 @@ final class CallSweeper {
 
   private static final int INTERVAL_MILLIS = 20;
 
-  private final DelayedExecutor scheduler;
+  private final Scheduler scheduler;
   private final BooleanSupplier work;
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -18,7 +18,7 @@ final class CallSweeper {
    *
    * @param work the task; returns whether work remains
    */
-  CallSweeper(DelayedExecutor scheduler, BooleanSupplier work) {
+  CallSweeper(Scheduler scheduler, BooleanSupplier work) {
     this.scheduler = scheduler;
     this.work = work;
   }
@@ -26,7 +26,7 @@ final class CallSweeper {
   /** Schedules a run, unless one is already scheduled. */
   void schedule() {
     if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-      scheduler.run(INTERVAL_MILLIS, this::run);
+      scheduler.after(INTERVAL_MILLIS, this::run);
     }
   }
 

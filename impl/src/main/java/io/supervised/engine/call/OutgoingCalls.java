@@ -1,7 +1,7 @@
 package io.supervised.engine.call;
 
 import io.supervised.SerializationException;
-import io.supervised.engine.call.CallExchange.DelayedExecutor;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.call.CallFrame.Request;
 import io.supervised.engine.call.CallFrame.Settled;
@@ -26,7 +26,7 @@ final class OutgoingCalls implements CallTransport {
   private final PeerSessions sessions;
   private final IncomingCalls incoming;
   private final CallOutcomes outcomes;
-  private final DelayedExecutor scheduler;
+  private final Scheduler scheduler;
   private final CallSweeper sweep;
   private final int capacity;
   private final LongSupplier clock;
@@ -41,7 +41,7 @@ final class OutgoingCalls implements CallTransport {
       PeerSessions sessions,
       IncomingCalls incoming,
       CallOutcomes outcomes,
-      DelayedExecutor scheduler,
+      Scheduler scheduler,
       CallSweeper sweep,
       int capacity,
       LongSupplier clock) {
@@ -289,7 +289,7 @@ final class OutgoingCalls implements CallTransport {
 
   @Override
   public void schedule(int millis, Runnable task) {
-    scheduler.run(millis, task);
+    scheduler.after(millis, task);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.cluster.Cluster;
 import io.supervised.engine.cluster.arbiter.NodeRegistration;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -70,7 +71,7 @@ final class EffectPerformer implements Consumer<Effect> {
       Optional<NodeRegistration> registration,
       LeaseGate gate,
       SegmentHost segments,
-      TaskTimer timer,
+      Scheduler timer,
       EventDispatcher events,
       PartitionSnapshot partitionSnapshot,
       DepartureTracker departures,

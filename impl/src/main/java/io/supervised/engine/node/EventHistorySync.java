@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
@@ -38,7 +39,7 @@ final class EventHistorySync {
   private final DepartureTracker departures;
   private final CallExchange calls;
   private final Supplier<State> state;
-  private final TaskTimer timer;
+  private final Scheduler timer;
   private final Set<NodeId> answered = new HashSet<>(); // confined to the listener's thread
   private @Nullable NodeId incarnation; // the incarnation that they have answered
   private boolean quorum;
@@ -48,7 +49,7 @@ final class EventHistorySync {
       DepartureTracker departures,
       CallExchange calls,
       Supplier<State> state,
-      TaskTimer timer) {
+      Scheduler timer) {
     this.events = events;
     this.departures = departures;
     this.calls = calls;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Inputs may be posted from any thread, also before the loop starts; the state may be read from any thread.
  */
-final class EventLoop implements AutoCloseable {
+public final class EventLoop implements AutoCloseable {
 
   private final InputQueue inbox = new InputQueue();
   private final Supplier<Time> clock;
@@ -58,12 +58,12 @@ final class EventLoop implements AutoCloseable {
     inbox.add(event);
   }
 
-  State state() {
+  public State state() {
     return requireNonNull(state, "the loop has not started");
   }
 
   /** The state advanced to the current time, so that a thread that resumes after a pause sees that the lease has expired. */
-  State stateNow() {
+  public State stateNow() {
     return state().at(clock.get());
   }
 

@@ -1,10 +1,10 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.segment.OperationLog;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Logs the children that move to or from this node: one line per change, after a quiet period. Thread-safe. */
@@ -14,7 +14,7 @@ final class HandoffLog implements AutoCloseable {
 
   private final String node;
   private final Descriptions descriptions;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
   private final Map<String, Integer> arrivals = new TreeMap<>();
   private final Map<Integer, Integer> departures = new TreeMap<>();
   private final Map<Integer, String> reasons = new TreeMap<>();
@@ -35,7 +35,7 @@ final class HandoffLog implements AutoCloseable {
   }
 
   /** Creates a log without changes; {@code timer} runs a task after a number of milliseconds. */
-  HandoffLog(String node, Descriptions descriptions, BiConsumer<Long, Runnable> timer) {
+  HandoffLog(String node, Descriptions descriptions, Scheduler timer) {
     this.node = node;
     this.descriptions = descriptions;
     this.timer = timer;
@@ -73,7 +73,7 @@ final class HandoffLog implements AutoCloseable {
   }
 
   private void scheduleFlush(long change) {
-    timer.accept(QUIET_MILLIS, () -> flushIfQuiet(change));
+    timer.after(QUIET_MILLIS, () -> flushIfQuiet(change));
   }
 
   private synchronized void flushIfQuiet(long change) {

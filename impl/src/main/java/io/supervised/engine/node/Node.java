@@ -6,7 +6,6 @@ import io.supervised.ClusterNode;
 import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
-import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.core.Effect.MembersChanged;
@@ -17,11 +16,12 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.State;
+import io.supervised.engine.node.Lifecycle.Stage;
 import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
-import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
@@ -45,11 +45,6 @@ import java.util.stream.Collectors;
 public final class Node {
 
   private static final Duration PLACEMENT_GROUP_INTERVAL = Duration.ofMillis(100);
-  private static final Duration BEAN_CHECK_INTERVAL = Duration.ofMillis(200);
-  private static final Duration CHILD_GROUP_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration OBSERVER_CHECK_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
   private static final int TICKS_PER_LEASE = 48;
 
   final NodeWiring parts;
@@ -64,6 +59,8 @@ public final class Node {
     this.monitor = new NodeMonitor(parts, adminTls);
     this.parts = parts;
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
+    parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
+    parts.lifecycle.every(PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
   }
 
   /** Binds the node's ports and connects to the other nodes, without becoming a member. If it throws, nothing is left open. */
@@ -83,6 +80,11 @@ public final class Node {
       connections.close();
       throw failed;
     }
+  }
+
+  /** Returns the components, for the root package to connect the admin area to them. */
+  public NodeWiring parts() {
+    return parts;
   }
 
   public NodePorts ports() {
@@ -119,6 +121,16 @@ public final class Node {
     List<PlannedMove> plan = parts.planner.plan();
     parts.loop.post(new Rebalance());
     return plan;
+  }
+
+  /** Makes the segments that have no current replica available, and returns them. */
+  public Set<Integer> acceptLoss() {
+    return parts
+        .connections
+        .cluster()
+        .replicas()
+        .map(ReplicaManager::acceptLoss)
+        .orElse(Set.of());
   }
 
   /** Returns the operations on children, with the given deadline or else the configured one. */
@@ -161,24 +173,7 @@ public final class Node {
     try {
       data.open();
       awaitPlacement();
-      monitor.start();
-      parts.segments.maintenance().watchGroups();
-      parts.timer.every(CHILD_GROUP_INTERVAL, parts.segments.maintenance()::reconcileGroups);
-      parts.timer.every(PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
-      if (!parts.configuration.ownership().available()) { // partitions know different names
-        parts.timer.every(COMPACTION_INTERVAL, parts.segments.maintenance()::compact);
-      }
-      parts.timer.every(BEAN_CHECK_INTERVAL, this::checkBeans);
-      parts.timer.every(OBSERVER_CHECK_INTERVAL, parts.events::checkBlocked);
-      if (parts.onDemand.mayEnd()) {
-        parts.timer.every(IDLE_CHECK_INTERVAL, parts.onDemand::endUnused);
-      }
-      parts.heap.start();
-      StuckCallLimits limits = parts.configuration.supervision().stuckCallLimits();
-      limits
-          .interval()
-          .ifPresent(
-              pause -> parts.watchTimer.every(pause, () -> parts.host.checkStuckCalls(limits)));
+      parts.lifecycle.start();
       parts.watch.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
     } catch (StartupException explained) {
       throw explained;
@@ -219,12 +214,6 @@ public final class Node {
     parts.segments.poll(RegistryKey.GROUPS, this::updatePlacementGroups);
   }
 
-  private void checkBeans() {
-    parts.beans.check(parts.loop.state());
-    parts.strays.check(move -> parts.segments.forEachWithoutBean(
-        child -> parts.threads.internalCallbacks().execute(() -> move.accept(child))));
-  }
-
   private void updatePlacementGroups(ChildEntry entry) {
     if (entry.desired() instanceof DesiredState.Groups groups) {
       parts.placement.groups(groups.constraints());
@@ -239,7 +228,7 @@ public final class Node {
         parts.connections.registration(),
         parts.gate,
         parts.segments,
-        parts.timer,
+        parts.lifecycle.timer,
         parts.events,
         parts.partitionSnapshot,
         parts.connections.departures(),
@@ -297,33 +286,6 @@ public final class Node {
   }
 
   void close() {
-    boolean interrupted = Thread.interrupted(); // an interrupt would disrupt the shutdown
-    try {
-      closeAll();
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private void closeAll() {
-    parts.gate.close(); // a child that did not stop in time must not start its next call
-    parts.drain.close();
-    parts.calls.close();
-    parts.callTimer.close();
-    parts.watchTimer.close();
-    parts.heap.close();
-    parts.segments.close();
-    parts.handoffs.close();
-    parts.registry.close();
-    parts.timer.close();
-    leaseTimer.close();
-    parts.loop.close();
-    parts.tieBreaker.close();
-    parts.threads.close();
-    parts.events.close();
-    parts.connections.close();
-    parts.configuration.cluster().store().ifPresent(Store::close);
+    parts.lifecycle.stop();
   }
 }

@@ -1,8 +1,6 @@
 package io.supervised.engine.node;
 
 import io.supervised.ChildState;
-import io.supervised.engine.admin.operator.LocalOperator;
-import io.supervised.engine.admin.operator.OperatorEndpoint;
 import io.supervised.engine.call.LocalChildren;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
@@ -11,10 +9,16 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.hosting.SegmentHost;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The call targets of a node: its running children, and the registrars of its segments. */
-record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalOperator operator)
+/**
+ * The call targets of a node: its running children, and the registrars of its segments.
+ *
+ * @param services wraps a registrar, to answer further calls under its name
+ */
+record NodeCallees(
+    String node, ChildHost children, SegmentHost segments, UnaryOperator<Callee> services)
     implements LocalChildren {
 
   @Override
@@ -26,7 +30,7 @@ record NodeCallees(String node, ChildHost children, SegmentHost segments, LocalO
       return children.callee(called);
     }
     Callee registrar = registrar(called);
-    return registrar == null ? null : new OperatorEndpoint(registrar, operator);
+    return registrar == null ? null : services.apply(registrar);
   }
 
   private @Nullable Callee registrar(String called) {

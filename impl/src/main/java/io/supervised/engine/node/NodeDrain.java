@@ -1,5 +1,6 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.core.Input.Drain;
 import io.supervised.engine.core.NodeId;
@@ -20,13 +21,13 @@ public final class NodeDrain {
 
   private final String node;
   private final EventLoop loop;
-  private final TaskTimer timer;
+  private final Scheduler timer;
   private final AtomicLong resumes = new AtomicLong();
   private final Executor callbacks;
   private final ChildHost children;
   private @Nullable CompletableFuture<Void> drained;
 
-  NodeDrain(String node, EventLoop loop, TaskTimer timer, Executor callbacks, ChildHost children) {
+  NodeDrain(String node, EventLoop loop, Scheduler timer, Executor callbacks, ChildHost children) {
     this.children = children;
     this.node = node;
     this.loop = loop;

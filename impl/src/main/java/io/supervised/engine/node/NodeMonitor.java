@@ -6,6 +6,7 @@ import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.call.CallerCounts;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.metrics.NodeMetrics;
+import io.supervised.engine.cluster.arbiter.DatabaseProof;
 import io.supervised.engine.cluster.arbiter.NodeRegistration;
 import io.supervised.engine.cluster.peer.DatabaseDiscovery;
 import io.supervised.engine.cluster.peer.Discovery;
@@ -19,7 +20,6 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.segment.placement.UnclaimedStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,17 +45,15 @@ public final class NodeMonitor {
   private final NodeWiring parts;
   private final NodeSurvey survey;
   private final QuorumDiagnosis diagnosis;
-  private final RestoreMonitor restores = new RestoreMonitor();
-  private final StoreComparison stores = new StoreComparison();
+
   private final ClusterProblems problems;
-  private final UnclaimedStates unclaimed;
+
   private final Optional<ReloadingContext> adminTls;
   private final List<CertificateMonitor> certificates = new ArrayList<>();
 
   NodeMonitor(NodeWiring parts, Optional<ReloadingContext> adminTls) {
     this.parts = parts;
     this.adminTls = adminTls;
-    this.unclaimed = new UnclaimedStates(parts.loop::state, parts.registry, parts.names::homeOf);
     parts.historySync.ifPresent(
         historySync -> parts.host.problems().onRunFailure(historySync::runFailed));
     Discovery discovery = parts.configuration.cluster().discovery();
@@ -69,33 +67,42 @@ public final class NodeMonitor {
             ? database.outageTolerance()
             : Duration.ZERO);
     this.survey = new NodeSurvey(parts.name, parts.loop::state, parts.registrars);
-    this.problems = new ClusterProblems(survey, this::localProblems);
-    Duration warningPeriod = parts.configuration.admin().certificateWarning();
+    this.problems = new ClusterProblems(survey, parts.lifecycle::problems);
+
+    parts.lifecycle.reports(membership::problems);
+    parts.lifecycle.reportsOne(this::discoveryProblem);
+    parts.lifecycle.onJoin(() -> parts.segments.setProblemSource(parts.lifecycle::problems));
+    parts.lifecycle.onJoin(
+        this::sampleCalls); // or the first calls would be spread over the time of the join
+    parts.lifecycle.everyBlocking(NodeMetrics.INTERVAL, this::sampleCalls);
+    watchDatabases();
     if (parts.connections.network().sockets() instanceof TlsSocketFactory tls
         && tls.context().expiry().isPresent()) {
-      certificates.add(
-          new CertificateMonitor("transport", parts.name, tls.context(), warningPeriod));
+      watchCertificate("transport", tls.context());
     }
-    adminTls.ifPresent(
-        tls -> certificates.add(new CertificateMonitor("admin", parts.name, tls, warningPeriod)));
+    adminTls.ifPresent(tls -> watchCertificate("admin", tls));
   }
 
-  void start() {
-    restores.start(parts);
-    parts.watchTimer.every(DATABASE_CHECK_INTERVAL, () -> {
+  private void watchDatabases() {
+    StoreComparison stores = new StoreComparison();
+    DatabaseProof proof = parts.connections.proof();
+    parts.lifecycle.reportsOne(proof::problem);
+    parts.lifecycle.reportsOne(() -> stores.compare(parts.loop.state().members()));
+    parts.lifecycle.everyBlocking(DATABASE_CHECK_INTERVAL, () -> {
       State state = parts.loop.state();
       stores.compare(state.members());
-      parts.connections.proof().review(JoinSequence.otherMembers(state));
+      proof.review(JoinSequence.otherMembers(state));
     });
-    parts.watchTimer.every(
-        UnclaimedStates.INTERVAL, () -> unclaimed.check(parts.threads.internalCallbacks()));
-    sampleCalls(); // or the first calls would be spread over the time of the join
-    parts.watchTimer.every(NodeMetrics.INTERVAL, this::sampleCalls);
-    parts.segments.setProblemSource(this::localProblems);
-    for (CertificateMonitor certificate : certificates) {
-      certificate.check(Instant.now());
-      parts.watchTimer.every(CERTIFICATE_CHECK_INTERVAL, () -> certificate.check(Instant.now()));
-    }
+  }
+
+  private void watchCertificate(String use, ReloadingContext context) {
+    CertificateMonitor certificate = new CertificateMonitor(
+        use, parts.name, context, parts.configuration.admin().certificateWarning());
+    certificates.add(certificate);
+    parts.lifecycle.reportsOne(certificate::problem);
+    parts.lifecycle.onJoin(() -> certificate.check(Instant.now()));
+    parts.lifecycle.everyBlocking(
+        CERTIFICATE_CHECK_INTERVAL, () -> certificate.check(Instant.now()));
   }
 
   private void sampleCalls() {
@@ -115,22 +122,6 @@ public final class NodeMonitor {
   /** Returns the nodes of this node's problem {@code node-missing}. */
   public List<MissingNode> missingNodes() {
     return membership.missing();
-  }
-
-  /** Each component that can have problems is listed here. None of them blocks. */
-  private List<Problem> localProblems() {
-    List<Problem> all = new ArrayList<>(membership.problems());
-    discoveryProblem().ifPresent(all::add);
-    parts.tieBreaker.problem().ifPresent(all::add);
-    parts.connections.proof().problem().ifPresent(all::add);
-    stores.compare(parts.loop.state().members()).ifPresent(all::add);
-    parts.configuration.cluster().store().ifPresent(store -> all.addAll(store.problems()));
-    parts.connections.cluster().replicas().ifPresent(replicas -> all.addAll(replicas.problems()));
-    all.addAll(parts.segments.problems());
-    all.addAll(restores.problems());
-    all.addAll(unclaimed.problems());
-    certificates.forEach(certificate -> certificate.problem().ifPresent(all::add));
-    return all;
   }
 
   private Optional<Problem> discoveryProblem() {

@@ -31,8 +31,7 @@ public record NodeTimerProbe(Node node) {
       if (NodeDeliveryProbe.canDeliver(entry)) { // the child may be passivated, or about to start
         String child = RegistryKey.name(key);
         node.parts
-            .heap
-            .wakeup()
+            .wakeup
             .nextTick(child, entry)
             .ifPresent(tick -> waits.merge(
                 child, Duration.between(now, tick), BinaryOperator.minBy(Duration::compareTo)));

@@ -5,16 +5,21 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.Child;
 import io.supervised.ChildSpec;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
+import io.supervised.engine.child.StuckCallLimits;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.executor.ChildThreads;
+import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.References.Reference;
 import io.supervised.engine.core.Input.SegmentOpened;
 import io.supervised.engine.core.State;
+import io.supervised.engine.node.Lifecycle.Stage;
 import io.supervised.engine.node.event.ClusterWatch;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.options.Configuration;
@@ -23,6 +28,9 @@ import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
 import io.supervised.engine.node.recovery.RegistryStateReader;
 import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.RegistryLookup;
+import io.supervised.engine.registry.SharedSignal;
+import io.supervised.engine.registry.replica.ReplicaManager;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.DeclaredChild;
 import io.supervised.engine.segment.PlacedNames;
@@ -45,15 +53,20 @@ import io.supervised.engine.segment.directory.RebalancePlanner;
 import io.supervised.engine.segment.directory.RouteHistory;
 import io.supervised.engine.segment.directory.SupervisorScope;
 import io.supervised.engine.segment.group.ChildGroups;
+import io.supervised.engine.segment.hosting.MemoryGuard;
 import io.supervised.engine.segment.hosting.SegmentHost;
+import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import io.supervised.engine.segment.hosting.SegmentPlan;
 import io.supervised.engine.segment.hosting.SegmentThreads;
+import io.supervised.engine.segment.passivation.DueWakeup;
 import io.supervised.engine.segment.passivation.OnDemandChildren;
 import io.supervised.engine.segment.placement.ClusterRollout;
 import io.supervised.engine.segment.placement.PlacementFeed;
 import io.supervised.engine.segment.placement.PlacementGroups;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import io.supervised.engine.segment.placement.UnclaimedStates;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,55 +74,71 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Creates and connects the components of a node. They are not started yet, and none may be used before all exist. */
-final class NodeWiring {
+/**
+ * Creates the components of a node, connects them, and registers their tasks, problems and shutdown with the {@link Lifecycle}. None may be
+ * used before all exist. The public ones are those that the root package gives to the admin area.
+ */
+public final class NodeWiring {
 
-  final NodePlan plan;
-  final Configuration configuration;
+  private static final Duration BEAN_CHECK_INTERVAL = Duration.ofMillis(200);
+  private static final Duration CHILD_GROUP_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration EVICTION_INTERVAL = Duration.ofMillis(500);
+  private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
+  private static final Duration OBSERVER_CHECK_INTERVAL = Duration.ofSeconds(1);
+  private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
+
+  public final NodePlan plan;
+  public final Configuration configuration;
+  public final Lifecycle lifecycle;
+  public final EventLoop loop;
+  public final FormatGate formats;
+  public final Codec stateCodec;
+  public final ChildThreads threads;
+  public final ChildHost host;
+  public final ChildRegistry registry;
+  public final RegistryLookup lookup;
+  public final ChildNames names;
+  public final ChildSpecConverter specifications;
+  public final SegmentHost segments;
+  public final Directory directory;
+  public final CallExchange calls;
+  public final RegistrarClient registrars;
+
   final String name;
   final Connections connections;
   final NodeClock clock;
-  final EventLoop loop;
-  final TaskTimer timer;
-  final EventDispatcher events;
-  final ChildThreads threads;
   final LeaseGate gate;
-  final FormatGate formats;
-  final ChildHost host;
-  final ChildRegistry registry;
+  final TieBreakerClient tieBreaker;
+  final EventDispatcher events;
+  final ClusterWatch watch;
   final DiscardedStateDetector discarded;
   final PartitionSnapshot partitionSnapshot;
-  final ChildNames names;
-  final ChildSpecConverter specifications;
   final CurrentChild currentChild = new CurrentChild();
   final KnownNodes knownNodes = new KnownNodes();
   final NodeNameValidator membership;
-  final SegmentHost segments;
-  final Directory directory;
+  final OpeningSegments opening;
   final RouteHistory routeHistory;
   final HandoffReasons handoffReasons;
   final HandoffLog handoffs;
   final PlacementFeed placement;
   final PlacementExplainer explainer;
-  final ClusterWatch watch;
-  final TaskTimer callTimer;
-  final TaskTimer watchTimer;
-  final CallExchange calls;
-  final RegistrarClient registrars;
-  final OperationContext operations;
-  final StrayChildMover strays;
-  final OnDemandChildren onDemand;
-  final HeapWiring heap;
-  final BeanComparison beans;
-  final TieBreakerClient tieBreaker;
-  final OpeningSegments opening;
-  final NodeDrain drain;
   final RebalancePlanner planner;
+  final NodeDrain drain;
+  final OperationContext operations;
+  final OnDemandChildren onDemand;
+  final DueWakeup wakeup;
   final Optional<EventHistorySync> historySync;
+
+  /** Runs the retries and sweeps of calls, which need an order and may block on the network, so neither other scheduler fits. */
+  final TaskTimer callTimer;
+
+  private volatile UnaryOperator<Callee> services = UnaryOperator.identity();
 
   NodeWiring(NodePlan plan, Connections connections, EventLoop loop, NodeClock clock) {
     this.plan = plan;
@@ -118,46 +147,64 @@ final class NodeWiring {
     this.clock = clock;
     this.name = connections.self().name();
     this.loop = loop;
-    this.formats = new EpochFormatGate(loop::state);
     String prefix = "supervised-" + name + "-";
-    this.timer = new TaskTimer(prefix + "timer");
-    this.events =
-        new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
-    events.hold(); // a rejoin after late data would otherwise report the members twice
     SupervisionOptions supervision = configuration.supervision();
+    int segmentCount = configuration.cluster().segments();
+    this.lifecycle = new Lifecycle(prefix);
+    TaskTimer timer = lifecycle.timer;
+
+    // the protocol
+    this.formats = new EpochFormatGate(loop::state);
+    this.gate = new LeaseGate(clock);
+    this.tieBreaker = new TieBreakerClient(
+        configuration.ownership().tieBreaker(),
+        loop::post,
+        lifecycle.blocking,
+        prefix + "tie-breaker");
+    lifecycle.reportsOne(tieBreaker::problem);
+    lifecycle.onStop(
+        Stage.CALLS, gate::close); // a child that did not stop in time must not start its next call
+    lifecycle.onStop(Stage.PROTOCOL, loop::close);
+    lifecycle.onStop(Stage.PROTOCOL, tieBreaker::close);
+    lifecycle.onStop(Stage.CONNECTIONS, connections::close);
+
+    // children
+    this.stateCodec = plan.codec(supervision.maxState(), formats);
     this.threads = new ChildThreads(
         prefix,
         supervision.threads(),
         supervision.serverExecutor(),
         plan.loader(),
         timer.executor());
-    this.gate = new LeaseGate(clock);
+    lifecycle.onStop(Stage.THREADS, threads::close);
     ChildReporter reporter = new ChildReporter(this);
-    this.host = new ChildHost(
-        configuration.calls().outstanding(),
-        threads,
-        gate,
-        reporter,
-        Clock.systemUTC(),
-        plan.codec(supervision.maxState(), formats));
-    if (configuration.admin().isEnabled()) {
-      host.countCalls();
-    }
-    configuration.cluster().store().ifPresent(store -> host.refuseWhile(store::isRefusing));
+    this.host = childHost(reporter);
+
+    // events
+    this.events =
+        new EventDispatcher(plan.listener(), prefix + "events", plan.loader(), System::nanoTime);
+    events.hold(); // a rejoin after late data would otherwise report the members twice
     this.watch = new ClusterWatch(events);
+    lifecycle.every(OBSERVER_CHECK_INTERVAL, events::checkBlocked);
+    lifecycle.onStop(Stage.THREADS, events::close);
+
+    // the registry
+    PlacedNames placed = new PlacedNames();
+    this.names = new ChildNames(plan.beans(), connections.cluster()::segmentOf, placed);
     this.registry = new ChildRegistry(prefix + "registry");
-    BiConsumer<Long, Runnable> scheduler =
-        (millis, task) -> timer.after(millis, () -> threads.callbacks().execute(task));
+    this.lookup = new RegistryLookup(registry, names::homeOf);
+    Scheduler callbacks = timer.on(threads.callbacks());
     this.discarded = new DiscardedStateDetector(
         new RegistryStateReader(registry),
         BeanNames.index(plan.beans()),
-        plan.codec(supervision.maxState(), formats),
+        stateCodec,
         events,
-        scheduler);
+        callbacks);
     this.partitionSnapshot = new PartitionSnapshot(
-        registry::states, !configuration.cluster().distributed(), discarded::watch, scheduler);
-    PlacedNames placed = new PlacedNames();
-    this.names = new ChildNames(plan.beans(), connections.cluster()::segmentOf, placed);
+        registry::states, !configuration.cluster().distributed(), discarded::watch, callbacks);
+    registerRegistry();
+
+    // segments
     this.specifications = new ChildSpecConverter(plan.beans(), plan.codec(formats));
     ChildGroups groups = new ChildGroups(plan.beans());
     Map<Integer, List<DeclaredChild>> declared = names.declaredOn(name);
@@ -167,62 +214,176 @@ final class NodeWiring {
         host,
         registry,
         reporter,
-        new SegmentThreads(prefix, threads.internalCallbacks(), threads.callbacks(), timer::after),
+        new SegmentThreads(prefix, threads.internalCallbacks(), threads.callbacks(), timer),
         placed,
         this::submitCommand);
-    int segmentCount = configuration.cluster().segments();
     this.directory =
         new Directory(loop::state, names, segmentCount, host, registry, specifications, groups);
     this.membership = new NodeNameValidator(loop::state, names, knownNodes);
+    this.opening =
+        new OpeningSegments((segment, token) -> loop.post(new SegmentOpened(segment, token)));
+    registerSegments();
+
+    // placement
     this.routeHistory = new RouteHistory(PlacementGroups.segments(segmentCount), Instant::now);
     this.handoffReasons = new HandoffReasons(loop::state, routeHistory);
-    this.handoffs = new HandoffLog(name, handoffReasons, timer::after);
+    this.handoffs = new HandoffLog(name, handoffReasons, timer);
     this.placement = new PlacementFeed(segmentCount, configuration.placement(), loop::post);
     this.explainer = new PlacementExplainer(
         loop::state, names, directory, routeHistory, configuration.placement());
     this.planner = new RebalancePlanner(loop::state, directory, pinnedBeans());
-    this.opening =
-        new OpeningSegments((segment, token) -> loop.post(new SegmentOpened(segment, token)));
     this.drain = new NodeDrain(name, loop, timer, threads.callbacks(), host);
-    this.callTimer = new TaskTimer(prefix + "calls");
-    this.watchTimer = new TaskTimer(prefix + "watch");
-    this.tieBreaker = new TieBreakerClient(
-        configuration.ownership().tieBreaker(), loop::post, prefix + "tie-breaker");
+    lifecycle.onStop(Stage.CALLS, drain::close);
+    lifecycle.onStop(Stage.SEGMENTS, handoffs::close);
+
+    // calls, which read the protocol's state as soon as their channel is open
     loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
+    this.callTimer = new TaskTimer(prefix + "calls");
     this.calls = connections.cluster().openFrames(channel -> exchange(channel));
+    this.historySync = configuration.admin().isEnabled()
+        ? Optional.of(
+            new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
+        : Optional.empty(); // no event history is kept
+    lifecycle.onStop(Stage.CALLS, calls::close);
+    lifecycle.onStop(Stage.CALLS, callTimer::close);
+
+    // commands
     CallRouter commandRouter = calls.router().completingOn(threads.internalCallbacks());
     this.registrars = new RegistrarClient(
         registrar -> commandRouter,
         configuration.calls().deadline(),
-        (millis, task) ->
-            callTimer.after(millis, () -> threads.internalCallbacks().execute(task)),
+        callTimer.on(threads.internalCallbacks()),
         System::nanoTime);
     this.operations = operations();
-    ChildOperations own = new ChildOperations(operations, registrars, NodeWiring::noChild);
-    host.setRollout(new ClusterRollout(
-        loop::state, formats, configuration.placement(), own, threads.internalCallbacks()));
-    this.strays =
-        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
+    registerRollout(declared);
+
+    // passivation and deliveries
+    UnaryOperator<String> localName = fullName -> scope(fullName).local(fullName);
     this.onDemand = new OnDemandChildren(
         plan.beans(),
         new ChildOperations(operations, registrars, this::child),
         host,
         segments,
         registry,
-        plan.codec(supervision.maxState(), formats),
-        fullName -> scope(fullName).local(fullName),
+        stateCodec,
+        localName,
         threads.internalCallbacks());
-    host.deliveries()
-        .lookUpIn(new ReceiverDirectory(this, fullName -> scope(fullName).local(fullName)));
+    this.wakeup = passivation(memoryGuard());
+    host.deliveries().lookUpIn(new ReceiverDirectory(this, localName));
     StrandedMessages stranded = new StrandedMessages(this);
     host.deliveries().includeStranded(stranded::problem);
-    watchTimer.every(StrandedMessages.INTERVAL, stranded::check);
-    this.heap = new HeapWiring(this);
-    this.beans = new BeanComparison(configuration.cluster().name());
-    this.historySync = configuration.admin().isEnabled()
-        ? Optional.of(
-            new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
-        : Optional.empty(); // no event history is kept
+    lifecycle.everyBlocking(StrandedMessages.INTERVAL, stranded::check);
+  }
+
+  /** Lets a higher area answer further calls under the names of the registrars. To be called before the join. */
+  public void serveAtRegistrars(UnaryOperator<Callee> wrapper) {
+    services = wrapper;
+  }
+
+  private ChildHost childHost(ChildReporter reporter) {
+    ChildHost children = new ChildHost(
+        configuration.calls().outstanding(),
+        threads,
+        gate,
+        reporter,
+        Clock.systemUTC(),
+        stateCodec);
+    if (configuration.admin().isEnabled()) {
+      children.countCalls();
+    }
+    configuration.cluster().store().ifPresent(store -> children.refuseWhile(store::isRefusing));
+    StuckCallLimits limits = configuration.supervision().stuckCallLimits();
+    limits
+        .interval()
+        .ifPresent(pause -> lifecycle.everyBlocking(pause, () -> children.checkStuckCalls(limits)));
+    return children;
+  }
+
+  private void registerRegistry() {
+    configuration.cluster().store().ifPresent(store -> {
+      lifecycle.reports(store::problems);
+      lifecycle.onStop(Stage.CONNECTIONS, store::close);
+    });
+    lifecycle.reports(
+        () -> connections.cluster().replicas().map(ReplicaManager::problems).orElse(List.of()));
+    lifecycle.onStop(Stage.REGISTRY, registry::close);
+  }
+
+  private void registerSegments() {
+    SegmentMaintenance maintenance = segments.maintenance();
+    lifecycle.onJoin(maintenance::watchGroups);
+    lifecycle.every(CHILD_GROUP_INTERVAL, maintenance::reconcileGroups);
+    if (!configuration.ownership().available()) { // partitions know different names
+      lifecycle.every(COMPACTION_INTERVAL, maintenance::compact);
+    }
+    lifecycle.reports(segments::problems);
+    lifecycle.onStop(Stage.SEGMENTS, segments::close);
+  }
+
+  /** Handles members whose beans differ. */
+  private void registerRollout(Map<Integer, List<DeclaredChild>> declared) {
+    Executor internal = threads.internalCallbacks();
+    ChildOperations own = new ChildOperations(operations, registrars, NodeWiring::noChild);
+    host.setRollout(
+        new ClusterRollout(loop::state, formats, configuration.placement(), own, internal));
+
+    BeanComparison beans = new BeanComparison(configuration.cluster().name());
+    StrayChildMover strays =
+        new StrayChildMover(own, loop::state, ChildNames.withoutPerNodeChildren(declared));
+    lifecycle.every(BEAN_CHECK_INTERVAL, () -> {
+      beans.check(loop.state());
+      strays.check(
+          move -> segments.forEachWithoutBean(child -> internal.execute(() -> move.accept(child))));
+    });
+
+    UnclaimedStates unclaimed = new UnclaimedStates(loop::state, registry, names::homeOf);
+    lifecycle.everyBlocking(UnclaimedStates.INTERVAL, () -> unclaimed.check(internal));
+    lifecycle.reports(unclaimed::problems);
+  }
+
+  private MemoryGuard memoryGuard() {
+    int limit = configuration.supervision().memoryLimit();
+    MemoryGuard memory =
+        new MemoryGuard(name, limit, this::canEvict, registry::localBytes, System::nanoTime);
+    segments.setMemoryGuard(memory);
+    if (limit != SupervisionOptions.NO_MEMORY_LIMIT) {
+      lifecycle.onJoin(() -> {
+        SharedSignal signal = registry.signal("memory");
+        lifecycle.blocking.every(MemoryGuard.INTERVAL, () -> memory.check(signal));
+      });
+    }
+    return memory;
+  }
+
+  private boolean canEvict() {
+    return registry.evicts()
+        && configuration.cluster().store().stream()
+            .flatMap(store -> store.problems().stream())
+            .noneMatch(problem -> PREVENT_EVICTION.contains(problem.kind()));
+  }
+
+  /** Schedules the passivation of idle children, their eviction, and the activation of those that are due. */
+  private DueWakeup passivation(MemoryGuard memory) {
+    DueWakeup due = new DueWakeup(
+        onDemand,
+        segments,
+        host,
+        host.deliveries().clock()::instant,
+        () -> memory.problem().isPresent());
+    segments.setPassivation(due::index);
+    host.deliveries().includeParked(due::parked);
+    host.deliveries().onAdvance(due::check);
+    lifecycle.every(DueWakeup.INTERVAL, due::check);
+
+    if (onDemand.mayEnd()) {
+      lifecycle.everyBlocking(IDLE_CHECK_INTERVAL, onDemand::endUnused);
+    }
+    lifecycle.onJoin(() -> {
+      if (registry.evicts()) {
+        lifecycle.timer.every(EVICTION_INTERVAL, segments.maintenance()::evict);
+      }
+    });
+    return due;
   }
 
   /** The node's internal operations return no child to a user. */
@@ -295,12 +456,12 @@ final class NodeWiring {
             this::givenUp,
             host.problems()::startFailure,
             connections.network()::certificateOf),
-        new NodeCallees(name, host, segments, MaintenanceWiring.localOperator(this)),
+        new NodeCallees(name, host, segments, registrar -> services.apply(registrar)),
         plan.beans().stream().<Class<?>>map(SupervisedBean::type).toList(),
         host.chains(),
         specifications.codec(),
         channel,
-        callTimer::after,
+        callTimer,
         threads.senders(),
         threads.callbacks(),
         System::nanoTime);

@@ -4,7 +4,6 @@ import io.supervised.engine.child.NodeDeliveries;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.DesiredState;
-import io.supervised.engine.registry.RegistryLookup;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -40,9 +39,6 @@ record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> localName)
 
   @Override
   public Snapshot recordOf(String child) {
-    return new RegistryLookup(parts.registry, parts.names::homeOf)
-        .state(child)
-        .map(DesiredState.SavedState::state)
-        .orElse(Snapshot.NONE);
+    return parts.lookup.state(child).map(DesiredState.SavedState::state).orElse(Snapshot.NONE);
   }
 }

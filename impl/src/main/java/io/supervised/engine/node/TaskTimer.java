@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -9,7 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Runs scheduled tasks on one thread, so a task that blocks delays all others. */
-final class TaskTimer implements AutoCloseable {
+final class TaskTimer implements Scheduler, AutoCloseable {
 
   private final ScheduledThreadPoolExecutor thread;
 
@@ -23,8 +24,8 @@ final class TaskTimer implements AutoCloseable {
     return thread;
   }
 
-  /** Does nothing once the timer is closed. */
-  void after(long millis, Runnable task) {
+  @Override
+  public void after(long millis, Runnable task) {
     try {
       Future<?> unused = thread.schedule(() -> attempt(task), millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
@@ -39,7 +40,7 @@ final class TaskTimer implements AutoCloseable {
         thread.scheduleWithFixedDelay(() -> attempt(task), millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  private static void attempt(Runnable task) {
+  static void attempt(Runnable task) {
     try {
       task.run();
     } catch (RuntimeException | Error failed) {

@@ -29,15 +29,19 @@ final class TieBreakerClient implements AutoCloseable {
   private final ThreadPoolExecutor thread;
 
   /** Separate, so that a check that hangs delays no question. */
-  private final TaskTimer checks;
+  private final BlockingScheduler checks;
 
   private volatile boolean silent;
   private volatile Optional<Problem> problem = Optional.empty();
 
-  TieBreakerClient(Optional<TieBreaker> tieBreaker, Consumer<Event> answers, String threadName) {
+  TieBreakerClient(
+      Optional<TieBreaker> tieBreaker,
+      Consumer<Event> answers,
+      BlockingScheduler checks,
+      String threadName) {
     this.tieBreaker = tieBreaker;
     this.answers = answers;
-    this.checks = new TaskTimer(threadName + "-check");
+    this.checks = checks;
     this.thread = new ThreadPoolExecutor(
         1,
         1,
@@ -62,7 +66,7 @@ final class TieBreakerClient implements AutoCloseable {
         EngineLog.LOG.tieBreakerUsable(arbiter.kind());
       }
     } catch (Exception unusable) {
-      if (problem.isEmpty() && !thread.isShutdown()) {
+      if (problem.isEmpty() && !checks.isClosed()) {
         String message =
             EngineLog.LOG.tieBreakerUnusable(arbiter.kind(), String.valueOf(unusable.getMessage()));
         problem = Optional.of(new Problem("tie-breaker-failing", message, 1, Instant.now()));
@@ -100,6 +104,5 @@ final class TieBreakerClient implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    checks.close();
   }
 }

@@ -1,10 +1,5 @@
 package io.supervised.engine.operator;
 
-import io.supervised.engine.child.ChildHost;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Objects;
-
 /**
  * Describes the process of a node. Wire format.
  *
@@ -16,16 +11,4 @@ public record NodeFacts(
     long uptimeSeconds,
     long heapUsedBytes,
     long heapMaxBytes,
-    int processors) {
-
-  public static NodeFacts of(ChildHost host) {
-    Runtime jvm = Runtime.getRuntime();
-    return new NodeFacts(
-        Objects.toString(NodeFacts.class.getPackage().getImplementationVersion(), ""),
-        System.getProperty("java.version"),
-        Duration.between(host.startedAt(), Instant.now()).toSeconds(),
-        jvm.totalMemory() - jvm.freeMemory(),
-        jvm.maxMemory(),
-        jvm.availableProcessors());
-  }
-}
+    int processors) {}

@@ -70,7 +70,7 @@ class SlowPeerTest {
       threads,
       System::nanoTime);
 
-  private void later(int millis, Runnable what) {
+  private void later(long millis, Runnable what) {
     var unused = timer.schedule(what, millis, TimeUnit.MILLISECONDS);
   }
 

@@ -36,11 +36,13 @@ class TieBreakerClientTest {
   private final LogCapture log = new LogCapture();
   private final List<Event> posted = new CopyOnWriteArrayList<>();
   private final InMemoryTieBreaker tieBreaker = new InMemoryTieBreaker();
-  private final TieBreakerClient client =
-      new TieBreakerClient(Optional.of(tieBreaker), posted::add, "questions-test");
+  private final Lifecycle lifecycle = new Lifecycle("questions-test-");
+  private final TieBreakerClient client = new TieBreakerClient(
+      Optional.of(tieBreaker), posted::add, lifecycle.blocking, "questions-test");
 
   @AfterEach
   void close() {
+    lifecycle.stop();
     client.close();
     log.close();
   }
@@ -120,8 +122,8 @@ class TieBreakerClientTest {
 
   @Test
   void without_a_tie_breaker_nothing_is_asked() {
-    try (TieBreakerClient none =
-        new TieBreakerClient(Optional.empty(), posted::add, "no-questions-test")) {
+    try (TieBreakerClient none = new TieBreakerClient(
+        Optional.empty(), posted::add, lifecycle.blocking, "no-questions-test")) {
       none.startChecks();
       none.ask(prepare(1));
     }

@@ -4,6 +4,7 @@ import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallerCounts;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.metrics.NodeMetrics;
 import io.supervised.engine.codec.Codec;
@@ -19,12 +20,18 @@ import io.supervised.engine.operator.StateChanges;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.HeldChild;
 import io.supervised.engine.segment.hosting.SegmentHost;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Executes operators' requests on this node. Thread-safe.
@@ -45,7 +52,14 @@ public record LocalOperator(
 
   @Override
   public NodeFacts facts() {
-    return NodeFacts.of(host);
+    Runtime jvm = Runtime.getRuntime();
+    return new NodeFacts(
+        Objects.toString(NodeFacts.class.getPackage().getImplementationVersion(), ""),
+        System.getProperty("java.version"),
+        Duration.between(host.startedAt(), Instant.now()).toSeconds(),
+        jvm.totalMemory() - jvm.freeMemory(),
+        jvm.maxMemory(),
+        jvm.availableProcessors());
   }
 
   @Override
@@ -126,9 +140,33 @@ public record LocalOperator(
     return find(segment, child).flatMap(target -> new DeliveryEditor(target, this).discard(id));
   }
 
+  /** Includes the children that should run but do not, because only their stored state shows their deliveries. Blocks. */
   @Override
   public ParkedChildren parkedChildren(String bean, String after, int hashedSegments) {
-    return ParkedChildren.of(this, bean, after, hashedSegments);
+    List<SupervisedBean> named = beans.stream()
+        .filter(
+            each -> bean.isEmpty() || BeanNames.all(each).stream().anyMatch(bean::equalsIgnoreCase))
+        .toList();
+    List<Integer> open = open(IntStream.range(0, hashedSegments).boxed().toList());
+    Set<String> parked = host.deliveries().parkedByChild().keySet();
+    TreeSet<String> names = new TreeSet<>();
+    HeldChild.forEachOf(segments, named, (child, entry) -> {
+      boolean candidate = parked.contains(child)
+          || (entry.isPassivated() ? entry.parked() > 0 : host.find(child).isEmpty());
+      if (candidate
+          && child.compareTo(after) > 0
+          && names.add(child)
+          && names.size() > ParkedChildren.PAGE) {
+        names.pollLast();
+      }
+    });
+    return new ParkedChildren(List.copyOf(names), open(open), !named.isEmpty());
+  }
+
+  private List<Integer> open(List<Integer> numbers) {
+    return numbers.stream()
+        .filter(segment -> segments.registrar(segment) != null)
+        .toList();
   }
 
   @Override

@@ -4,15 +4,12 @@ import io.supervised.ClusterNode;
 import io.supervised.event.ChildEvent;
 import io.supervised.event.CrashEvent;
 import io.supervised.event.GivenUpEvent;
-import java.lang.reflect.Method;
 import jdk.jfr.Category;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
-import jdk.jfr.Threshold;
-import org.jspecify.annotations.Nullable;
 
 /** The events of a recording. Users search for their names and fields, so these must not change. */
 final class FlightEvents {
@@ -174,35 +171,6 @@ final class FlightEvents {
 
     ChildGivenUp(GivenUpEvent event) {
       super(event.child(), event.reason(), event.restarts());
-    }
-  }
-
-  @Name("supervised.Call")
-  @Label("Call")
-  @Description("A call to a child, from invocation to outcome, measured on the calling node")
-  @Category("Supervised")
-  @Threshold("20 ms")
-  static final class Call extends Event {
-
-    @Label("Child")
-    String child = "";
-
-    @Label("Method")
-    String method = "";
-
-    @Label("Host")
-    @Description("Node of the child when the call completed; empty if unknown")
-    String host = "";
-
-    @Label("Failure")
-    @Description("Class of the exception, or empty")
-    String failure = "";
-
-    void describe(String called, Method invoked, String on, @Nullable Throwable thrown) {
-      child = called;
-      method = invoked.getDeclaringClass().getName() + "." + invoked.getName();
-      host = on;
-      failure = thrown == null ? "" : thrown.getClass().getName();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.supervised.engine.node.recovery;
 
 import io.supervised.ChildInfo;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
@@ -20,7 +21,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public final class DiscardedStateDetector {
   private final Map<String, SupervisedBean> beans;
   private final Codec codec;
   private final EventDispatcher events;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
   private final Map<String, byte[]> watched = new HashMap<>();
   private final Map<String, byte[]> lost = new HashMap<>();
   private boolean checkScheduled;
@@ -65,7 +65,7 @@ public final class DiscardedStateDetector {
       Map<String, SupervisedBean> beans,
       Codec codec,
       EventDispatcher events,
-      BiConsumer<Long, Runnable> timer) {
+      Scheduler timer) {
     this.grid = grid;
     this.beans = beans;
     this.codec = codec;
@@ -94,7 +94,7 @@ public final class DiscardedStateDetector {
       bytes += state.getValue().length;
     }
     if (states.hasNext()) {
-      timer.accept(MAX_CHECK_INTERVAL_MILLIS, () -> {
+      timer.after(MAX_CHECK_INTERVAL_MILLIS, () -> {
         List<String> discarded = new ArrayList<>();
         states.forEachRemaining(
             state -> isReplaced(new AbstractMap.SimpleEntry<>(state), discarded));
@@ -107,7 +107,7 @@ public final class DiscardedStateDetector {
   public void report(Map<String, byte[]> states) {
     synchronized (lost) {
       if (lost.isEmpty() && !states.isEmpty()) { // one log line for all that come meanwhile
-        timer.accept(FIRST_CHECK_MILLIS, this::fireLost);
+        timer.after(FIRST_CHECK_MILLIS, this::fireLost);
       }
       lost.putAll(states);
     }
@@ -139,7 +139,7 @@ public final class DiscardedStateDetector {
   private void scheduleCheck(long millis) {
     checkScheduled = !watched.isEmpty();
     if (checkScheduled) {
-      timer.accept(millis, () -> check(millis));
+      timer.after(millis, () -> check(millis));
     }
   }
 

@@ -1,11 +1,11 @@
 package io.supervised.engine.node.recovery;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.segment.OperationLog;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public final class PartitionSnapshot {
   private final Supplier<Map<String, byte[]>> stateReader;
   private final boolean fullyReplicated;
   private final Consumer<Map<String, byte[]>> onRejoin;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
   private Set<NodeId> members = Set.of();
   private @Nullable Map<String, byte[]> states;
   private long losses;
@@ -40,7 +40,7 @@ public final class PartitionSnapshot {
       Supplier<Map<String, byte[]>> stateReader,
       boolean fullyReplicated,
       Consumer<Map<String, byte[]>> onRejoin,
-      BiConsumer<Long, Runnable> timer) {
+      Scheduler timer) {
     this.stateReader = stateReader;
     this.fullyReplicated = fullyReplicated;
     this.onRejoin = onRejoin;
@@ -53,7 +53,7 @@ public final class PartitionSnapshot {
     members = present;
     states = null;
     long loss = ++losses;
-    timer.accept(0L, () -> capture(loss));
+    timer.after(0, () -> capture(loss));
   }
 
   private void capture(long loss) {
@@ -69,7 +69,7 @@ public final class PartitionSnapshot {
       }
     } catch (RuntimeException unreadable) { // a splitting grid is soon readable again
       OperationLog.LOG.debug("states not read", unreadable);
-      timer.accept(RETRY_MILLIS, () -> capture(loss));
+      timer.after(RETRY_MILLIS, () -> capture(loss));
     }
   }
 
@@ -93,7 +93,7 @@ public final class PartitionSnapshot {
     if (captured == null) {
       OperationLog.LOG.statesNotRemembered();
     } else if (!captured.isEmpty()) {
-      timer.accept(0L, () -> onRejoin.accept(captured));
+      timer.after(0, () -> onRejoin.accept(captured));
     }
   }
 }

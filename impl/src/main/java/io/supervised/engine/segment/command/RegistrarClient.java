@@ -9,6 +9,7 @@ import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.StoreUnavailableException;
 import io.supervised.SupervisedException;
 import io.supervised.engine.base.stub.StubClass;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.CallOptions;
 import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.segment.OperationLog;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -33,20 +33,16 @@ public final class RegistrarClient {
   private final StubClass<Registrar> registrar;
   private final ChildReference.RouterProvider calls;
   private final Duration deadline;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
   private final LongSupplier clock;
 
   /**
    * Creates the client of a node.
    *
-   * @param timer runs a task after a number of milliseconds
    * @param clock monotonic, in nanoseconds
    */
   public RegistrarClient(
-      ChildReference.RouterProvider calls,
-      Duration deadline,
-      BiConsumer<Long, Runnable> timer,
-      LongSupplier clock) {
+      ChildReference.RouterProvider calls, Duration deadline, Scheduler timer, LongSupplier clock) {
     this(StubClass.of(Registrar.class), calls, deadline, timer, clock);
   }
 
@@ -54,7 +50,7 @@ public final class RegistrarClient {
       StubClass<Registrar> registrar,
       ChildReference.RouterProvider calls,
       Duration deadline,
-      BiConsumer<Long, Runnable> timer,
+      Scheduler timer,
       LongSupplier clock) {
     this.registrar = registrar;
     this.calls = calls;
@@ -155,7 +151,7 @@ public final class RegistrarClient {
 
     private void retry() {
       inDoubt = true;
-      timer.accept(RETRY_MILLIS, this::next);
+      timer.after(RETRY_MILLIS, this::next);
     }
 
     private Throwable toUserException(Throwable failure) {

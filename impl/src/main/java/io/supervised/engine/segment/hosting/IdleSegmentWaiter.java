@@ -1,10 +1,10 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.child.Movable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -31,7 +31,7 @@ final class IdleSegmentWaiter {
 
   private final Supplier<List<? extends Movable>> children;
   private final Supplier<List<CompletableFuture<Void>>> preReplicate;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
   private final LongSupplier clock;
   private final PreReplication preReplication;
   private List<? extends Movable> held = List.of();
@@ -47,14 +47,13 @@ final class IdleSegmentWaiter {
    *
    * @param children supplies the running children
    * @param preReplicate makes them replicate their states while they continue to run
-   * @param timer runs a task after a number of milliseconds
    * @param clock in nanoseconds
    */
   IdleSegmentWaiter(
       Supplier<List<? extends Movable>> children,
       Supplier<List<CompletableFuture<Void>>> preReplicate,
       PreReplication preReplication,
-      BiConsumer<Long, Runnable> timer,
+      Scheduler timer,
       LongSupplier clock) {
     this.children = children;
     this.preReplicate = preReplicate;
@@ -116,7 +115,7 @@ final class IdleSegmentWaiter {
   }
 
   private void after(long millis, long attempt, Runnable task) {
-    timer.accept(millis, () -> inAttempt(attempt, task));
+    timer.after(millis, () -> inAttempt(attempt, task));
   }
 
   private void inAttempt(long attempt, Runnable task) {

@@ -1,10 +1,10 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.segment.SegmentLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ final class PreReplication {
   static final long LIMIT_MILLIS = 300;
 
   private final Executor executor;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
   private boolean hurried;
   private @Nullable Runnable close;
 
@@ -28,7 +28,7 @@ final class PreReplication {
    * @param executor runs a task on the thread that may use this object
    * @param timer does the same after a number of milliseconds
    */
-  PreReplication(Executor executor, BiConsumer<Long, Runnable> timer) {
+  PreReplication(Executor executor, Scheduler timer) {
     this.executor = executor;
     this.timer = timer;
   }
@@ -67,7 +67,7 @@ final class PreReplication {
     };
     var unused = CompletableFuture.allOf(saves.toArray(CompletableFuture[]::new))
         .whenComplete((all, failure) -> executor.execute(end));
-    timer.accept(LIMIT_MILLIS, end);
+    timer.after(LIMIT_MILLIS, end);
   }
 
   /** The close command arrives only once, so it must not be lost because a child cannot be asked. */

@@ -1,6 +1,7 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.thread.SerialExecutor;
 import io.supervised.engine.segment.SegmentLog;
 import java.util.Set;
@@ -13,7 +14,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -30,17 +30,15 @@ public final class SegmentThreads implements AutoCloseable {
   private final Set<Object> pendingPolls = ConcurrentHashMap.newKeySet();
   private final Executor replying;
   private final Executor comparing;
-  private final BiConsumer<Long, Runnable> timer;
+  private final Scheduler timer;
 
   /**
    * Starts threads that run until they are closed.
    *
    * @param replying sends the replies to commands, which may block on the network; never rejects
    * @param comparing runs application code, which may block on anything; never rejects
-   * @param timer runs a task after a number of milliseconds
    */
-  public SegmentThreads(
-      String prefix, Executor replying, Executor comparing, BiConsumer<Long, Runnable> timer) {
+  public SegmentThreads(String prefix, Executor replying, Executor comparing, Scheduler timer) {
     this.deciding = single(prefix + "segments");
     this.decisions = new SerialExecutor(deciding);
     this.reading = single(prefix + "reader");
@@ -94,7 +92,7 @@ public final class SegmentThreads implements AutoCloseable {
 
   /** Runs a task on the thread of the segments after a delay. */
   public void after(long millis, Runnable task) {
-    timer.accept(millis, () -> execute(task));
+    timer.after(millis, () -> execute(task));
   }
 
   /** Runs a read and passes on either its result or its failure: always one of the two. */

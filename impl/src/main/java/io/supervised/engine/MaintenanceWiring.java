@@ -1,0 +1,88 @@
+package io.supervised.engine;
+
+import io.supervised.engine.admin.backup.BackupContext;
+import io.supervised.engine.admin.backup.ClusterRestore;
+import io.supervised.engine.admin.operator.ClusterOperator;
+import io.supervised.engine.admin.operator.LocalOperator;
+import io.supervised.engine.admin.operator.LockTable;
+import io.supervised.engine.admin.operator.OperatorEndpoint;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.node.Node;
+import io.supervised.engine.node.NodeWiring;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.RestoreMarker;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Connects backups, the view of locks and operators' requests to a running node. */
+final class MaintenanceWiring {
+
+  private static final Duration RESTORE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private MaintenanceWiring() {}
+
+  /** Registers the services of the admin area that every node has, with or without an admin endpoint. To be called before the join. */
+  static void install(Node node) {
+    NodeWiring parts = node.parts();
+    LocalOperator operator = localOperator(parts);
+    parts.serveAtRegistrars(registrar -> new OperatorEndpoint(registrar, operator));
+
+    // polled, because the problem list must not wait for a distributed registry
+    AtomicReference<List<Problem>> restores = new AtomicReference<>(List.of());
+    parts.lifecycle.everyBlocking(
+        RESTORE_CHECK_INTERVAL,
+        () -> parts.segments.poll(
+            RegistryKey.stateOf(RestoreMarker.NAME),
+            marker -> restores.set(ClusterRestore.problems(parts.registry))));
+    parts.lifecycle.reports(restores::get);
+  }
+
+  static BackupContext backups(Node node) {
+    NodeWiring parts = node.parts();
+    ClusterOptions cluster = parts.configuration.cluster();
+    return new BackupContext(
+        cluster.name(),
+        cluster.segments(),
+        parts.configuration.calls().maxBytes(),
+        parts.loop::stateNow,
+        parts.registry,
+        parts.names,
+        parts.registrars);
+  }
+
+  static LockTable locks(Node node) {
+    NodeWiring parts = node.parts();
+    return new LockTable(
+        parts.plan.beans().stream()
+            .filter(bean -> bean.name().equals(LockTable.BEAN))
+            .findFirst(),
+        parts.lookup,
+        parts.specifications.codec(),
+        parts.calls.router(),
+        parts.directory::nodes);
+  }
+
+  private static LocalOperator localOperator(NodeWiring parts) {
+    return new LocalOperator(
+        parts.plan.beans(),
+        parts.host,
+        parts.segments,
+        parts.stateCodec,
+        parts.formats,
+        parts.configuration.cluster().store(),
+        () -> parts.calls.router().counts(),
+        parts.threads.callbacks());
+  }
+
+  static ClusterOperator operator(Node node) {
+    NodeWiring parts = node.parts();
+    return new ClusterOperator(
+        localOperator(parts),
+        parts.loop::state,
+        parts.names,
+        parts.lookup,
+        parts.calls.router().completingOn(parts.threads.internalCallbacks()));
+  }
+}
