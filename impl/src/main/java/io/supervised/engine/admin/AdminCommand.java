@@ -1,6 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.cli.CommandRunner;
+import java.io.Console;
 
 /** The main class of the command line. Scripts refer to it by name. */
 public final class AdminCommand {
@@ -9,6 +10,20 @@ public final class AdminCommand {
 
   /** Runs a command, and exits with one of the {@link io.supervised.engine.admin.cli.ExitCodes}. */
   public static void main(String[] arguments) {
-    System.exit(CommandRunner.run(Terminal.isAttached(), System.out, System.err, arguments));
+    System.exit(CommandRunner.run(isTerminal(), System.out, System.err, arguments));
+  }
+
+  /** Whether the command prints to a terminal rather than to a file or a pipe. */
+  @SuppressWarnings("SystemConsoleNull") // from JDK 22, a console need not be a terminal
+  private static boolean isTerminal() {
+    Console console = System.console();
+    if (console == null) {
+      return false;
+    }
+    try {
+      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
+    } catch (ReflectiveOperationException before) {
+      return true;
+    }
   }
 }

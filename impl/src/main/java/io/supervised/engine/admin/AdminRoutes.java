@@ -7,16 +7,24 @@ import static io.supervised.engine.admin.http.Permission.TOKEN;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.node.event.NodeHealth;
+import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Lists the routes for the page, the probes, the reports and the actions. */
 public final class AdminRoutes {
 
   /** The name can be in the query too, because browsers remove "." and ".." from a path. */
   static final List<String> CHILD_PATHS = List.of("/api/children/{name}", "/api/child");
+
+  private static final Map<String, Predicate<NodeHealth>> PROBES =
+      Map.of("started", NodeHealth::started, "ready", NodeHealth::ready, "live", NodeHealth::live);
 
   private AdminRoutes() {}
 
@@ -29,8 +37,8 @@ public final class AdminRoutes {
   public static AdminRouteTable of(
       AdminContext node, Function<String, Map<String, Object>> details) {
     AdminRouteTable routes = new AdminRouteTable();
-    routes.get("/", PUBLIC, new PageRoute("page.html", "text/html"));
-    routes.get("/page.css", PUBLIC, new PageRoute("page.css", "text/css"));
+    routes.get("/", PUBLIC, page("page.html", "text/html"));
+    routes.get("/page.css", PUBLIC, page("page.css", "text/css"));
     for (String script : List.of(
         "page.js",
         "page-api.js",
@@ -38,9 +46,10 @@ public final class AdminRoutes {
         "page-charts.js",
         "page-child.js",
         "page-deliveries.js")) {
-      routes.get("/" + script, PUBLIC, new PageRoute(script, "text/javascript"));
+      routes.get("/" + script, PUBLIC, page(script, "text/javascript"));
     }
-    routes.get("/health/{probe}", PUBLIC, new ProbeRoute(node.health()));
+    routes.get(
+        "/health/{probe}", PUBLIC, request -> probe(request.required("probe"), node.health()));
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
     ChildCounter counts = new ChildCounter(node.supervisor(), System::nanoTime);
@@ -73,5 +82,23 @@ public final class AdminRoutes {
     routes.post("/api/resume", request -> actions.resume());
     routes.post("/api/rebalance", request -> actions.rebalance());
     return routes;
+  }
+
+  /** Serves a static file of the page. The files contain no data of the cluster. */
+  private static Route page(String resource, String contentType) {
+    return request -> Response.stream(contentType + "; charset=utf-8", out -> {
+      try (InputStream file = AdminRoutes.class.getResourceAsStream(resource)) {
+        Objects.requireNonNull(file, resource).transferTo(out);
+      }
+    });
+  }
+
+  /** Answers a health probe with a status alone, so it needs no token. */
+  private static Response probe(String name, Supplier<NodeHealth> health) {
+    Predicate<NodeHealth> probe = PROBES.get(name);
+    if (probe == null) {
+      return Response.empty(404);
+    }
+    return Response.empty(probe.test(health.get()) ? 200 : 503);
   }
 }

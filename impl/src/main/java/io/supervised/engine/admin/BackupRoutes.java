@@ -25,8 +25,7 @@ public final class BackupRoutes {
             Response.stream("application/octet-stream", ClusterBackup.prepare(node)::writeTo));
     routes.post(
         "/api/restore",
-        request ->
-            result(restores.restore(request.body(), BooleanParameters.isSet(request, "replace"))),
+        request -> result(restores.restore(request.body(), request.isSet("replace"))),
         "replace");
     routes.get("/api/restore", Permission.READ, request -> progress(restores.progress()));
   }

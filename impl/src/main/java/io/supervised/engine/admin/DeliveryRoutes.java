@@ -51,7 +51,7 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
 
   /** The selection is explicit, so that a missing or empty name cannot discard the deliveries of all children. */
   private Response sweep(Request request, boolean discard) {
-    boolean all = BooleanParameters.isSet(request, "all");
+    boolean all = request.isSet("all");
     if (request.parameters().size() != 1 || (!all && request.optional("all").isPresent())) {
       throw AdminLog.LOG.noSelection();
     }

@@ -37,7 +37,7 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
 
   private Response replace(Request request) throws IOException {
     String child = request.required("name");
-    boolean dryRun = BooleanParameters.isSet(request, "dry-run");
+    boolean dryRun = request.isSet("dry-run");
     JsonState document =
         StateFile.read(request.body(), request.optional("revision"), maxStateBytes);
     Map<String, Object> answer = new LinkedHashMap<>();

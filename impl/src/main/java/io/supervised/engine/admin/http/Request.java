@@ -27,4 +27,17 @@ public record Request(Map<String, String> parameters, InputStream body) {
   public Optional<String> optional(String name) {
     return Optional.ofNullable(parameters.get(name));
   }
+
+  /**
+   * Returns a parameter that is true or false, and false by default.
+   *
+   * @throws IllegalArgumentException for any other value, so that a typo cannot select the default
+   */
+  public boolean isSet(String name) {
+    String value = optional(name).orElse("false");
+    if (!value.matches("true|false")) {
+      throw AdminLog.LOG.invalidParameter(name, value, "true or false");
+    }
+    return Boolean.parseBoolean(value);
+  }
 }

@@ -1,0 +1,207 @@
+package io.supervised.engine.admin.cli;
+
+import io.supervised.engine.admin.backup.BackupReader;
+import io.supervised.engine.admin.backup.BackupSummary;
+import io.supervised.engine.admin.http.Json;
+import io.supervised.engine.admin.http.TextTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that write or read a backup file. */
+final class BackupCommands {
+
+  private BackupCommands() {}
+
+  /** The base of the commands that write or read a backup file. */
+  abstract static class BackupFileCommand extends Subcommand {
+
+    static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
+
+    @Parameters(index = "0", description = "The backup file, on this machine.")
+    Path file = Path.of("");
+
+    private long lastProgress = System.nanoTime();
+
+    /** Reads the whole file, and fails the command unless it is an intact backup. */
+    final BackupSummary verify(Path backup) throws IOException {
+      if (Files.isDirectory(backup) || !Files.isReadable(backup)) {
+        throw new CommandFailure(ExitCodes.FAILED, "'" + backup + "' is not a readable file");
+      }
+      AtomicLong children = new AtomicLong();
+      try (InputStream in = Files.newInputStream(backup)) {
+        return BackupReader.read(
+            in, child -> progress(children.incrementAndGet(), "children verified"));
+      } catch (IllegalArgumentException invalid) {
+        throw new CommandFailure(ExitCodes.FAILED, String.valueOf(invalid.getMessage()));
+      }
+    }
+
+    final void progress(long count, String unit) {
+      if (System.nanoTime() - lastProgress >= PROGRESS_INTERVAL.toNanos()) {
+        lastProgress = System.nanoTime();
+        root().err.println(count + " " + unit);
+      }
+    }
+
+    final void printSummary(BackupSummary summary) {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("cluster", summary.header().cluster());
+      fields.put("taken", summary.header().taken().toString());
+      fields.put("segments", summary.header().segments());
+      fields.put("children", summary.children());
+      fields.put("bytes", summary.bytes());
+      fields.put(
+          "warnings",
+          summary.trailer().warnings().stream()
+              .map(text -> Map.of("message", text))
+              .toList());
+      print(root().json ? Json.of(fields) : TextTable.of(fields));
+    }
+  }
+
+  @Command(name = "backup", description = "Save all children and their states to a file.")
+  static final class Backup extends BackupFileCommand {
+
+    /** The node is silent while running children save their states. */
+    private static final Duration PREPARATION = Duration.ofMinutes(5);
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    @Option(
+        names = "--overwrite",
+        description = "Replace the file once the new backup is complete.")
+    boolean overwrite;
+
+    @Override
+    public Integer call() throws IOException {
+      Path partial = Files.createTempFile(checkedDirectory(), "supervised-", ".partial");
+      partial.toFile().deleteOnExit(); // for Ctrl-C
+      try {
+        download(partial);
+        BackupSummary summary = verify(partial);
+        if (overwrite) {
+          Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        } else {
+          Files.move(partial, file);
+        }
+        printSummary(summary);
+        return summary.trailer().warnings().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+      } finally {
+        Files.deleteIfExists(partial);
+      }
+    }
+
+    private Path checkedDirectory() {
+      if (Files.exists(file) && !(overwrite && Files.isRegularFile(file))) {
+        throw new CommandFailure(
+            ExitCodes.FAILED,
+            "'" + file + "' exists. Give another name, or --overwrite for a regular file");
+      }
+      Path directory = file.toAbsolutePath().getParent();
+      if (directory == null || !Files.isDirectory(directory) || !Files.isWritable(directory)) {
+        throw new CommandFailure(
+            ExitCodes.FAILED, "'" + directory + "' is not a writable directory");
+      }
+      return directory;
+    }
+
+    private void download(Path partial) {
+      try (InputStream in =
+              client().withExtraTimeout(PREPARATION).download(Target.of("api", "backup"));
+          FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+        OutputStream out = Channels.newOutputStream(channel);
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+          out.write(buffer, 0, length);
+          progress(channel.position(), "bytes received");
+        }
+        channel.force(true);
+      } catch (IOException failed) {
+        throw new CommandFailure(
+            ExitCodes.FAILED,
+            "No backup was written: " + failed.getMessage()
+                + ". Check the free disk space and the node's log");
+      }
+    }
+  }
+
+  @Command(name = "verify", description = "Check a backup file, without a cluster.")
+  static final class Verify extends BackupFileCommand {
+
+    @Override
+    public Integer call() throws IOException {
+      printSummary(verify(file));
+      return ExitCodes.OK;
+    }
+  }
+
+  @Command(
+      name = "restore",
+      description = "Load a backup into an empty cluster, or resume an interrupted restore.")
+  static final class Restore extends BackupFileCommand {
+
+    /** The node answers when it has finished. */
+    private static final Duration RESTORE_TIMEOUT = Duration.ofDays(1);
+
+    @Option(
+        names = "--replace",
+        description =
+            "Accept a cluster that has children, and overwrite those that the backup contains.")
+    boolean replace;
+
+    private volatile boolean showedProgress;
+
+    @Override
+    public Integer call() throws IOException {
+      verify(file);
+      String answer = upload();
+      if (showedProgress) {
+        root().err.println("100% restored");
+      }
+      print(answer);
+      return hasField(answer, "skipped", "0") ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+
+    private String upload() throws IOException {
+      ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+      long millis = PROGRESS_INTERVAL.toMillis();
+      // a failed poll only ends the progress lines
+      var unused =
+          poller.scheduleWithFixedDelay(this::printProgress, millis, millis, TimeUnit.MILLISECONDS);
+      try (InputStream content = Files.newInputStream(file);
+          InputStream answer = client()
+              .withExtraTimeout(RESTORE_TIMEOUT)
+              .upload(Target.of("api", "restore").with("replace", replace), content)) {
+        return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+      } finally {
+        poller.shutdownNow();
+      }
+    }
+
+    private void printProgress() {
+      String percent = client().get(Target.of("api", "restore")).replaceAll("\\D", "");
+      if (!percent.isEmpty()) {
+        showedProgress = true;
+        root().err.println(percent + "% restored");
+      }
+    }
+  }
+}

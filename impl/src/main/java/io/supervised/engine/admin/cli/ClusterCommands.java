@@ -1,0 +1,81 @@
+package io.supervised.engine.admin.cli;
+
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The commands that change a node or the whole cluster. */
+final class ClusterCommands {
+
+  private ClusterCommands() {}
+
+  @Command(name = "drain", description = "Move all children off the node at --url.")
+  static final class Drain extends Subcommand {
+
+    @Option(
+        names = "--wait",
+        description = "Wait for the drain; exit with 1 if it does not complete.")
+    boolean wait;
+
+    @Option(names = "--timeout", description = "The limit for --wait. Default: 10m.")
+    @Nullable
+    Duration timeout;
+
+    @Override
+    public Integer call() {
+      Duration limit = Objects.requireNonNullElse(timeout, Duration.ofMinutes(10));
+      if ((timeout != null && !wait)
+          || limit.isNegative()
+          || limit.compareTo(Duration.ofDays(1)) > 0) {
+        throw new CommandFailure(
+            ExitCodes.USAGE, "--timeout needs --wait, and a duration of up to 24h");
+      }
+      Target drain = Target.of("api", "drain");
+      String answer = wait
+          ? client().withExtraTimeout(limit).post(drain.with("wait", limit))
+          : client().post(drain);
+      print(answer);
+      if (hasField(answer, "done", "true")) {
+        return ExitCodes.OK;
+      }
+      if (!root().json) {
+        root()
+            .err
+            .println(
+                "The drain continues in the background. 'drain --wait' waits for it, and 'resume' cancels it");
+      }
+      return wait ? ExitCodes.FAILED : ExitCodes.OK;
+    }
+  }
+
+  @Command(name = "resume", description = "Let the drained node at --url host children again.")
+  static final class Resume extends Subcommand {
+
+    @Override
+    public Integer call() {
+      return print(client().post(Target.of("api", "resume")));
+    }
+  }
+
+  @Command(name = "rebalance", description = "Rebalance the cluster now.")
+  static final class Rebalance extends Subcommand {
+
+    @Override
+    public Integer call() {
+      return print(client().post(Target.of("api", "rebalance")));
+    }
+  }
+
+  @Command(
+      name = "accept-loss",
+      description = "Give up the state that has no replica left. This cannot be undone.")
+  static final class AcceptLoss extends Subcommand {
+
+    @Override
+    public Integer call() {
+      return print(client().post(Target.of("api", "accept-loss")));
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package io.supervised.engine.admin.cli;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that report on the cluster and its nodes. */
+final class ClusterReports {
+
+  private ClusterReports() {}
+
+  @Command(name = "status", description = "Show problems, nodes and child counts.")
+  static final class Status extends ReportCommand {
+
+    @Option(names = "--check", description = "Exit with 1 if there are problems.")
+    boolean check;
+
+    @Override
+    int report() {
+      String answer = client().get(Target.of("api", "status"));
+      print(answer);
+      return !check || hasField(answer, "healthy", "true") ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+  }
+
+  @Command(
+      name = "problems",
+      description = "List the cluster's problems; exit with 1 if there are any.")
+  static final class Problems extends ReportCommand {
+
+    @Override
+    int report() {
+      String answer = client().get(Target.of("api", "problems"));
+      print(answer);
+      return follow || hasField(answer, "healthy", "true") ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+  }
+
+  @Command(name = "nodes", description = "Show each node's address, version, uptime and heap.")
+  static final class Nodes extends ReportCommand {
+
+    @Override
+    int report() {
+      return print(client().get(Target.of("api", "nodes")));
+    }
+  }
+
+  @Command(name = "top", description = "Show the busiest beans and children of the last minute.")
+  static final class Top extends ReportCommand {
+
+    private static final String CLEAR_SCREEN = "\033[H\033[J";
+
+    @Option(names = "--limit", description = "Rows of each table. Default: 8.")
+    @Nullable
+    String limit;
+
+    @Option(names = "--once", description = "Do not refresh on a terminal.")
+    boolean once;
+
+    @Override
+    int report() {
+      String answer = client().get(Target.of("api", "top").with("limit", limit));
+      return print(refreshes() ? CLEAR_SCREEN + answer : answer);
+    }
+
+    @Override
+    boolean repeats() {
+      return follow || refreshes();
+    }
+
+    private boolean refreshes() {
+      return root().terminal && !once && !root().json;
+    }
+  }
+
+  @Command(name = "beans", description = "Show child counts and calls for each bean.")
+  static final class Beans extends ReportCommand {
+
+    @Override
+    int report() {
+      return print(client().get(Target.of("api", "beans")));
+    }
+  }
+
+  @Command(name = "methods", description = "Show calls, failures and latency for each method.")
+  static final class Methods extends ReportCommand {
+
+    @Option(names = "--bean", description = "Only methods of this bean.")
+    @Nullable
+    String bean;
+
+    @Option(names = "--limit", description = "Number of rows. Default: 100.")
+    @Nullable
+    String limit;
+
+    @Override
+    int report() {
+      return print(
+          client().get(Target.of("api", "methods").with("bean", bean).with("limit", limit)));
+    }
+  }
+
+  @Command(name = "jobs", description = "List scheduled jobs with their last result and next run.")
+  static final class Jobs extends ReportCommand {
+
+    @Option(names = "--name", description = "Only children whose name contains this text.")
+    @Nullable
+    String name;
+
+    @Option(names = "--limit", description = "Number of rows. Default: 100.")
+    @Nullable
+    String limit;
+
+    @Override
+    int report() {
+      return print(client().get(Target.of("api", "jobs").with("name", name).with("limit", limit)));
+    }
+  }
+
+  @Command(name = "children", description = "List children.")
+  static final class Children extends ReportCommand {
+
+    @Option(names = "--name", description = "Only names that contain this text.")
+    @Nullable
+    String name;
+
+    @Option(names = "--node", description = "Only children on this node.")
+    @Nullable
+    String node;
+
+    @Option(names = "--bean", description = "Only children of this bean.")
+    @Nullable
+    String bean;
+
+    @Option(
+        names = "--state",
+        description = "Only children in this state, such as ACTIVE or PASSIVATED.")
+    @Nullable
+    String state;
+
+    @Option(names = "--limit", description = "Page size. Default: 100.")
+    @Nullable
+    String limit;
+
+    @Option(names = "--from", description = "The value of 'next' on the previous page.")
+    @Nullable
+    String from;
+
+    @Override
+    int report() {
+      return print(client()
+          .get(Target.of("api", "children")
+              .with("name", name)
+              .with("node", node)
+              .with("bean", bean)
+              .with("state", state)
+              .with("limit", limit)
+              .with("from", from)));
+    }
+  }
+
+  @Command(name = "plan", description = "Show the moves that rebalancing would make.")
+  static final class Plan extends ReportCommand {
+
+    @Override
+    int report() {
+      return print(client().get(Target.of("api", "plan")));
+    }
+  }
+
+  @Command(name = "settings", description = "Show the node's configuration, without secrets.")
+  static final class Settings extends ReportCommand {
+
+    @Override
+    int report() {
+      return print(client().get(Target.of("api", "settings")));
+    }
+  }
+
+  @Command(name = "health", description = "Run a probe, and print yes or no.")
+  static final class Health extends ReportCommand {
+
+    @Parameters(index = "0", description = "started, ready or live.")
+    String probe = "";
+
+    @Override
+    int report() {
+      if (!Set.of("started", "ready", "live").contains(probe)) {
+        throw new CommandFailure(
+            ExitCodes.USAGE, "Unknown probe '" + probe + "': give started, ready or live");
+      }
+      boolean up = client().probe(Target.of("health", probe));
+      print(up ? "yes" : "no");
+      return up ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+  }
+}

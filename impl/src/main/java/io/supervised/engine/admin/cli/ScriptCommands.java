@@ -1,0 +1,42 @@
+package io.supervised.engine.admin.cli;
+
+import io.supervised.engine.base.jdbc.DatabaseRole;
+import io.supervised.engine.base.jdbc.Dialect;
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands that print a script, and need no cluster. */
+final class ScriptCommands {
+
+  private ScriptCommands() {}
+
+  @Command(
+      name = "schema",
+      description = "Print the SQL that creates all tables, without a cluster.")
+  static final class Schema extends Subcommand {
+
+    @Parameters(paramLabel = "DIALECT", description = "One of ${COMPLETION-CANDIDATES}.")
+    Dialect dialect = Dialect.STANDARD;
+
+    @Override
+    public Integer call() {
+      StringBuilder script = new StringBuilder(
+          "-- The nodes' database user needs SELECT, INSERT, UPDATE and DELETE on these tables.\n");
+      for (DatabaseRole role : DatabaseRole.values()) {
+        script.append("\n-- For ").append(role.key()).append('\n');
+        role.tables().forEach(table -> script.append(table.script(dialect)));
+      }
+      return print(script.toString());
+    }
+  }
+
+  @Command(name = "completion", description = "Print a bash completion script.")
+  static final class Completion extends Subcommand {
+
+    @Override
+    public Integer call() {
+      return print(AutoComplete.bash("supervised", rootSpec().commandLine()));
+    }
+  }
+}
