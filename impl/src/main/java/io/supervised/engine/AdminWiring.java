@@ -20,7 +20,7 @@ import io.supervised.engine.node.NodePlan;
 import io.supervised.engine.node.event.NodeHealth;
 import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.segment.directory.SupervisorScope;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,11 +51,9 @@ final class AdminWiring {
         monitor.certificates());
     LockTable locks = MaintenanceWiring.locks(node);
     JobRoutes jobs = new JobRoutes(operator);
-    AdminRouteTable routes = AdminRoutes.of(context, child -> {
-      Map<String, Object> details = new LinkedHashMap<>(LockRoutes.explain(locks, child));
-      details.put("jobs", jobs.of(child));
-      return details;
-    });
+    record Details(Optional<?> lock, List<?> jobs) {}
+    AdminRouteTable routes = AdminRoutes.of(
+        context, child -> new Details(LockRoutes.explain(locks, child), jobs.of(child)));
     jobs.addTo(routes);
     new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor::missingNodes).addTo(routes);

@@ -33,6 +33,6 @@ record AdminActions(Supervisor supervisor) {
   }
 
   Response rebalance() {
-    return Response.of(supervisor.rebalance().stream().map(AdminReports::row).toList());
+    return Response.of(AdminReports.moves(supervisor.rebalance()));
   }
 }

@@ -8,16 +8,19 @@ import io.supervised.Explanation;
 import io.supervised.PlannedMove;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
-import io.supervised.engine.node.options.Setting;
-import java.util.LinkedHashMap;
+import io.supervised.engine.admin.http.Fields.Inline;
+import io.supervised.engine.admin.http.Request;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Answers read requests with maps and lists. Thread-safe. */
+/** Answers read requests with records whose components are the JSON members. Thread-safe. */
 final class AdminReports {
 
   private static final int DEFAULT_LIMIT = 100;
@@ -29,27 +32,27 @@ final class AdminReports {
   private final ChildCounter counts;
   private final TrafficReport traffic;
   private final RecentEvents events;
-  private final List<Setting> settings;
 
   AdminReports(AdminContext node, ChildCounter counts) {
     this.supervisor = node.supervisor();
     this.counts = counts;
     this.traffic = new TrafficReport(supervisor, counts, node.calls(), node.activity());
     this.events = node.events();
-    this.settings = node.settings();
   }
 
-  List<Map<String, Object>> beans() {
+  List<ChildCounter.Bean> beans() {
     return traffic.beans();
   }
 
   /** Reports the busiest beans and children of the last minute. */
-  Map<String, Object> top(Map<String, String> query) {
+  TrafficReport.Top top(Map<String, String> query) {
     return traffic.top(number(query, "limit", BUSIEST, MAX_LIMIT));
   }
 
+  record Page(List<?> children, boolean more, Optional<String> next) {}
+
   /** Returns a page of children, or the first matches if there is a filter. */
-  Map<String, Object> children(Map<String, String> query) {
+  Page children(Map<String, String> query) {
     int limit = limit(query);
     String state = query.get("state");
     if (PassivatedReport.STATE.equalsIgnoreCase(state)) {
@@ -65,7 +68,6 @@ final class AdminReports {
         .and(has(query, "bean", ChildInfo::bean))
         .and(has(query, "state", child -> child.state().name()))
         .and(child -> lowerCase(child.name()).contains(lowerCase(query.getOrDefault("name", ""))));
-    Map<String, Object> answer = new LinkedHashMap<>();
     if (query.keySet().stream().anyMatch(List.of("node", "bean", "state", "name")::contains)) {
       List<ChildInfo> found = supervisor
           .streamChildren()
@@ -73,15 +75,13 @@ final class AdminReports {
           .filter(wanted)
           .limit(limit + 1L)
           .toList();
-      answer.put("children", rows(found.subList(0, Math.min(limit, found.size()))));
-      answer.put("more", found.size() > limit);
-    } else {
-      ChildPage page = supervisor.children(query.get("from"), limit);
-      answer.put("children", rows(page.children()));
-      answer.put("more", page.next().isPresent());
-      page.next().ifPresent(next -> answer.put("next", next));
+      return new Page(
+          rows(found.subList(0, Math.min(limit, found.size()))),
+          found.size() > limit,
+          Optional.empty());
     }
-    return answer;
+    ChildPage page = supervisor.children(query.get("from"), limit);
+    return new Page(rows(page.children()), page.next().isPresent(), page.next());
   }
 
   private static Predicate<ChildInfo> has(
@@ -94,103 +94,94 @@ final class AdminReports {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  private List<Map<String, Object>> rows(List<ChildInfo> children) {
-    Function<String, Map<String, Object>> calls =
+  record Child(
+      String child,
+      String bean,
+      ChildState state,
+      String node,
+      Instant since,
+      long restarts,
+      @Inline TrafficReport.Load load,
+      String reason) {}
+
+  private List<Child> rows(List<ChildInfo> children) {
+    Function<String, TrafficReport.Load> load =
         traffic.of(children.stream().map(ChildInfo::name).toList());
     return children.stream()
-        .map(child -> row(counts.current(child), calls.apply(child.name())))
+        .map(counts::current)
+        .map(child -> new Child(
+            child.name(),
+            child.bean(),
+            child.state(),
+            child.node().name(),
+            child.since(),
+            child.restarts(),
+            load.apply(child.name()),
+            child.reason().orElse("")))
         .toList();
   }
 
-  private static Map<String, Object> row(ChildInfo child, Map<String, Object> calls) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("child", child.name());
-    row.put("bean", child.bean());
-    row.put("state", child.state());
-    row.put("node", child.node().name());
-    row.put("since", child.since());
-    row.put("restarts", child.restarts());
-    row.putAll(calls);
-    row.put("reason", child.reason().orElse(""));
-    return row;
-  }
+  record Explained(
+      String child,
+      boolean exists,
+      @Nullable String state,
+      @Inline Optional<Child> present,
+      String why,
+      String holder,
+      List<String> candidates,
+      Optional<ChildHistory.Moment> then,
+      List<Event> events,
+      @Inline Object details) {}
 
   /**
    * Explains a child, whether or not it exists: its placement, the reason and its events, and its location at a past time if one is given.
+   *
+   * @param details returns further members for a child's name
    */
-  Map<String, Object> child(String name, Map<String, String> query) {
+  Explained child(String name, Request request, Function<String, ?> details) {
     Explanation explained = supervisor.explain(name);
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("child", name);
-    answer.put("exists", explained.child().isPresent() || supervisor.exists(name));
-    if (supervisor.isPassivated(name)) {
-      answer.put("state", PassivatedReport.STATE);
-    }
-    explained.child().ifPresent(child -> rows(List.of(child)).forEach(answer::putAll));
-    answer.put("why", explained.why());
-    answer.put("holder", explained.holder().map(ClusterNode::name).orElse(""));
-    answer.put(
-        "candidates", explained.candidates().stream().map(ClusterNode::name).toList());
-    String at = query.get("at");
-    if (at != null) { // the unescaped plus sign of an offset arrives as a space
-      answer.put(
-          "then",
-          ChildHistory.at(
-              ChildHistory.parseTime(at.replace(' ', '+'), events.now()),
-              events.about(name, RecentEvents.MAX_EVENTS)));
-    }
-    answer.put("events", eventRows(events.about(name, LAST_EVENTS)));
-    return answer;
+    return new Explained(
+        name,
+        explained.child().isPresent() || supervisor.exists(name),
+        supervisor.isPassivated(name) ? PassivatedReport.STATE : null,
+        explained.child().map(child -> rows(List.of(child)).get(0)),
+        explained.why(),
+        explained.holder().map(ClusterNode::name).orElse(""),
+        explained.candidates().stream().map(ClusterNode::name).toList(),
+        request.optional("at").map(time -> moment(name, time)),
+        eventRows(events.about(name, LAST_EVENTS)),
+        details.apply(name));
   }
 
-  /** Lists the planned moves and their reasons. */
-  List<Map<String, Object>> plan() {
-    return supervisor.planRebalance().stream().map(AdminReports::row).toList();
+  private ChildHistory.Moment moment(String child, String time) {
+    // the unescaped plus sign of an offset arrives as a space
+    Instant at = ChildHistory.parseTime(time.replace(' ', '+'), events.now());
+    return ChildHistory.at(at, events.about(child, RecentEvents.MAX_EVENTS));
   }
 
-  static Map<String, Object> row(PlannedMove move) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("child", move.child());
-    row.put("from", move.from().name());
-    row.put("to", move.to().name());
-    row.put("reason", move.reason());
-    return row;
-  }
+  record Move(String child, String from, String to, String reason) {}
 
-  /** Lists the settings of this node and their sources. */
-  List<Map<String, Object>> settings() {
-    return settings.stream()
-        .map(setting -> {
-          Map<String, Object> row = new LinkedHashMap<>();
-          row.put("key", setting.key());
-          row.put("value", setting.value());
-          row.put("source", setting.source());
-          return row;
-        })
+  static List<Move> moves(List<PlannedMove> moves) {
+    return moves.stream()
+        .map(move -> new Move(move.child(), move.from().name(), move.to().name(), move.reason()))
         .toList();
   }
 
+  record Event(long number, Instant at, String event, String child, String node, String detail) {}
+
   /** Lists the events after a given number, or else the latest ones. */
-  List<Map<String, Object>> events(Map<String, String> query) {
+  List<Event> events(Map<String, String> query) {
     return eventRows(
         query.containsKey("after")
             ? events.after(number(query, "after", 0, Integer.MAX_VALUE), limit(query))
             : events.latest(limit(query)));
   }
 
-  private static List<Map<String, Object>> eventRows(List<RecordedEvent> events) {
-    return events.stream().map(AdminReports::row).toList();
-  }
-
-  private static Map<String, Object> row(RecordedEvent event) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("number", event.number());
-    row.put("at", event.at());
-    row.put("event", event.kind());
-    row.put("child", event.child().orElse(""));
-    row.put("node", event.node());
-    row.put("detail", event.detail());
-    return row;
+  private static List<Event> eventRows(List<RecordedEvent> events) {
+    return events.stream()
+        .map(e ->
+            new Event(e.number(), e.at(), e.kind(), e.child().orElse(""), e.node(), e.detail()))
+        .toList();
   }
 
   static int limit(Map<String, String> query) {

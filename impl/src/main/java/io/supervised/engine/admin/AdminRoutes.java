@@ -9,7 +9,6 @@ import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.node.event.NodeHealth;
 import java.io.InputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,9 +32,8 @@ public final class AdminRoutes {
     return of(node, child -> Map.of());
   }
 
-  /** The same, with further fields in the explanation of a child. */
-  public static AdminRouteTable of(
-      AdminContext node, Function<String, Map<String, Object>> details) {
+  /** The same, with a function whose record or map adds members to the explanation of a child. */
+  public static AdminRouteTable of(AdminContext node, Function<String, ?> details) {
     AdminRouteTable routes = new AdminRouteTable();
     routes.get("/", PUBLIC, page("page.html", "text/html"));
     routes.get("/page.css", PUBLIC, page("page.css", "text/css"));
@@ -59,19 +57,18 @@ public final class AdminRoutes {
     routes.get("/api/problems", READ, request -> Response.of(status.problems()));
     routes.get("/api/beans", READ, request -> Response.of(reports.beans()));
     routes.get("/api/top", READ, request -> Response.of(reports.top(request.parameters())));
-    routes.get("/api/settings", READ, request -> Response.of(reports.settings()));
-    routes.get("/api/plan", READ, request -> Response.of(reports.plan()));
+    routes.get("/api/settings", READ, request -> Response.of(node.settings()));
+    routes.get(
+        "/api/plan",
+        READ,
+        request -> Response.of(AdminReports.moves(node.supervisor().planRebalance())));
     routes.get("/api/events", READ, request -> Response.of(reports.events(request.parameters())));
     routes.get(
         "/api/children", READ, request -> Response.of(reports.children(request.parameters())));
 
     AdminActions actions = new AdminActions(node.supervisor());
-    Route explain = request -> {
-      String name = request.required("name");
-      Map<String, Object> fields = new LinkedHashMap<>(reports.child(name, request.parameters()));
-      fields.putAll(details.apply(name));
-      return Response.of(fields);
-    };
+    Route explain =
+        request -> Response.of(reports.child(request.required("name"), request, details));
     for (String child : CHILD_PATHS) {
       routes.get(child, READ, explain);
       routes.post(child + "/restart", actions::restart, "name");

@@ -7,7 +7,8 @@ import io.supervised.engine.admin.backup.RestoreResult;
 import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Response;
-import java.util.LinkedHashMap;
+import io.supervised.engine.admin.http.Warning;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
@@ -31,13 +32,9 @@ public final class BackupRoutes {
   }
 
   private static Response result(RestoreResult result) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("restored", result.restored());
-    fields.put("skipped", result.skipped());
-    fields.put(
-        "warnings",
-        result.warnings().stream().map(text -> Map.of("message", text)).toList());
-    return Response.of(fields);
+    record Result(long restored, long skipped, List<Warning> warnings) {}
+    return Response.of(
+        new Result(result.restored(), result.skipped(), Warning.of(result.warnings())));
   }
 
   private static Response progress(OptionalInt percent) {

@@ -4,8 +4,8 @@ import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.PassivatedPage;
 import io.supervised.Supervisor;
+import io.supervised.engine.admin.http.Fields.Inline;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +47,16 @@ final class ChildCounter {
    * @param nodes by the name of the hosting node
    * @param beans by the name of the bean
    */
-  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all, long passivated) {}
+  record Count(Map<String, Tally> nodes, Map<String, Tally> beans, Tally all, long passivated) {
+
+    Figures ofNode(String name) {
+      return nodes.getOrDefault(name, new Tally()).figures();
+    }
+
+    Figures ofBean(String name) {
+      return beans.getOrDefault(name, new Tally()).figures();
+    }
+  }
 
   /** The counts for a set of children. */
   static final class Tally {
@@ -60,20 +69,19 @@ final class ChildCounter {
       restarts += child.restarts();
     }
 
-    long children() {
-      return states.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    /** Returns the counts as fields of a response. */
-    Map<String, Object> fields() {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("children", children());
-      fields.put("active", states.getOrDefault(ChildState.ACTIVE, 0L));
-      fields.put("givenUp", states.getOrDefault(ChildState.GIVEN_UP, 0L));
-      fields.put("restarts", restarts);
-      return fields;
+    Figures figures() {
+      return new Figures(
+          states.values().stream().mapToLong(Long::longValue).sum(),
+          states.getOrDefault(ChildState.ACTIVE, 0L),
+          states.getOrDefault(ChildState.GIVEN_UP, 0L),
+          restarts);
     }
   }
+
+  record Figures(long children, long active, long givenUp, long restarts) {}
+
+  record Bean(
+      String bean, @Inline Figures figures, @Inline TrafficReport.Calls calls, long passivated) {}
 
   private final class Cached<T> {
 
@@ -133,21 +141,15 @@ final class ChildCounter {
     return beans;
   }
 
-  /** Returns a row for each bean that has children, passivated ones included, with the fields that {@code calls} gives for its name. */
-  List<Map<String, Object>> beans(Function<String, Map<String, Object>> calls) {
+  /** Returns a row for each bean that has children, passivated ones included, with the calls for its name. */
+  List<Bean> beans(Function<String, TrafficReport.Calls> calls) {
     Count all = snapshot();
     Map<String, Long> passivated = all.passivated() == 0 ? Map.of() : passivatedByBean.get();
     Map<String, Tally> tallies = new TreeMap<>(all.beans());
     passivated.keySet().forEach(name -> tallies.putIfAbsent(name, new Tally()));
-    List<Map<String, Object>> beans = new ArrayList<>();
-    tallies.forEach((name, tally) -> {
-      Map<String, Object> bean = new LinkedHashMap<>();
-      bean.put("bean", name);
-      bean.putAll(tally.fields());
-      bean.putAll(calls.apply(name));
-      bean.put("passivated", passivated.getOrDefault(name, 0L));
-      beans.add(bean);
-    });
+    List<Bean> beans = new ArrayList<>();
+    tallies.forEach((name, tally) -> beans.add(
+        new Bean(name, tally.figures(), calls.apply(name), passivated.getOrDefault(name, 0L))));
     return beans;
   }
 }

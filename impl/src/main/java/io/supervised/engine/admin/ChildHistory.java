@@ -1,6 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
+import io.supervised.engine.admin.http.Fields.Inline;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,12 +9,12 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reconstructs from the event history where a child was at a given time, and why it was not running. */
 final class ChildHistory {
@@ -108,29 +109,33 @@ final class ChildHistory {
    *
    * @param events of the child, and of nodes and the quorum, oldest first
    */
-  static Map<String, Object> at(Instant moment, List<RecordedEvent> events) {
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put("at", moment);
-    new ChildHistory(events).describe(moment, report);
-    return report;
+  static Moment at(Instant moment, List<RecordedEvent> events) {
+    return new ChildHistory(events).describe(moment);
   }
 
-  private void describe(Instant moment, Map<String, Object> report) {
+  /** The location of a child at a time, and the next change. Unknown members are null. */
+  record Moment(
+      Instant at,
+      @Nullable String node,
+      @Nullable Instant since,
+      String because,
+      @Inline Optional<Next> next) {}
+
+  record Next(Instant until, String then) {}
+
+  private Moment describe(Instant moment) {
     List<Change> before =
         changes.stream().filter(change -> !change.event().at().isAfter(moment)).toList();
+    Optional<Next> next = changes.stream()
+        .skip(before.size())
+        .findFirst()
+        .map(change -> new Next(change.event().at(), explain(change)));
     if (before.isEmpty()) {
-      report.put("because", unknown());
-    } else {
-      Change last = before.get(before.size() - 1);
-      report.put("node", last.node().isEmpty() ? "none" : last.node());
-      report.put("since", last.event().at());
-      report.put("because", explain(last));
+      return new Moment(moment, null, null, unknown(), next);
     }
-    if (before.size() < changes.size()) {
-      Change next = changes.get(before.size());
-      report.put("until", next.event().at());
-      report.put("then", explain(next));
-    }
+    Change last = before.get(before.size() - 1);
+    String host = last.node().isEmpty() ? "none" : last.node();
+    return new Moment(moment, host, last.event().at(), explain(last), next);
   }
 
   private String unknown() {

@@ -5,12 +5,12 @@ import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
 import io.supervised.engine.admin.http.Route;
+import io.supervised.engine.admin.http.Warning;
 import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.admin.operator.ParkedSweep;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.operator.DeliveryList;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,14 +39,13 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
     Map<String, Map<String, Integer>> answers = cluster.survey(node -> node.parked(limit + 1));
     Map<String, Integer> children = new TreeMap<>();
     answers.values().forEach(children::putAll);
-    List<Map<String, Object>> rows = children.entrySet().stream()
+    record Row(String child, int parked) {}
+    record Report(List<String> silentNodes, List<Row> children, boolean more) {}
+    List<Row> rows = children.entrySet().stream()
         .limit(limit)
-        .<Map<String, Object>>map(
-            child -> new TreeMap<>(Map.of("child", child.getKey(), "parked", child.getValue())))
+        .map(child -> new Row(child.getKey(), child.getValue()))
         .toList();
-    Map<String, Object> report = MetricRoutes.report(cluster, answers.keySet(), "children", rows);
-    report.put("more", children.size() > limit);
-    return Response.of(report);
+    return Response.of(new Report(cluster.silent(answers), rows, children.size() > limit));
   }
 
   /** The selection is explicit, so that a missing or empty name cannot discard the deliveries of all children. */
@@ -59,45 +58,54 @@ public record DeliveryRoutes(ClusterOperator cluster, int segments) {
     ParkedSweep.Result result = request.optional("child").isPresent()
         ? sweep.ofChild(request.required("child"))
         : sweep.ofBean(all ? "" : request.required("bean"));
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put("complete", result.failed() == 0 && result.warnings().isEmpty());
-    report.put("deliveries", result.deliveries());
-    report.put("children", result.children());
-    report.put("failed", result.failed());
-    report.put(
-        "failures",
+    record Failure(String child, String message) {}
+    record Report(
+        boolean complete,
+        long deliveries,
+        int children,
+        int failed,
+        List<Failure> failures,
+        List<Warning> warnings) {}
+    return Response.of(new Report(
+        result.failed() == 0 && result.warnings().isEmpty(),
+        result.deliveries(),
+        result.children(),
+        result.failed(),
         result.failures().entrySet().stream()
-            .map(each -> new TreeMap<>(Map.of("child", each.getKey(), "message", each.getValue())))
-            .toList());
-    report.put(
-        "warnings",
-        result.warnings().stream().map(text -> Map.of("message", text)).toList());
-    return Response.of(report);
+            .map(each -> new Failure(each.getKey(), each.getValue()))
+            .toList(),
+        Warning.of(result.warnings())));
   }
 
   private Response list(Request request) {
-    DeliveryList deliveries =
+    DeliveryList list =
         cluster.deliveries(request.required("name"), AdminReports.limit(request.parameters()));
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put("total", deliveries.total());
-    report.put("parked", deliveries.parked());
-    report.put(
-        "deliveries", deliveries.first().stream().map(DeliveryRoutes::row).toList());
-    return Response.of(report);
+    record Report(int total, int parked, List<Delivery> deliveries) {}
+    List<Delivery> rows = list.first().stream().map(DeliveryRoutes::row).toList();
+    return Response.of(new Report(list.total(), list.parked(), rows));
   }
 
-  private static Map<String, Object> row(PendingDelivery delivery) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("id", delivery.id());
-    row.put("status", status(delivery));
-    row.put("messageType", delivery.messageType());
-    row.put("receiver", delivery.receiver());
-    row.put("due", delivery.parked() ? "" : delivery.due());
-    row.put(
-        "period", delivery.periodMillis() == 0 ? "" : Duration.ofMillis(delivery.periodMillis()));
-    row.put("failures", delivery.failures());
-    row.put("lastFailure", delivery.lastFailure());
-    return row;
+  /** {@code due} and {@code period} are empty strings if they do not apply. */
+  private record Delivery(
+      String id,
+      String status,
+      String messageType,
+      String receiver,
+      Object due,
+      Object period,
+      int failures,
+      String lastFailure) {}
+
+  private static Delivery row(PendingDelivery delivery) {
+    return new Delivery(
+        delivery.id(),
+        status(delivery),
+        delivery.messageType(),
+        delivery.receiver(),
+        delivery.parked() ? "" : delivery.due(),
+        delivery.periodMillis() == 0 ? "" : Duration.ofMillis(delivery.periodMillis()),
+        delivery.failures(),
+        delivery.lastFailure());
   }
 
   private static String status(PendingDelivery delivery) {

@@ -7,8 +7,6 @@ import io.supervised.engine.admin.http.Route;
 import io.supervised.engine.base.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -21,10 +19,9 @@ record DrainRoute(Supervisor supervisor) implements Route {
   @Override
   public Response handle(Request request) {
     Duration wait = request.optional("wait").map(DrainRoute::duration).orElse(Duration.ZERO);
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("done", completes(supervisor.drain().toCompletableFuture(), wait));
-    answer.put("node", supervisor.localNode().name());
-    return Response.of(answer);
+    record Result(boolean done, String node) {}
+    boolean done = completes(supervisor.drain().toCompletableFuture(), wait);
+    return Response.of(new Result(done, supervisor.localNode().name()));
   }
 
   private static Duration duration(String text) {

@@ -1,6 +1,7 @@
 package io.supervised.engine.admin;
 
 import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
@@ -10,7 +11,6 @@ import io.supervised.engine.child.JobStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ public record JobRoutes(ClusterOperator cluster) {
   }
 
   /** The jobs of one child, for its explanation. */
-  public List<Map<String, Object>> of(String child) {
+  public List<?> of(String child) {
     return rows(cluster.survey(node -> node.jobsOf(child)));
   }
 
@@ -33,14 +33,13 @@ public record JobRoutes(ClusterOperator cluster) {
     int limit = AdminReports.limit(request.parameters());
     String name = request.optional("name").orElse("");
     Map<String, List<JobStatus>> answers = cluster.survey(node -> node.jobs(name, limit + 1));
-    List<Map<String, Object>> rows = rows(answers);
-    Map<String, Object> report = MetricRoutes.report(
-        cluster, answers.keySet(), "jobs", rows.stream().limit(limit).toList());
-    report.put("more", rows.size() > limit);
-    return Response.of(report);
+    List<Job> rows = rows(answers);
+    record Report(List<String> silentNodes, List<Job> jobs, boolean more) {}
+    return Response.of(new Report(
+        cluster.silent(answers), rows.stream().limit(limit).toList(), rows.size() > limit));
   }
 
-  private static List<Map<String, Object>> rows(Map<String, List<JobStatus>> answers) {
+  private static List<Job> rows(Map<String, List<JobStatus>> answers) {
     return answers.values().stream()
         .flatMap(List::stream)
         .sorted(Comparator.comparing((JobStatus job) -> !job.hasFailed())
@@ -50,32 +49,37 @@ public record JobRoutes(ClusterOperator cluster) {
         .toList();
   }
 
-  private static Map<String, Object> row(JobStatus job) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("child", job.child());
-    row.put("method", job.method());
-    row.put("schedule", job.schedule());
-    row.put("running", job.running());
+  private record Job(
+      String child,
+      String method,
+      String schedule,
+      boolean running,
+      String nextRun,
+      @Inline Object last) {}
+
+  private static Job row(JobStatus job) {
     Instant next = job.next();
-    row.put("nextRun", next == null ? "" : next.truncatedTo(ChronoUnit.SECONDS));
-    row.putAll(fields(job.last(), "none"));
-    return row;
+    String nextRun = next == null ? "" : next.truncatedTo(ChronoUnit.SECONDS).toString();
+    return new Job(
+        job.child(),
+        job.method(),
+        job.schedule(),
+        job.running(),
+        nextRun,
+        result(job.last(), "none"));
   }
 
   private Response run(Request request) {
-    return Response.of(fields(
+    return Response.of(result(
         cluster.runJob(request.required("name"), request.required("method")).run(), "running"));
   }
 
-  private static Map<String, Object> fields(@Nullable JobRun run, String resultWithoutRun) {
+  private static Object result(@Nullable JobRun run, String resultWithoutRun) {
     if (run == null) {
       return Map.of("result", resultWithoutRun);
     }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("result", run.failure().isEmpty() ? "succeeded" : "failed");
-    fields.put("lastRun", run.started());
-    fields.put("millis", run.millis());
-    fields.put("failure", run.failure());
-    return fields;
+    record Run(String result, Instant lastRun, long millis, String failure) {}
+    String result = run.failure().isEmpty() ? "succeeded" : "failed";
+    return new Run(result, run.started(), run.millis(), run.failure());
   }
 }

@@ -8,7 +8,6 @@ import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.LockTable.HeldLock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,13 +31,12 @@ public final class LockRoutes {
         "fence");
   }
 
-  /** The fields that {@code explain} adds for the child of a held lock. */
-  public static Map<String, Object> explain(LockTable locks, String child) {
+  /** The row that {@code explain} adds for the child of a held lock. */
+  public static Optional<?> explain(LockTable locks, String child) {
     return Optional.of(child)
         .filter(name -> name.startsWith(LockTable.PREFIX) && locks.bean().isPresent())
         .flatMap(name -> locks.find(name.substring(LockTable.PREFIX.length())))
-        .map(lock -> Map.<String, Object>of("lock", row(lock)))
-        .orElse(Map.of());
+        .map(LockRoutes::row);
   }
 
   private static OptionalLong fence(Request request) {
@@ -50,22 +48,23 @@ public final class LockRoutes {
   }
 
   private static Response list(List<HeldLock> held) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("held", held.size());
-    fields.put("locks", held.stream().map(LockRoutes::row).toList());
-    return Response.of(fields);
+    record Report(int held, List<Row> locks) {}
+    return Response.of(
+        new Report(held.size(), held.stream().map(LockRoutes::row).toList()));
   }
 
-  private static Map<String, Object> row(HeldLock lock) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("name", lock.name());
-    row.put("fence", lock.fence());
-    row.put("node", lock.node().name());
-    lock.owner().ifPresent(owner -> row.put("owner", owner));
-    lock.since().ifPresent(since -> {
-      row.put("since", since.toString());
-      row.put("seconds", Math.max(0, Duration.between(since, Instant.now()).toSeconds()));
-    });
-    return row;
+  private record Row(
+      String name,
+      long fence,
+      String node,
+      Optional<String> owner,
+      Optional<Instant> since,
+      Optional<Long> seconds) {}
+
+  private static Row row(HeldLock lock) {
+    Optional<Long> seconds = lock.since()
+        .map(since -> Math.max(0, Duration.between(since, Instant.now()).toSeconds()));
+    return new Row(
+        lock.name(), lock.fence(), lock.node().name(), lock.owner(), lock.since(), seconds);
   }
 }

@@ -1,6 +1,11 @@
 package io.supervised.engine.admin;
 
+import static io.supervised.engine.admin.TrafficReport.rounded;
+import static java.time.temporal.ChronoUnit.SECONDS;
+
+import io.supervised.engine.admin.TrafficReport.Calls;
 import io.supervised.engine.admin.http.AdminRouteTable;
+import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.admin.http.Permission;
 import io.supervised.engine.admin.http.Request;
 import io.supervised.engine.admin.http.Response;
@@ -14,22 +19,19 @@ import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.registry.store.StoreMetrics;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The routes that report each node's process and store, each method's calls, and the cluster's calls over time. Thread-safe. */
 public final class MetricRoutes {
-
-  private static final int THREE_DECIMALS = 1_000;
 
   private final ClusterOperator cluster;
   private final Supplier<List<MissingNode>> missing;
@@ -48,51 +50,38 @@ public final class MetricRoutes {
 
   private Response nodes() {
     Map<String, NodeFacts> answers = cluster.survey(NodeOperator::facts);
-    List<Map<String, Object>> rows = new ArrayList<>();
-    cluster.addresses().forEach((node, address) -> {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("node", node);
-      row.put("address", address);
-      NodeFacts facts = answers.get(node);
-      if (facts != null) {
-        row.put("version", facts.version());
-        row.put("java", facts.java());
-        row.put("uptimeSeconds", facts.uptimeSeconds());
-        row.put("heapUsedBytes", facts.heapUsedBytes());
-        row.put("heapMaxBytes", facts.heapMaxBytes());
-        row.put("processors", facts.processors());
-      }
-      rows.add(row);
-    });
-    Map<String, Object> report = report(cluster, answers.keySet(), "nodes", rows);
-    report.put("missing", missing.get().stream().map(MetricRoutes::row).toList());
-    report.put("stores", stores());
-    return Response.of(report);
+    record Member(
+        String node, String address, @Inline @Nullable NodeFacts facts) {}
+    record Missing(String node, String address, Instant since) {}
+    record Report(
+        List<String> silentNodes, List<Member> nodes, List<Missing> missing, List<Store> stores) {}
+    List<Member> members = new ArrayList<>();
+    cluster
+        .addresses()
+        .forEach((node, address) -> members.add(new Member(node, address, answers.get(node))));
+    List<Missing> absent = missing.get().stream()
+        .map(node -> new Missing(node.name(), node.address(), node.since().truncatedTo(SECONDS)))
+        .toList();
+    return Response.of(new Report(cluster.silent(answers), members, absent, stores()));
   }
 
-  private static Map<String, Object> row(MissingNode node) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("node", node.name());
-    row.put("address", node.address());
-    row.put("since", node.since().truncatedTo(ChronoUnit.SECONDS));
-    return row;
-  }
+  private record Store(
+      String node,
+      String location,
+      String onFailure,
+      boolean failing,
+      double writeLatencyMillis,
+      int backlog) {}
 
-  private List<Map<String, Object>> stores() {
-    List<Map<String, Object>> rows = new ArrayList<>();
+  private List<Store> stores() {
+    List<Store> rows = new ArrayList<>();
     cluster.activity().forEach((node, activity) -> {
       StoreMetrics store = activity.store();
       if (store != null) {
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("node", node);
-        row.put("location", store.location());
-        row.put("onFailure", store.refuses() ? "refuse" : "continue");
-        row.put("failing", store.failing());
-        row.put(
-            "writeLatencyMillis",
-            TrafficReport.rounded(store.writeLatency().toNanos() / 1e6, THREE_DECIMALS));
-        row.put("backlog", store.backlog());
-        rows.add(row);
+        String onFailure = store.refuses() ? "refuse" : "continue";
+        double latency = rounded(store.writeLatency().toNanos() / 1e6);
+        rows.add(new Store(
+            node, store.location(), onFailure, store.failing(), latency, store.backlog()));
       }
     });
     return rows;
@@ -108,40 +97,42 @@ public final class MetricRoutes {
             request.optional("bean").map(method.bean()::equalsIgnoreCase).orElse(true))
         .forEach(method -> sums.merge(
             List.of(method.bean(), method.method()), method.calls(), LatencyHistogram::plus));
-    List<Map<String, Object>> rows = sums.entrySet().stream()
+    record Row(String bean, String method, @Inline Calls calls) {}
+    record Report(List<String> silentNodes, List<Row> methods) {}
+    List<Row> rows = sums.entrySet().stream()
         .sorted(Comparator.comparingDouble(method -> -method.getValue().busy()))
         .limit(limit)
-        .map(method -> {
-          Map<String, Object> row = new LinkedHashMap<>();
-          row.put("bean", method.getKey().get(0));
-          row.put("method", method.getKey().get(1));
-          row.putAll(TrafficReport.fields(method.getValue()));
-          return row;
-        })
+        .map(sum -> new Row(sum.getKey().get(0), sum.getKey().get(1), Calls.of(sum.getValue())))
         .toList();
-    return Response.of(report(cluster, answers.keySet(), "methods", rows));
+    return Response.of(new Report(cluster.silent(answers), rows));
   }
 
   private Response history() {
     long asked = System.nanoTime();
     Instant now = Instant.now();
     Map<String, List<CallSample>> answers = metrics(NodeOperator::history);
-    return Response.of(report(
-        cluster,
-        answers.keySet(),
-        "points",
-        history.merge(answers, asked).stream().map(point -> row(point, now)).toList()));
+    record Report(List<String> silentNodes, List<Point> points) {}
+    List<Point> points =
+        history.merge(answers, asked).stream().map(point -> row(point, now)).toList();
+    return Response.of(new Report(cluster.silent(answers), points));
   }
 
-  private static Map<String, Object> row(ClusterHistory.Point point, Instant now) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("at", now.minus(point.age()).truncatedTo(ChronoUnit.SECONDS));
-    row.put("callsPerSecond", TrafficReport.rounded(point.calls().calls(), THREE_DECIMALS));
-    row.put("failedPerSecond", TrafficReport.rounded(point.calls().failed(), THREE_DECIMALS));
-    row.put("unansweredPerSecond", TrafficReport.rounded(point.unanswered(), THREE_DECIMALS));
-    row.put("meanMillis", TrafficReport.rounded(point.calls().meanMillis(), THREE_DECIMALS));
-    row.put("p99Millis", point.calls().millisOf(TrafficReport.P99));
-    return row;
+  private record Point(
+      Instant at,
+      double callsPerSecond,
+      double failedPerSecond,
+      double unansweredPerSecond,
+      double meanMillis,
+      double p99Millis) {}
+
+  private static Point row(ClusterHistory.Point point, Instant now) {
+    return new Point(
+        now.minus(point.age()).truncatedTo(SECONDS),
+        rounded(point.calls().calls()),
+        rounded(point.calls().failed()),
+        rounded(point.unanswered()),
+        rounded(point.calls().meanMillis()),
+        point.calls().millisOf(TrafficReport.P99));
   }
 
   /** A node that collects no metrics counts as silent. */
@@ -151,18 +142,5 @@ public final class MetricRoutes {
         .survey(question)
         .forEach((node, answer) -> answer.ifPresent(value -> answers.put(node, value)));
     return answers;
-  }
-
-  /** Returns the rows together with the members that have not contributed to them. */
-  static Map<String, Object> report(
-      ClusterOperator cluster, Set<String> answered, String name, List<Map<String, Object>> rows) {
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put(
-        "silentNodes",
-        cluster.addresses().keySet().stream()
-            .filter(node -> !answered.contains(node))
-            .toList());
-    report.put(name, rows);
-    return report;
   }
 }

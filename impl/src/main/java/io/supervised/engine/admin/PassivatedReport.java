@@ -3,10 +3,11 @@ package io.supervised.engine.admin;
 import io.supervised.PassivatedChild;
 import io.supervised.PassivatedPage;
 import io.supervised.Supervisor;
+import io.supervised.engine.admin.AdminReports.Page;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lists passivated children without activating them. They run on no node, so they have only a name and a bean. */
 record PassivatedReport(Supervisor supervisor) {
@@ -16,16 +17,14 @@ record PassivatedReport(Supervisor supervisor) {
   private static final int SCAN_PAGE = 1_000;
 
   /** Returns a page, or the first matches if there is a filter, as for other children. */
-  Map<String, Object> children(Map<String, String> query, int limit) {
+  Page children(Map<String, String> query, int limit) {
     if (query.containsKey("node")) {
       throw AdminLog.LOG.invalid(
           "node", query.get("node"), "none, since passivated children run on no node");
     }
     if (!query.containsKey("name") && !query.containsKey("bean")) {
       PassivatedPage page = supervisor.passivatedChildren(query.get("from"), limit);
-      Map<String, Object> answer = answer(page.children(), page.next().isPresent());
-      page.next().ifPresent(next -> answer.put("next", next));
-      return answer;
+      return new Page(rows(page.children()), page.next().isPresent(), page.next());
     }
     List<PassivatedChild> found = new ArrayList<>();
     String from = null;
@@ -34,7 +33,8 @@ record PassivatedReport(Supervisor supervisor) {
       page.children().stream().filter(child -> matches(child, query)).forEach(found::add);
       from = page.next().orElse(null);
     } while (from != null && found.size() <= limit);
-    return answer(found.stream().limit(limit).toList(), found.size() > limit);
+    return new Page(
+        rows(found.stream().limit(limit).toList()), found.size() > limit, Optional.empty());
   }
 
   private static boolean matches(PassivatedChild child, Map<String, String> query) {
@@ -44,18 +44,10 @@ record PassivatedReport(Supervisor supervisor) {
             .contains(AdminReports.lowerCase(query.getOrDefault("name", "")));
   }
 
-  private static Map<String, Object> answer(List<PassivatedChild> children, boolean more) {
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("children", children.stream().map(PassivatedReport::row).toList());
-    answer.put("more", more);
-    return answer;
-  }
-
-  private static Map<String, Object> row(PassivatedChild child) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("child", child.name());
-    row.put("bean", child.bean().orElse(""));
-    row.put("state", STATE);
-    return row;
+  private static List<?> rows(List<PassivatedChild> children) {
+    record Row(String child, String bean, String state) {}
+    return children.stream()
+        .map(child -> new Row(child.name(), child.bean().orElse(""), STATE))
+        .toList();
   }
 }

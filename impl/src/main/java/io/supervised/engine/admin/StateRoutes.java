@@ -11,8 +11,7 @@ import io.supervised.engine.admin.operator.ClusterOperator;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.StateChanges;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,17 +39,11 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
     boolean dryRun = request.isSet("dry-run");
     JsonState document =
         StateFile.read(request.body(), request.optional("revision"), maxStateBytes);
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("done", !dryRun);
-    send(child, document, dryRun)
-        .ifPresentOrElse(
-            changes -> {
-              answer.put("changed", changes.total());
-              answer.put(
-                  "changes", changes.first().stream().map(StateRoutes::row).toList());
-            },
-            () -> answer.put("warning", AdminLog.LOG.changesUnknown(child)));
-    return Response.of(answer);
+    record Changed(boolean done, int changed, List<StateChanges.Change> changes) {}
+    record Unknown(boolean done, String warning) {}
+    return send(child, document, dryRun)
+        .map(changes -> Response.of(new Changed(!dryRun, changes.total(), changes.first())))
+        .orElseGet(() -> Response.of(new Unknown(!dryRun, AdminLog.LOG.changesUnknown(child))));
   }
 
   private Optional<StateChanges> send(String child, JsonState document, boolean dryRun) {
@@ -59,13 +52,5 @@ public record StateRoutes(ClusterOperator cluster, int maxStateBytes) {
     } catch (SerializationException refused) {
       throw AdminLog.LOG.invalidStateFile(String.valueOf(refused.getMessage()));
     }
-  }
-
-  private static Map<String, Object> row(StateChanges.Change change) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("field", change.field());
-    row.put("from", change.from());
-    row.put("to", change.to());
-    return row;
   }
 }

@@ -2,15 +2,16 @@ package io.supervised.engine.admin;
 
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
+import io.supervised.engine.admin.ChildCounter.Figures;
+import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.base.problem.ProblemList;
-import io.supervised.engine.cluster.tls.CertificateMonitor;
 import io.supervised.engine.problem.Problem;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reports the cluster's problems, then its nodes and child counts. Thread-safe. */
@@ -19,62 +20,56 @@ record StatusReport(AdminContext node, ChildCounter counts) {
   /** Longer than the time limit of each node, so that the list is never stale. */
   private static final Duration WAIT = Duration.ofSeconds(2);
 
-  Map<String, Object> problems() {
+  record Problems(boolean healthy, List<String> silentNodes, List<Row> problems) {}
+
+  record Row(String kind, String reportedBy, long count, Instant since, String message) {}
+
+  record Status(
+      @Inline Problems problems,
+      String cluster,
+      String answeredBy,
+      boolean quorum,
+      boolean ready,
+      @Inline Figures figures,
+      long passivated,
+      List<Certificate> certificates,
+      List<Member> nodes) {}
+
+  record Certificate(String certificate, Optional<Instant> expires) {}
+
+  record Member(String node, @Inline Figures figures, boolean drained) {}
+
+  Problems problems() {
     ProblemList list = node.problems().apply(WAIT);
-    List<Map<String, Object>> rows = new ArrayList<>();
+    List<Row> rows = new ArrayList<>();
     list.byNode().forEach((name, problems) -> problems.forEach(each -> rows.add(row(name, each))));
-    Map<String, Object> report = new LinkedHashMap<>();
-    report.put("healthy", rows.isEmpty());
-    report.put("silentNodes", list.silentNodes());
-    report.put("problems", rows);
-    return report;
+    return new Problems(rows.isEmpty(), list.silentNodes(), rows);
   }
 
-  private static Map<String, Object> row(String node, Problem problem) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("kind", problem.kind());
-    row.put("reportedBy", node);
-    row.put("count", problem.count());
-    row.put("since", problem.since().truncatedTo(ChronoUnit.SECONDS));
-    row.put("message", problem.message());
-    return row;
+  private static Row row(String node, Problem problem) {
+    Instant since = problem.since().truncatedTo(ChronoUnit.SECONDS);
+    return new Row(problem.kind(), node, problem.count(), since, problem.message());
   }
 
-  Map<String, Object> status() {
+  Status status() {
     Supervisor supervisor = node.supervisor();
-    Map<String, Object> status = problems();
+    Problems problems = problems();
     ChildCounter.Count count = counts.snapshot();
-    status.put("cluster", node.cluster());
-    status.put("answeredBy", supervisor.localNode().name());
-    status.put("quorum", supervisor.hasQuorum());
-    status.put("ready", node.health().get().ready());
-    status.putAll(count.all().fields());
-    status.put("passivated", count.passivated());
-    status.put(
-        "certificates",
-        node.certificates().stream().map(StatusReport::certificate).toList());
-    status.put("nodes", nodes(count));
-    return status;
-  }
-
-  private List<Map<String, Object>> nodes(ChildCounter.Count count) {
     Set<String> drained = node.drainedNodes().get();
-    List<Map<String, Object>> rows = new ArrayList<>();
-    for (ClusterNode member : node.supervisor().nodes()) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("node", member.name());
-      row.putAll(
-          count.nodes().getOrDefault(member.name(), new ChildCounter.Tally()).fields());
-      row.put("drained", drained.contains(member.name()));
-      rows.add(row);
-    }
-    return rows;
-  }
-
-  private static Map<String, Object> certificate(CertificateMonitor certificate) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("certificate", certificate.use());
-    certificate.expiry().ifPresent(expiry -> row.put("expires", expiry));
-    return row;
+    return new Status(
+        problems,
+        node.cluster(),
+        supervisor.localNode().name(),
+        supervisor.hasQuorum(),
+        node.health().get().ready(),
+        count.all().figures(),
+        count.passivated(),
+        node.certificates().stream()
+            .map(each -> new Certificate(each.use(), each.expiry()))
+            .toList(),
+        supervisor.nodes().stream()
+            .map(ClusterNode::name)
+            .map(name -> new Member(name, count.ofNode(name), drained.contains(name)))
+            .toList());
   }
 }

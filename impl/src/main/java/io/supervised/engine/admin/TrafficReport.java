@@ -3,6 +3,7 @@ package io.supervised.engine.admin;
 import io.supervised.ChildInfo;
 import io.supervised.ClusterNode;
 import io.supervised.Supervisor;
+import io.supervised.engine.admin.http.Fields.Inline;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ChildWork;
 import io.supervised.engine.metrics.LatencyHistogram;
@@ -10,10 +11,8 @@ import io.supervised.engine.operator.NodeActivity;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Map.Entry;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,92 +26,95 @@ record TrafficReport(
 
   static final double P99 = 0.99;
 
-  /** Returns a row for each bean, with its children and calls. */
-  List<Map<String, Object>> beans() {
-    Map<String, LatencyHistogram> called = sum(nodes.ask(List.of(), 0)).beans();
-    return counts.beans(bean -> fields(called, bean));
+  record Calls(long calls, long failed, double meanMillis, double p99Millis, double busyPercent) {
+
+    /** Rounds counts up, so that a single failure does not decay to zero too early. */
+    static Calls of(LatencyHistogram calls) {
+      return new Calls(
+          (long) Math.ceil(calls.calls()),
+          (long) Math.ceil(calls.failed()),
+          rounded(calls.meanMillis()),
+          calls.millisOf(P99),
+          Math.round(100 * calls.busy() * 10) / 10.0);
+    }
   }
 
-  /** Returns the call fields of these children, by name: waiting and running calls, and those of the last minute. */
-  Function<String, Map<String, Object>> of(List<String> children) {
+  /** The waiting and running calls of a child, and those of the last minute. */
+  record Load(
+      int waiting,
+      String running,
+      long runningMillis,
+      @Inline Calls calls) {}
+
+  record Top(
+      @Inline Calls calls,
+      long callerCalls,
+      long callerErrors,
+      double errorPercent,
+      List<String> silentNodes,
+      List<BusyBean> beans,
+      List<BusyChild> children) {}
+
+  record BusyBean(String bean, @Inline Calls calls, @Inline ChildCounter.Figures figures) {}
+
+  record BusyChild(String child, @Inline Calls calls, long restarts, String node, String bean) {}
+
+  /** Returns a row for each bean, with its children and calls. */
+  List<ChildCounter.Bean> beans() {
+    Map<String, LatencyHistogram> called = sum(nodes.ask(List.of(), 0)).beans();
+    return counts.beans(bean -> calls(called, bean));
+  }
+
+  /** Returns the load of these children, by name. */
+  Function<String, Load> of(List<String> children) {
     Totals all = sum(children.isEmpty() ? Map.of() : nodes.ask(children, 0));
     return child -> {
-      Map<String, Object> fields = fields(all.work().getOrDefault(child, ChildWork.NONE));
-      fields.putAll(fields(all.children(), child));
-      return fields;
+      ChildWork work = all.work().getOrDefault(child, ChildWork.NONE);
+      String methods = String.join(", ", work.running().keySet());
+      long longest =
+          work.running().values().stream().mapToLong(Long::longValue).max().orElse(0);
+      return new Load(work.waiting(), methods, longest, calls(all.children(), child));
     };
   }
 
-  private static Map<String, Object> fields(ChildWork work) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("waiting", work.waiting());
-    fields.put("running", String.join(", ", work.running().keySet()));
-    fields.put(
-        "runningMillis",
-        work.running().values().stream().mapToLong(Long::longValue).max().orElse(0));
-    return fields;
-  }
-
   /** Reports the totals of all calls, then up to {@code limit} beans and children, in descending order of busy time. */
-  Map<String, Object> top(int limit) {
+  Top top(int limit) {
     Map<String, CallReport> reports = nodes.ask(List.of(), limit);
     Totals all = sum(reports);
-    Map<String, Object> top = new LinkedHashMap<>(fields(
-        all.beans().values().stream().reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus)));
     Collection<NodeActivity> callers = activity.get().values();
     long made = callers.stream().mapToLong(NodeActivity::calls).sum();
     long failed = callers.stream().mapToLong(NodeActivity::failedCalls).sum();
-    top.put("callerCalls", made);
-    top.put("callerErrors", failed);
-    top.put("errorPercent", made == 0 ? 0 : rounded(100.0 * failed / made, 1_000));
-    top.put(
-        "silentNodes",
+    ChildCounter.Count count = counts.snapshot();
+    return new Top(
+        Calls.of(
+            all.beans().values().stream().reduce(LatencyHistogram.EMPTY, LatencyHistogram::plus)),
+        made,
+        failed,
+        made == 0 ? 0 : rounded(100.0 * failed / made),
         supervisor.nodes().stream()
             .map(ClusterNode::name)
             .filter(node -> !reports.containsKey(node) || !reports.get(node).counted())
-            .toList());
-    Map<String, ChildCounter.Tally> present = counts.snapshot().beans();
-    top.put(
-        "beans",
+            .toList(),
         busiest(all.beans())
-            .map(bean -> row(
-                "bean",
-                bean,
-                present.getOrDefault(bean.getKey(), new ChildCounter.Tally()).fields()))
+            .map(bean -> new BusyBean(bean, calls(all.beans(), bean), count.ofBean(bean)))
             .limit(limit)
-            .toList());
-    top.put(
-        "children",
+            .toList(),
         busiest(all.children())
-            .flatMap(child -> supervisor.find(child.getKey()).stream()
-                .map(found -> row("child", child, location(found))))
+            .flatMap(name -> supervisor.find(name).stream())
+            .map(child -> row(child, calls(all.children(), child.name())))
             .limit(limit)
             .toList());
-    return top;
   }
 
-  private static Stream<Entry<String, LatencyHistogram>> busiest(
-      Map<String, LatencyHistogram> called) {
+  private static Stream<String> busiest(Map<String, LatencyHistogram> called) {
     return called.entrySet().stream()
         .filter(each -> each.getValue().calls() > 0)
-        .sorted(Comparator.comparingDouble(each -> -each.getValue().busy()));
+        .sorted(Comparator.comparingDouble(each -> -each.getValue().busy()))
+        .map(Map.Entry::getKey);
   }
 
-  private static Map<String, Object> row(
-      String kind, Entry<String, LatencyHistogram> called, Map<String, Object> more) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put(kind, called.getKey());
-    row.putAll(fields(called.getValue()));
-    row.putAll(more);
-    return row;
-  }
-
-  private static Map<String, Object> location(ChildInfo child) {
-    Map<String, Object> location = new LinkedHashMap<>();
-    location.put("restarts", child.restarts());
-    location.put("node", child.node().name());
-    location.put("bean", child.bean());
-    return location;
+  private static BusyChild row(ChildInfo child, Calls calls) {
+    return new BusyChild(child.name(), calls, child.restarts(), child.node().name(), child.bean());
   }
 
   private record Totals(
@@ -134,22 +136,12 @@ record TrafficReport(
     return sum;
   }
 
-  private static Map<String, Object> fields(Map<String, LatencyHistogram> called, String name) {
-    return fields(called.getOrDefault(name, LatencyHistogram.EMPTY));
+  private static Calls calls(Map<String, LatencyHistogram> called, String name) {
+    return Calls.of(called.getOrDefault(name, LatencyHistogram.EMPTY));
   }
 
-  /** Rounds counts up, so that a single failure does not decay to zero too early. */
-  static Map<String, Object> fields(LatencyHistogram calls) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("calls", (long) Math.ceil(calls.calls()));
-    fields.put("failed", (long) Math.ceil(calls.failed()));
-    fields.put("meanMillis", rounded(calls.meanMillis(), 1_000));
-    fields.put("p99Millis", calls.millisOf(P99));
-    fields.put("busyPercent", rounded(100 * calls.busy(), 10));
-    return fields;
-  }
-
-  static double rounded(double figure, double parts) {
-    return Math.round(figure * parts) / parts;
+  /** Rounds to three decimals. */
+  static double rounded(double figure) {
+    return Math.round(figure * 1_000) / 1_000.0;
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.engine.admin.RecentEvents.RecordedEvent;
+import io.supervised.engine.admin.http.Fields;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +38,9 @@ class ChildHistoryTest {
         events.size() + 1, MIDNIGHT.plusSeconds(second), kind, child, node, detail, "1"));
   }
 
+  @SuppressWarnings("unchecked") // a record becomes a map of its components
   private Map<String, Object> at(int second) {
-    return ChildHistory.at(MIDNIGHT.plusSeconds(second), events);
+    return (Map<String, Object>) Fields.of(ChildHistory.at(MIDNIGHT.plusSeconds(second), events));
   }
 
   @Test

@@ -111,7 +111,7 @@ class RecentEventsTest {
           .isSortedAccordingTo(Comparator.comparing(RecordedEvent::at))
           .extracting(RecordedEvent::kind)
           .containsExactly("started", "stopped", "crashed", "started");
-      assertThat(ChildHistory.at(CLOCK.instant(), node.about("x", 10))).containsEntry("node", "a");
+      assertThat(ChildHistory.at(CLOCK.instant(), node.about("x", 10)).node()).isEqualTo("a");
     }
   }
 

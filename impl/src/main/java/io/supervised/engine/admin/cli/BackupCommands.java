@@ -4,6 +4,7 @@ import io.supervised.engine.admin.backup.BackupReader;
 import io.supervised.engine.admin.backup.BackupSummary;
 import io.supervised.engine.admin.http.Json;
 import io.supervised.engine.admin.http.TextTable;
+import io.supervised.engine.admin.http.Warning;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,8 +16,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -62,17 +63,20 @@ final class BackupCommands {
     }
 
     final void printSummary(BackupSummary summary) {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("cluster", summary.header().cluster());
-      fields.put("taken", summary.header().taken().toString());
-      fields.put("segments", summary.header().segments());
-      fields.put("children", summary.children());
-      fields.put("bytes", summary.bytes());
-      fields.put(
-          "warnings",
-          summary.trailer().warnings().stream()
-              .map(text -> Map.of("message", text))
-              .toList());
+      record Summary(
+          String cluster,
+          Instant taken,
+          int segments,
+          long children,
+          long bytes,
+          List<Warning> warnings) {}
+      Summary fields = new Summary(
+          summary.header().cluster(),
+          summary.header().taken(),
+          summary.header().segments(),
+          summary.children(),
+          summary.bytes(),
+          Warning.of(summary.trailer().warnings()));
       print(root().json ? Json.of(fields) : TextTable.of(fields));
     }
   }

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes maps, lists, strings, numbers and booleans as JSON. Strings are escaped so that they are also safe within HTML. */
+/** Writes records, maps, lists, strings, numbers and booleans as JSON. Strings are escaped so that they are also safe within HTML. */
 public final class Json {
 
   private final StringBuilder out = new StringBuilder();
@@ -13,7 +13,7 @@ public final class Json {
 
   public static String of(@Nullable Object value) {
     Json json = new Json();
-    json.write(value);
+    json.write(Fields.of(value));
     return json.out.toString();
   }
 

@@ -37,7 +37,8 @@ public final class TextTable {
 
   private TextTable() {}
 
-  public static String of(Object value) {
+  public static String of(Object response) {
+    Object value = Fields.of(response);
     StringBuilder out = new StringBuilder();
     if (value instanceof Map<?, ?> map) {
       map.forEach((name, member) -> write(out, String.valueOf(name), member));

@@ -19,6 +19,7 @@ import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.directory.ChildNames;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -85,6 +86,13 @@ public final class ClusterOperator {
         .orTimeout(SURVEY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .handle((all, someSilent) -> new TreeMap<>(answers))
         .join();
+  }
+
+  /** Returns the names of the members that are missing from the answers of a survey. */
+  public List<String> silent(Map<String, ?> answers) {
+    return addresses().keySet().stream()
+        .filter(node -> !answers.containsKey(node))
+        .toList();
   }
 
   /** As {@link #survey}. Only this node answers while a member may not know the question. */

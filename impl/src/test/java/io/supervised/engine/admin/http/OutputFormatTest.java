@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests JSON and table output. No client may interpret user-supplied text as markup or commands. */
@@ -16,6 +18,18 @@ class OutputFormatTest {
     assertThat(Json.of(Map.of("a\"b", List.of("</script>\n\\", 1, true))))
         .isEqualTo("{\"a\\\"b\":[\"\\u003c/script>\\u000a\\\\\",1,true]}");
     assertThat(Json.of("\u00e9\u2028\ud800")).isEqualTo("\"\\u00e9\\u2028\\ud800\"");
+  }
+
+  @Test
+  void a_record_is_an_object_with_its_present_components_in_order() {
+    record Size(int width, Optional<Integer> height) {}
+    record Box(
+        String name, @Fields.Inline Size size, @Nullable String owner, List<Size> parts) {}
+    Box box =
+        new Box("a", new Size(2, Optional.of(1)), null, List.of(new Size(3, Optional.empty())));
+    assertThat(Json.of(box))
+        .isEqualTo("{\"name\":\"a\",\"width\":2,\"height\":1,\"parts\":[{\"width\":3}]}");
+    assertThat(TextTable.of(List.of(box.size()))).isEqualTo("width  height\n2           1\n");
   }
 
   @Test
