@@ -2,10 +2,12 @@ package io.supervised.cdi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.supervised.Child;
 import io.supervised.ChildContext;
 import io.supervised.ChildName;
+import io.supervised.ChildSpec;
 import io.supervised.Entities;
 import io.supervised.FormerNames;
 import io.supervised.IdPage;
@@ -295,6 +297,94 @@ class EntitiesTest {
   void an_on_demand_bean_that_is_injected_without_a_name_is_reported() {
     assertThat(WARNINGS).filteredOn(line -> line.contains("SUPV05932")).hasSize(2);
     assertThat(shop.cart.id()).isEqualTo("cart");
+  }
+
+  @Test
+  void the_names_of_entities_are_reserved() {
+    assertThatThrownBy(() -> supervisor.child(Cart.class, "order/1").run(Cart::add))
+        .isInstanceOf(NoSuchChildException.class);
+    assertThatThrownBy(() ->
+            supervisor.startChild(ChildSpec.of(Cart.class).named("order/1").build()))
+        .hasMessageContaining("SUPV05903");
+    assertThatThrownBy(
+            () -> supervisor.startChild(ChildSpec.of(Order.class).named("1").build()))
+        .hasMessageContaining("SUPV05903");
+
+    assertThat(shop.orders.get(1).add()).isEqualTo(1);
+  }
+
+  @Dependent
+  static class ByClass {
+    @Inject
+    Order order;
+  }
+
+  @Dependent
+  static class ByInterface {
+    @Inject
+    Counting customer;
+  }
+
+  @Dependent
+  static class ByReference {
+    @Inject
+    Child<Order> order;
+  }
+
+  @Dependent
+  static class Misnamed {
+    @Inject
+    @ChildName("order/1")
+    Order order;
+
+    @Inject
+    Entities<Cart> carts;
+  }
+
+  @SupervisedEntity(name = "order")
+  static class SameName extends Counter {}
+
+  @SupervisedEntity
+  static class Stateless {}
+
+  @SupervisedEntity(expireAfter = "10m")
+  static class ShortLived extends Counter {}
+
+  @Supervised
+  @SupervisedEntity
+  static class Both extends Counter {}
+
+  @Test
+  void wrong_definitions_are_reported_together() {
+    Throwable thrown = catchThrowable(() -> Application.start(
+            TestPorts.draw(),
+            Map.of("supervised.bean.client.expire-after", "1m"),
+            Order.class,
+            Customer.class,
+            Cart.class,
+            ByClass.class,
+            ByInterface.class,
+            ByReference.class,
+            Misnamed.class,
+            SameName.class,
+            Stateless.class,
+            ShortLived.class,
+            Both.class)
+        .close());
+
+    assertThat(thrown)
+        .message()
+        .contains("for 10 reason(s)")
+        .containsPattern("SUPV05930.*ByClass.order")
+        .containsPattern("SUPV05930.*ByInterface.customer")
+        .containsPattern("SUPV05930.*ByReference.order")
+        .containsPattern("SUPV00113.*Misnamed.order")
+        .containsPattern("SUPV00113.*Misnamed.carts")
+        .containsPattern("SUPV00102.*SameName")
+        .containsPattern("SUPV00101.*Stateless")
+        .containsPattern("SUPV00101.*ShortLived")
+        .containsPattern("SUPV00101.*Customer")
+        .containsPattern("SUPV00101.*Both");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.supervised.engine;
 
 import io.supervised.Child;
+import io.supervised.ChildSpec;
 import io.supervised.engine.base.stub.StubClass;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.ChildReference;
@@ -32,6 +33,17 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   EntityType entityType(Class<?> type) {
     return EntityType.of(type, beans).orElseThrow(() -> EngineLog.LOG.noEntityType(type.getName()));
+  }
+
+  /** Refuses an explicit start that would take the name of an entity, or create an entity without an id. */
+  void checkEntityName(ChildSpec<?> spec) {
+    for (SupervisedBean bean : beans) {
+      if ((bean.type() == spec.type()
+              || (spec.type().isInterface() && spec.type().isAssignableFrom(bean.type())))
+          && !EntityType.permits(beans, bean, spec.name())) {
+        throw EngineLog.LOG.entityName(spec.name(), bean.name());
+      }
+    }
   }
 
   /** Sets the node that is starting, or null after it has stopped. */

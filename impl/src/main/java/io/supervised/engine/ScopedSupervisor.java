@@ -62,7 +62,7 @@ public class ScopedSupervisor extends ScopedQueries {
   @Override
   public <T> Child<T> startChild(ChildSpec<T> spec) {
     BlockingGuard.check("startChild");
-    ChildSpec<T> full = scope.full(spec);
+    ChildSpec<T> full = full(spec);
     String description = ChildOperations.describeStart(full);
     ChildOperations operations = operations(description);
     throwIfRejected(operations.await(description, operations.start(full)));
@@ -74,7 +74,7 @@ public class ScopedSupervisor extends ScopedQueries {
     requireNonNull(spec, "spec");
     CompletableFuture<Child<T>> child = new CompletableFuture<>();
     try {
-      ChildSpec<T> full = scope.full(spec);
+      ChildSpec<T> full = full(spec);
       ChildOperations operations = operations(ChildOperations.describeStart(full));
       var unused = operations
           .start(full)
@@ -101,6 +101,11 @@ public class ScopedSupervisor extends ScopedQueries {
     }
   }
 
+  private <T> ChildSpec<T> full(ChildSpec<T> spec) {
+    slot.checkEntityName(spec);
+    return scope.full(spec);
+  }
+
   private static void throwIfRejected(StartResult result) {
     if (result instanceof Rejected rejected) {
       throw rejected.why();
@@ -116,7 +121,7 @@ public class ScopedSupervisor extends ScopedQueries {
     List<Integer> indexes = new ArrayList<>();
     for (int index = 0; index < results.length; index++) {
       try {
-        valid.add(scope.full(given.get(index)));
+        valid.add(full(given.get(index)));
         indexes.add(index);
       } catch (IllegalArgumentException invalid) {
         results[index] = new Rejected(given.get(index).name(), invalid);

@@ -1,15 +1,13 @@
 package com.example.shop;
 
-import io.supervised.Atomic;
 import io.supervised.Child;
 import io.supervised.ChildContext;
-import io.supervised.Durability;
+import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
-import io.supervised.Supervised;
-import io.supervised.Supervisor;
+import io.supervised.SupervisedEntity;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.UUID;
@@ -19,12 +17,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * One order: it reserves stock, waits for the payment, and releases the stock if none arrives. Each
  * method commits its state, reminders and messages together or not at all.
  */
-@Supervised(
-    onDemand = true,
-    names = "order-.+",
-    passivateAfter = "1m",
-    durability = Durability.EACH_CALL)
-@Atomic
+@SupervisedEntity
 public class Order {
 
   private static final String TIMEOUT = "payment-timeout";
@@ -51,7 +44,7 @@ public class Order {
   ChildContext self;
 
   @Inject
-  Supervisor supervisor;
+  Entities<Stock> stocks;
 
   @Inject
   @ConfigProperty(name = "shop.payment-timeout")
@@ -72,7 +65,7 @@ public class Order {
       expect(Status.NEW);
       item = wanted;
       status = Status.RESERVING;
-      self.sendReliably(stock(), new Stock.Reserve(self.name(), item.quantity()));
+      self.sendReliably(stock(), new Stock.Reserve(self.id(), item.quantity()));
     }
     return summary();
   }
@@ -108,7 +101,7 @@ public class Order {
   }
 
   private Child<Stock> stock() {
-    return supervisor.child(Stock.class, "stock-" + item.sku());
+    return stocks.child(item.sku());
   }
 
   private void expect(Status expected) {

@@ -1,7 +1,6 @@
 package com.example.shop;
 
-import io.supervised.Child;
-import io.supervised.Supervisor;
+import io.supervised.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -14,46 +13,49 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
 
 /** Orders over HTTP. Every request can go to any node, and is safe to retry. */
-@Path("orders/{id}")
+@Path("orders")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class OrderResource {
 
   @Inject
-  Supervisor supervisor;
+  Entities<Order> orders;
+
+  /** The ids of all orders. A service with many orders would return pages. */
+  @GET
+  public List<String> list() {
+    return orders.ids().toList();
+  }
 
   @PUT
+  @Path("{id}")
   @Consumes(MediaType.APPLICATION_JSON)
   public Order.Summary place(@PathParam("id") String id, Order.Item item) {
     Requests.check(item != null && item.quantity() > 0, "quantity must be positive");
     Requests.identifier("sku", item.sku());
-    return order(id).call(order -> order.place(item));
+    return orders.get(Requests.identifier("id", id)).place(item);
   }
 
   @GET
+  @Path("{id}")
   public Order.Summary get(@PathParam("id") String id) {
-    return existing(id).call(Order::summary);
+    return existing(id).summary();
   }
 
   @POST
-  @Path("payment")
+  @Path("{id}/payment")
   public Order.Summary pay(@PathParam("id") String id, @HeaderParam("Idempotency-Key") String key) {
     Requests.identifier("Idempotency-Key", key);
-    return existing(id).call(order -> order.pay(key));
+    return existing(id).pay(key);
   }
 
-  private Child<Order> order(String id) {
-    return supervisor.child(Order.class, "order-" + Requests.identifier("id", id));
-  }
-
-  /** Any call would create the order on demand. */
-  private Child<Order> existing(String id) {
-    Child<Order> order = order(id);
-    if (!supervisor.exists(order.name())) {
-      throw new NotFoundException(Problems.response(404, "There is no order " + id));
-    }
-    return order;
+  private Order existing(String id) {
+    return orders
+        .ifExists(Requests.identifier("id", id))
+        .orElseThrow(
+            () -> new NotFoundException(Problems.response(404, "There is no order " + id)));
   }
 }

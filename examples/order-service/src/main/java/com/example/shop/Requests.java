@@ -3,7 +3,7 @@ package com.example.shop;
 import jakarta.ws.rs.BadRequestException;
 import java.util.regex.Pattern;
 
-/** Rejects invalid input before it can create a child. */
+/** Rejects invalid input before it can create an entity. */
 final class Requests {
 
   private static final Pattern IDENTIFIER = Pattern.compile("[\\w-]{1,64}");

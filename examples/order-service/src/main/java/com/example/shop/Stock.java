@@ -1,23 +1,16 @@
 package com.example.shop;
 
-import io.supervised.Atomic;
 import io.supervised.ChildContext;
-import io.supervised.Durability;
+import io.supervised.Entities;
 import io.supervised.IdempotencyKey;
 import io.supervised.Keep;
 import io.supervised.ReadOnly;
 import io.supervised.Receive;
-import io.supervised.Supervised;
-import io.supervised.Supervisor;
+import io.supervised.SupervisedEntity;
 import jakarta.inject.Inject;
 
 /** The stock of one product. Its calls run one at a time, so it never oversells. */
-@Supervised(
-    onDemand = true,
-    names = "stock-.+",
-    passivateAfter = "10m",
-    durability = Durability.EACH_CALL)
-@Atomic
+@SupervisedEntity
 public class Stock {
 
   public record Reserve(String order, int quantity) {}
@@ -28,7 +21,7 @@ public class Stock {
   ChildContext self;
 
   @Inject
-  Supervisor supervisor;
+  Entities<Order> orders;
 
   @Keep
   private long available;
@@ -45,8 +38,7 @@ public class Stock {
     if (granted) {
       available -= request.quantity();
     }
-    self.sendReliably(
-        supervisor.child(Order.class, request.order()), new Order.Reservation(granted));
+    self.sendReliably(orders.child(request.order()), new Order.Reservation(granted));
   }
 
   @Receive

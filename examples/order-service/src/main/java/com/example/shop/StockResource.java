@@ -1,7 +1,6 @@
 package com.example.shop;
 
-import io.supervised.Child;
-import io.supervised.Supervisor;
+import io.supervised.Entities;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -24,12 +23,12 @@ public class StockResource {
   public record Level(long available) {}
 
   @Inject
-  Supervisor supervisor;
+  Entities<Stock> stocks;
 
   @GET
   public Level get(@PathParam("sku") String sku) {
-    Child<Stock> stock = stock(sku);
-    return new Level(supervisor.exists(stock.name()) ? stock.call(Stock::available) : 0);
+    return new Level(
+        stocks.ifExists(Requests.identifier("sku", sku)).map(Stock::available).orElse(0L));
   }
 
   @POST
@@ -38,10 +37,6 @@ public class StockResource {
       @PathParam("sku") String sku, @HeaderParam("Idempotency-Key") String key, Units units) {
     Requests.identifier("Idempotency-Key", key);
     Requests.check(units != null && units.quantity() > 0, "quantity must be positive");
-    return new Level(stock(sku).call(stock -> stock.restock(key, units.quantity())));
-  }
-
-  private Child<Stock> stock(String sku) {
-    return supervisor.child(Stock.class, "stock-" + Requests.identifier("sku", sku));
+    return new Level(stocks.get(Requests.identifier("sku", sku)).restock(key, units.quantity()));
   }
 }

@@ -47,6 +47,7 @@ class HttpTest {
     expect(400, "PUT", "orders/2", "", "{\"sku\":\"tea\",\"quantity\":-1}");
     expect(400, "PUT", "orders/2", "", "{");
     expect(404, "GET", "orders/2", "", "");
+    assertEquals("[\"1\"]", expect(200, "GET", "orders", "", ""));
     assertEquals("{\"available\":7}", expect(200, "GET", "stock/tea", "", ""));
   }
 

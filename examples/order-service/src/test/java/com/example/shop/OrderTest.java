@@ -24,7 +24,7 @@ class OrderTest {
     Order.Summary paid = order(node, "paid").pay("payment-1");
     assertEquals(5, tea(node).available());
 
-    TestNode host = cluster.nodeOf("order-unpaid");
+    TestNode host = cluster.nodeOf("order/unpaid");
     host.kill();
     cluster.advanceTime(Duration.ofMinutes(30));
 
@@ -36,10 +36,10 @@ class OrderTest {
   }
 
   private static Order order(TestNode node, String id) {
-    return node.supervisor().child(Order.class, "order-" + id).proxy();
+    return node.supervisor().entities(Order.class).get(id);
   }
 
   private static Stock tea(TestNode node) {
-    return node.supervisor().child(Stock.class, "stock-tea").proxy();
+    return node.supervisor().entities(Stock.class).get("tea");
   }
 }

@@ -31,7 +31,7 @@ public final class TimerClock implements InstantSource {
   }
 
   /** As {@link System#nanoTime}: only differences have a meaning. */
-  long nanoTime() {
+  public long nanoTime() {
     if (!isSimulated()) {
       return System.nanoTime();
     }

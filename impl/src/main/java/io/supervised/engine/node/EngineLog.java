@@ -206,6 +206,13 @@ public interface EngineLog extends BasicLogger {
   IllegalArgumentException invalidId(String type, String fault, int maxLength);
 
   @Message(
+      id = 5903,
+      value =
+          "Child '%s' of bean '%s' cannot be started: the names type/id belong to the entities of that type, which have no other names."
+              + " Take the name of an entity from Entities.child(id), and choose another name for any other child")
+  IllegalArgumentException entityName(String child, String bean);
+
+  @Message(
       id = 5902,
       value =
           "The entities of type '%s' cannot be looked up, because this node has lost quorum and its view may be outdated. Retry later, or on another node")

@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.child.NodeDeliveries;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.DesiredState;
@@ -27,7 +28,11 @@ record ReceiverDirectory(NodeWiring parts, UnaryOperator<String> localName)
         .filter(bean -> type.isAssignableFrom(bean.type()))
         .toList();
     // Another node may have a bean that this one lacks, and startChild accepts any name.
-    return beans.isEmpty() || beans.stream().anyMatch(bean -> mayHave(bean, name)) || exists(child);
+    return beans.isEmpty()
+        || beans.stream()
+            .anyMatch(
+                bean -> mayHave(bean, name) && EntityType.permits(parts.names.beans(), bean, name))
+        || exists(child);
   }
 
   private static boolean mayHave(SupervisedBean bean, String name) {

@@ -65,6 +65,9 @@ public final class EntryCodec {
       if (!passivated.work().isNone()) {
         passivated.work().write(out);
       }
+      if (passivated.work().isExpiry()) {
+        out.writeLong(passivated.work().idleSince());
+      }
     }
     return out.toByteArray();
   }
@@ -223,10 +226,7 @@ public final class EntryCodec {
     if (desired instanceof DesiredState.Ended ended) {
       boolean temporary = in.remaining() > 0 && in.readBoolean();
       return ended.isLegacyPassivation() && in.remaining() > 0
-          ? new DesiredState.Passivated(
-              in.readUuid(),
-              StoredSpec.read(in),
-              in.remaining() > 0 ? PendingWork.read(in) : PendingWork.NONE)
+          ? new DesiredState.Passivated(in.readUuid(), StoredSpec.read(in), work(in))
           : new DesiredState.Ended(ended.operation(), temporary);
     } else if (desired instanceof DesiredState.SavedState kept) {
       Snapshot state = kept.state();
@@ -319,5 +319,10 @@ public final class EntryCodec {
 
   private static Token token(WireInput in) throws IOException {
     return new Token(in.readLong(), in.readUTF(), in.readLong(), in.readLong());
+  }
+
+  private static PendingWork work(WireInput in) throws IOException {
+    PendingWork work = in.remaining() > 0 ? PendingWork.read(in) : PendingWork.NONE;
+    return in.remaining() > 0 ? PendingWork.expiry(work.due(), in.readLong()) : work;
   }
 }

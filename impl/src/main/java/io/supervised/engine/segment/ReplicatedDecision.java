@@ -113,7 +113,10 @@ final class ReplicatedDecision {
   /** The child keeps its identity and state, without an instance. */
   void passivate(UUID startId, PendingWork work) {
     make(
-        new DesiredState.Passivated(startId, record.spec(), work),
+        new DesiredState.Passivated(
+            startId,
+            record.spec(),
+            work.isNone() ? context.node().expiry(name, record.spec()) : work),
         null,
         record.history().passivated());
   }

@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -53,6 +54,11 @@ public interface SegmentEnvironment {
   default CompletionStage<Optional<DesiredState.Passivated>> identify(
       String child, Optional<StoredSpec> wanted) {
     return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** The expiry of a child that is being passivated without pending deliveries; none unless it is an entity that expires. */
+  default PendingWork expiry(String child, StoredSpec spec) {
+    return PendingWork.NONE;
   }
 
   /** Whether a child with this specification may run on this node at all. */

@@ -71,8 +71,8 @@ public record SegmentPassivation(SegmentSupervisor segment) {
   }
 
   /** Terminates a passivated child unless it has been activated since. */
-  public void expire(String child, ChildEntry passivated) {
-    var unused = segment.resolving(
+  public CompletionStage<Reply> expire(String child, ChildEntry passivated) {
+    return segment.resolving(
         child,
         Reply.of(Kind.UNSETTLED),
         () -> isUnchanged(child, passivated)

@@ -3,6 +3,7 @@ package io.supervised.engine.segment;
 import io.supervised.ChildInfo;
 import io.supervised.ChildState;
 import io.supervised.Token;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
@@ -82,8 +83,11 @@ record SegmentRestore(SegmentSupervisor segment) {
   private DesiredState inactive(SavedChild child) {
     DesiredState desired = child.desired();
     if (desired instanceof DesiredState.Passivated passivated) {
-      return new DesiredState.Passivated(
-          passivated.startId(), passivated.spec()); // nothing is due before all are loaded
+      // No delivery is due before all are loaded, and the idle time of an entity starts again.
+      PendingWork work = child.work().isNone()
+          ? segment.context().node().expiry(child.name(), passivated.spec())
+          : PendingWork.NONE;
+      return new DesiredState.Passivated(passivated.startId(), passivated.spec(), work);
     } else if (!child.wasActive()) {
       return desired;
     }

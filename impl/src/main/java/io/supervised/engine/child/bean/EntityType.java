@@ -82,6 +82,16 @@ public record EntityType(String name) {
         });
   }
 
+  /** Whether a new child of a bean may have a name: an entity has a name of its type, and no other child has such a name. */
+  public static boolean permits(
+      Collection<SupervisedBean> beans, SupervisedBean bean, String child) {
+    return bean.entity().isPresent()
+        ? bean.policy().onDemand().orElseThrow().names().matcher(child).matches()
+        : beans.stream()
+            .flatMap(other -> other.entity().stream())
+            .noneMatch(type -> child.startsWith(type.prefix()));
+  }
+
   /** The start of all child names of this type. */
   public String prefix() {
     return name + SEPARATOR;

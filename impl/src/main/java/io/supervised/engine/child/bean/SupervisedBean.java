@@ -4,6 +4,7 @@ import io.supervised.Run;
 import io.supervised.TransactionalState;
 import io.supervised.engine.child.state.StateRules;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -168,5 +169,10 @@ public record SupervisedBean(
   /** The type whose entities its children are, if any. */
   public Optional<EntityType> entity() {
     return policy.onDemand().flatMap(OnDemand::entity);
+  }
+
+  /** How long its entities may be idle before they are deleted; empty for no limit. */
+  public Optional<Duration> expiry() {
+    return policy.onDemand().flatMap(OnDemand::expiry);
   }
 }

@@ -2,8 +2,10 @@ package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
 import io.supervised.engine.child.CallReport;
+import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.StateFlush;
 import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
@@ -21,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the supervisors of all segments with this node's identity and resources. For the thread of the segments. */
@@ -48,6 +51,25 @@ final class HostEnvironment implements SegmentEnvironment {
   @Override
   public Instant now() {
     return Instant.now();
+  }
+
+  @Override
+  public PendingWork expiry(String child, StoredSpec spec) {
+    Optional<Duration> limit = bean(spec).flatMap(SupervisedBean::expiry);
+    if (limit.isEmpty()) {
+      return PendingWork.NONE;
+    }
+    ChildHost children = host.children();
+    long now = children.timerClock().nanoTime();
+    long lastUse =
+        children.find(child).map(live -> live.idleSince().orElse(now)).orElse(now);
+    long idleSince =
+        children.deliveries().clock().millis() - TimeUnit.NANOSECONDS.toMillis(now - lastUse);
+    long due = idleSince + limit.get().toMillis();
+    // Below level 3 the entity is activated at that time, and its idle time starts again.
+    return children.rollout().allows(3)
+        ? PendingWork.expiry(due, idleSince)
+        : new PendingWork(due, 0, 0);
   }
 
   @Override

@@ -204,10 +204,9 @@ public final class HostedSegment implements SegmentChildren {
         .flatMap(bean -> bean.policy().onDemand())
         .filter(demand -> !demand.passivates())
         .flatMap(OnDemand::idleTimeout)
-        .ifPresent(delay -> host.threads()
-            .after(
-                delay.toMillis(),
-                () -> new SegmentPassivation(supervisor).expire(child, passivated)));
+        .ifPresent(delay -> host.threads().after(delay.toMillis(), () -> {
+          var unused = new SegmentPassivation(supervisor).expire(child, passivated);
+        }));
   }
 
   SegmentStates states() {

@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Activates passivated children when a cron tick, a reminder or an outgoing message is due. Thread-safe. */
+/** Activates passivated children when a cron tick, a reminder or an outgoing message is due, and deletes expired entities. Thread-safe. */
 public final class DueWakeup {
 
   /** The interval at which {@link #check} is to be called. */
@@ -161,10 +161,12 @@ public final class DueWakeup {
         .flatMap(cron -> cron.dueTime(entry.history().ticks(), host.startedAt()).stream());
   }
 
-  /** Completes with whether the child was activated. */
+  /** Completes with whether the child was activated or deleted. */
   private CompletionStage<Boolean> activate(
       String child, ChildEntry entry, SegmentPassivation segment) {
-    if (!isDue(child, entry)
+    if (hasExpired(child, entry)) {
+      return segment.expire(child, entry).thenApply(reply -> !ChildOperations.isUnsettled(reply));
+    } else if (!isDue(child, entry)
         || (host.problems().startFailure(child).isPresent() && !mayRetry(child))) {
       return CompletableFuture.completedFuture(false);
     } else if (entry.isLegacyPassivation()) {
@@ -177,6 +179,20 @@ public final class DueWakeup {
           false); // the outcome is not known, so it is checked again
     }
     return segment.wake(child).thenApply(reply -> !ChildOperations.isUnsettled(reply));
+  }
+
+  /**
+   * An entity that a new release or setting retains for longer is activated instead, as is one that has missed a cron tick. A node
+   * without the bean cannot decide.
+   */
+  private boolean hasExpired(String child, ChildEntry entry) {
+    return entry.work().isExpiry()
+        && dueTime(child, entry).equals(entry.due())
+        && children
+            .beansOf(child, entry)
+            .flatMap(bean -> bean.expiry().stream())
+            .anyMatch(
+                limit -> clock.get().toEpochMilli() - entry.work().idleSince() >= limit.toMillis());
   }
 
   /** Cron ticks follow the clock of the timers, even if a test has advanced that of the reminders. */

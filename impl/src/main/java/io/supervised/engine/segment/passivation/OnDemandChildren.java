@@ -6,6 +6,7 @@ import io.supervised.StartResult;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.bean.BeanNames;
+import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Codec;
@@ -135,7 +136,8 @@ public final class OnDemandChildren {
 
   private Stream<SupervisedBean> candidates(String child) {
     String name = localName.apply(child);
-    return beans.stream().filter(bean -> allowsName(name, bean));
+    return beans.stream()
+        .filter(bean -> allowsName(name, bean) && EntityType.permits(beans, bean, name));
   }
 
   public LegacyPassivation legacy() {
