@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Connects the routes of the admin endpoint to the running node. */
@@ -61,7 +62,8 @@ final class AdminWiring {
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",
-        request -> Response.of(Map.of("segments", node.acceptLoss().size())));
+        request -> Response.of(new TreeMap<>(
+            Map.of("rows", node.acceptLostRows(), "segments", node.acceptLoss().size()))));
     BackupRoutes.addTo(routes, MaintenanceWiring.backups(node));
     return routes;
   }

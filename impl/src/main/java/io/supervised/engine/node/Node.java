@@ -22,6 +22,7 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.replica.ReplicaManager;
+import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.command.ChildOperations;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.directory.Directory;
@@ -121,6 +122,11 @@ public final class Node {
     List<PlannedMove> plan = parts.planner.plan();
     parts.loop.post(new Rebalance());
     return plan;
+  }
+
+  /** Accepts that the store's database has lost rows, and returns whether it had. */
+  public boolean acceptLostRows() {
+    return parts.configuration.cluster().store().map(Store::acceptLoss).orElse(false);
   }
 
   /** Makes the segments that have no current replica available, and returns them. */

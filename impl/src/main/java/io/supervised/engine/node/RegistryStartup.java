@@ -67,8 +67,11 @@ final class RegistryStartup {
             parts.name,
             parts.configuration.cluster().startTimeout(),
             parts.connections.cluster()::segmentOf,
+            parts.connections.cluster()::segmentOfKey,
             parts.connections.cluster().replicas().map(ReplicaManager::journal))
         .restore(this::start);
+    // nodes of release 95a146de write rows without the indexed columns
+    store.migrateWhile(() -> parts.formats.allows(3) && parts.loop.state().leads());
     parts.discarded.report(restored.discarded());
     marks = restored.marks();
     if (restored.lastRound() > 0) {

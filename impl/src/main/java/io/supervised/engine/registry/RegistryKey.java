@@ -39,6 +39,11 @@ public final class RegistryKey {
     return key.indexOf(INTERNAL) >= 0;
   }
 
+  /** Whether a key holds a page of receipts of a child that does not belong to one node. */
+  public static boolean isPage(String key) {
+    return name(childOf(key)).startsWith(INTERNAL + "page:");
+  }
+
   /** The child's key for a state key; any other key is returned unchanged. */
   public static String childOf(String key) {
     return isState(key) ? key.substring(1) : key;

@@ -6,6 +6,7 @@ import io.supervised.ClusterNode;
 import io.supervised.Restart;
 import io.supervised.RestartLimit;
 import io.supervised.Token;
+import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.codec.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,6 +45,15 @@ public final class TestEntries {
         StoredSpec.ANYWHERE,
         "EUR".getBytes(StandardCharsets.UTF_8));
     return decided(new DesiredState.Started(new UUID(0, operation), spec), written(grant, 1));
+  }
+
+  /** A child of the bean {@code cart} that was passivated under that grant, with a due time or {@link PendingWork#NEVER}. */
+  public static ChildEntry passivated(long grant, long due) {
+    DesiredState.Started started = (DesiredState.Started) started(grant, 1).desired();
+    return decided(
+        new DesiredState.Passivated(
+            started.operation(), started.spec(), new PendingWork(due, 0, 0)),
+        written(grant, 1));
   }
 
   /** A user has terminated the name under that grant. */

@@ -2,8 +2,10 @@ package io.supervised.engine.admin.cli;
 
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.EntryIndexes;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that print a script, and need no cluster. */
@@ -19,13 +21,28 @@ final class ScriptCommands {
     @Parameters(paramLabel = "DIALECT", description = "One of ${COMPLETION-CANDIDATES}.")
     Dialect dialect = Dialect.STANDARD;
 
+    @Option(
+        names = "--upgrade",
+        description = "Print the SQL that indexes the store's table of an earlier release.")
+    boolean upgrade;
+
     @Override
     public Integer call() {
-      StringBuilder script = new StringBuilder(
-          "-- The nodes' database user needs SELECT, INSERT, UPDATE and DELETE on these tables.\n");
+      if (upgrade) {
+        return print(
+            "-- Run each statement in a transaction of its own. The nodes can keep running.\n"
+                + EntryIndexes.script(dialect, true));
+      }
+      StringBuilder script = new StringBuilder("""
+        -- The nodes' database user needs SELECT, INSERT, UPDATE and DELETE on these tables.
+        -- If supervised_entry exists without the column status, print this script with --upgrade.
+        """);
       for (DatabaseRole role : DatabaseRole.values()) {
         script.append("\n-- For ").append(role.key()).append('\n');
         role.tables().forEach(table -> script.append(table.script(dialect)));
+        if (role == DatabaseRole.STORE) {
+          script.append(EntryIndexes.script(dialect, false));
+        }
       }
       return print(script.toString());
     }

@@ -39,6 +39,13 @@ public enum Dialect {
         .orElse(STANDARD);
   }
 
+  /** The clause that limits the rows of an ordered query. */
+  public String limit(int rows) {
+    return this == MYSQL || this == MARIADB
+        ? " LIMIT " + rows
+        : " OFFSET 0 ROWS FETCH FIRST " + rows + " ROWS ONLY";
+  }
+
   String bytesType() {
     return bytesType;
   }

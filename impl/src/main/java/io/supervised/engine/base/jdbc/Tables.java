@@ -1,6 +1,7 @@
 package io.supervised.engine.base.jdbc;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The definitions of all tables, from which nodes create them and the command line prints them. */
 public final class Tables {
@@ -8,13 +9,16 @@ public final class Tables {
   public static final TableDefinition ENTRY = new TableDefinition(
       "supervised_entry",
       "SELECT id, cluster_name, newness, content FROM supervised_entry WHERE id = ''",
-      dialect -> List.of(
-          // SQL Server scans the table if a Unicode parameter meets its default collation
-          "id VARCHAR(64)" + (dialect == Dialect.SQLSERVER ? dialect.exactCollation() : "")
-              + " NOT NULL PRIMARY KEY",
-          clusterName(dialect),
-          "newness VARCHAR(200) NOT NULL",
-          "content " + dialect.bytesType() + " NOT NULL"));
+      dialect -> Stream.concat(
+              Stream.of(
+                  // SQL Server scans the table if a Unicode parameter meets its default collation
+                  "id VARCHAR(64)" + (dialect == Dialect.SQLSERVER ? dialect.exactCollation() : "")
+                      + " NOT NULL PRIMARY KEY",
+                  clusterName(dialect),
+                  "newness VARCHAR(200) NOT NULL",
+                  "content " + dialect.bytesType() + " NOT NULL"),
+              EntryIndexes.COLUMNS.stream())
+          .toList());
 
   public static final TableDefinition NODES = new TableDefinition(
       "supervised_nodes",

@@ -27,6 +27,7 @@ public record StoreRecovery(
     String node,
     Duration timeout,
     ToIntFunction<String> segmentOf,
+    ToIntFunction<String> segmentOfKey,
     Optional<ReplicaJournal> replicas) {
 
   /**
@@ -46,9 +47,10 @@ public record StoreRecovery(
    */
   public Restored restore(Supplier<ReplicatedMap> data) throws InterruptedException {
     long startNanos = System.nanoTime();
-    Map<String, byte[]> storedEntries = store.open(node);
+    store.open(node, segmentOfKey);
+    Map<String, byte[]> storedEntries = store.load();
     Map<String, byte[]> replicaStates = new HashMap<>();
-    long lastRound = 0;
+    long lastRound = store.lastArchivedRound();
     for (Map.Entry<String, byte[]> entry : storedEntries.entrySet()) {
       if (ReplicaJournal.isKey(entry.getKey())) {
         replicaStates.put(entry.getKey(), entry.getValue());

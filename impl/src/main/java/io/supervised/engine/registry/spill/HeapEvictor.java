@@ -16,9 +16,6 @@ import java.util.WeakHashMap;
  */
 public final class HeapEvictor {
 
-  /** Pages of idempotency results are states without a child, like horizons, but numerous. */
-  private static final String PAGE = "\u0005page:";
-
   private final SpillFile file;
   private final Set<Segment> segments =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -84,7 +81,8 @@ public final class HeapEvictor {
             || !isPassivated(child, entry);
       }
       String name = RegistryKey.name(child);
-      return !name.isEmpty() && Character.isISOControl(name.charAt(0)) && !name.startsWith(PAGE);
+      // pages of receipts are states without a child, like horizons, but numerous
+      return !name.isEmpty() && Character.isISOControl(name.charAt(0)) && !RegistryKey.isPage(name);
     }
 
     private static boolean isPassivated(String key, byte[] entry) {

@@ -4,22 +4,29 @@ import io.supervised.StartupException;
 import io.supervised.engine.base.jdbc.DatabaseRole;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.base.jdbc.TransactionRunner;
+import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.spill.SpillMap;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import io.supervised.engine.registry.store.Store.Entries;
+import io.supervised.engine.registry.store.Timeline.Stamp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import javax.sql.DataSource;
 
 /** A store in the application's database, in which all nodes write to one table. */
@@ -53,19 +60,26 @@ final class DatabaseLocation implements StoreLocation {
     return Path.of(System.getProperty("java.io.tmpdir"));
   }
 
+  void indexBy(ToIntFunction<String> segmentOfKey) {
+    table.indexBy(segmentOfKey);
+  }
+
   @Override
   public Opened open(String node, FailurePolicy policy, SpillFile spill) {
-    try {
-      Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
-      TableBackend rows = new TableBackend(entries, policy.hardLimit());
-      Duration timeToRead = timeToRead(transactions.within(READ_TIMEOUT, table::count));
-      rows.stamp(READ_TIMEOUT);
-      transactions.within(timeToRead, connection -> {
-        table.read(connection, entries::put);
+    TableBackend rows = new TableBackend(policy);
+    return starting(() -> {
+      transactions.within(READ_TIMEOUT, connection -> {
         table.checkWritable(connection);
-        return entries;
+        return true;
       });
-      return new Opened(entries, rows);
+      rows.stamp(READ_TIMEOUT);
+      return new Opened(progress -> starting(() -> rows.load(spill, progress)), rows);
+    });
+  }
+
+  private static <V> V starting(Callable<V> step) {
+    try {
+      return step.call();
     } catch (StartupException clear) {
       throw clear;
     } catch (Exception unusable) {
@@ -74,28 +88,20 @@ final class DatabaseLocation implements StoreLocation {
   }
 
   @Override
-  public void read(BiConsumer<String, byte[]> action) throws Exception {
-    transactions.withoutSetup(
-        timeToRead(transactions.withoutSetup(READ_TIMEOUT, table::count)), connection -> {
-          table.read(connection, action);
-          return true;
-        });
-  }
-
-  private static Duration timeToRead(long rows) {
-    return READ_TIMEOUT.plus(PER_ROW.multipliedBy(rows));
-  }
-
-  @Override
   public boolean isShared() {
     return true;
   }
 
-  private final class TableBackend implements StoreBackend {
+  /** The table as one incarnation of a node uses it. */
+  final class TableBackend implements StoreBackend {
 
     private final Duration limit;
     private final AtomicBoolean stale = new AtomicBoolean();
-    private final RollbackDetector timeline = new RollbackDetector(table, () -> stale.set(true));
+    private final boolean refuses;
+    private final TableMigration migration =
+        new TableMigration(table, new TransactionRunner(dataSource, EntryTable.DEFINITION));
+    private final RollbackDetector timeline =
+        new RollbackDetector(table, () -> stale.set(true), migration::observe);
     private final RowWriter writer = new RowWriter(table, timeline);
 
     /** Separate, so that checks which hang do not count against the writes. */
@@ -105,11 +111,77 @@ final class DatabaseLocation implements StoreLocation {
     private volatile boolean unreachable;
 
     /** The entries read at startup, which need not be written while the node restores them. */
-    private volatile Map<String, byte[]> known;
+    private volatile Map<String, byte[]> known = Map.of();
 
-    TableBackend(Map<String, byte[]> known, Duration limit) {
-      this.known = known;
-      this.limit = limit;
+    TableBackend(FailurePolicy policy) {
+      this.limit = policy.hardLimit();
+      this.refuses = policy.refuses();
+    }
+
+    TableMigration migration() {
+      return migration;
+    }
+
+    EntryArchive archive(Function<EntryChange, CompletionStage<Void>> writes) {
+      return new TableArchive(
+          table,
+          new TransactionRunner(dataSource, EntryTable.DEFINITION),
+          limit,
+          timeline,
+          migration,
+          writes);
+    }
+
+    private boolean skipsArchivedRows() {
+      return refuses && migration.isComplete();
+    }
+
+    private Map<String, byte[]> load(SpillFile spill, Runnable progress) throws Exception {
+      Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
+      reload((key, entry) -> {
+        progress.run();
+        entries.put(key, entry);
+      });
+      known = entries;
+      return entries;
+    }
+
+    /** As {@link #read}, for entries that no node has in memory. */
+    void reload(BiConsumer<String, byte[]> action) throws Exception {
+      boolean skips = skipsArchivedRows();
+      if (skips) {
+        checks.inAnyMode(READ_TIMEOUT, connection -> {
+          timeline.losses().raiseFloor(connection, timeline.stamp(connection));
+          return true;
+        });
+      }
+      read(skips, action);
+    }
+
+    /** The last round of the rows that {@link #load} skips. */
+    long lastArchivedRound() {
+      return skipsArchivedRows()
+          ? starting(() -> transactions.withoutSetup(
+              READ_TIMEOUT, connection -> TableArchive.lastRound(table, connection)))
+          : 0;
+    }
+
+    /** Returns whether there was a loss to accept. */
+    boolean acceptLoss() throws Exception {
+      return checks.inAnyMode(limit, connection -> {
+        Stamp stamp = timeline.stamp(connection);
+        boolean lost = timeline.losses().problem().isPresent();
+        if (lost) {
+          timeline.losses().accept(connection, stamp);
+          StoreLog.LOG.lossAccepted();
+        }
+        return lost;
+      });
+    }
+
+    @Override
+    public List<Problem> problems() {
+      return timeline.losses().problem().stream().toList();
     }
 
     @Override
@@ -153,6 +225,9 @@ final class DatabaseLocation implements StoreLocation {
     public void checkForLoss(Store.Lookup registry) throws Exception {
       checks.inAnyMode(limit, connection -> {
         timeline.check(connection, registry);
+        if (table.awaitsColumns()) {
+          table.detectColumns(connection);
+        }
         return true;
       });
     }
@@ -164,7 +239,21 @@ final class DatabaseLocation implements StoreLocation {
 
     @Override
     public void read(BiConsumer<String, byte[]> action) throws Exception {
-      DatabaseLocation.this.read(action);
+      read(skipsArchivedRows(), action);
+    }
+
+    private void read(boolean onlyResident, BiConsumer<String, byte[]> action) throws Exception {
+      String condition = onlyResident ? " AND status = " + RowIndex.RESIDENT : "";
+      long rows =
+          transactions.withoutSetup(READ_TIMEOUT, connection -> table.count(connection, condition));
+      transactions.withoutSetup(READ_TIMEOUT.plus(PER_ROW.multipliedBy(rows)), connection -> {
+        if (onlyResident) {
+          TableArchive.readResident(table, connection, action);
+        } else {
+          table.read(connection, "", action);
+        }
+        return true;
+      });
     }
 
     @Override

@@ -23,7 +23,6 @@ record JournalDirectory(
 
   @Override
   public Opened open(String node, FailurePolicy policy, SpillFile spill) {
-    Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
     JournalNames names = new JournalNames(directory, node, origin.cluster(), clock);
     PreviousJournals previousJournals = new PreviousJournals(this, names);
     try {
@@ -31,7 +30,19 @@ record JournalDirectory(
       if (!Files.isWritable(directory)) {
         throw new IOException("it is not writable");
       }
-      previousJournals.read((key, entry) -> {
+    } catch (IOException unusable) {
+      throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
+    }
+    return new Opened(
+        progress -> read(previousJournals, spill, progress),
+        new JournalBackend(this, names, previousJournals, spill));
+  }
+
+  private Map<String, byte[]> read(PreviousJournals journals, SpillFile spill, Runnable progress) {
+    Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
+    try {
+      journals.read((key, entry) -> {
+        progress.run();
         if (EntryCodec.isNewer(entry, entries.get(key))) {
           entries.put(key, entry);
         }
@@ -39,7 +50,7 @@ record JournalDirectory(
     } catch (IOException unusable) {
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
-    return new Opened(entries, new JournalBackend(this, names, previousJournals, spill));
+    return entries;
   }
 
   @Override

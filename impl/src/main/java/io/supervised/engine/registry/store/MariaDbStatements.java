@@ -3,13 +3,14 @@ package io.supervised.engine.registry.store;
 import static java.util.Collections.nCopies;
 
 import io.supervised.engine.registry.store.EntryTable.Row;
+import io.supervised.engine.registry.store.RowIndex.Column;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +26,6 @@ final class MariaDbStatements extends RowStatements {
   /** A scan of a small table would lock all its rows. */
   private static final String BY_KEY = "supervised_entry FORCE INDEX (PRIMARY)";
 
-  private static final String INSERT =
-      "INSERT INTO supervised_entry (id, cluster_name, newness, content) VALUES ";
-
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int NO_SUCH_THREAD = 1094;
 
@@ -37,21 +35,33 @@ final class MariaDbStatements extends RowStatements {
 
   @Override
   boolean insert(List<Row> rows) throws SQLException {
-    List<Object> values = new ArrayList<>();
+    List<Column> columns = table.columns();
+    List<@Nullable Object> values = new ArrayList<>();
     for (Row row : rows) {
-      values.addAll(List.of(row.id(), table.origin().cluster(), row.newness(), table.content(row)));
+      values.addAll(List.of(row.id(), table.origin().cluster()));
+      values.addAll(table.values(row, columns));
     }
-    return rows.isEmpty()
-        || execute(BRIEF_WAIT + INSERT + list("(?, ?, ?, ?)", rows), values) == rows.size();
+    String sql =
+        "INSERT INTO supervised_entry (id, cluster_name, " + EntryTable.join(columns, "%1$s")
+            + ") VALUES " + list("(?, ?, " + EntryTable.join(columns, "?") + ")", rows);
+    return rows.isEmpty() || execute(BRIEF_WAIT + sql, values) == rows.size();
   }
 
   @Override
   boolean update(List<Row> rows, Map<String, String> expected) throws SQLException {
-    List<Object> values = new ArrayList<>();
-    String sql = "UPDATE " + BY_KEY + " SET newness = " + byId(rows, Row::newness, values)
-        + ", content = " + byId(rows, table::content, values)
-        + " WHERE newness = " + byId(rows, row -> expected.getOrDefault(row.id(), ""), values)
-        + " AND id IN (" + list("?", rows) + ")";
+    List<Column> columns = table.columns();
+    List<List<@Nullable Object>> cells =
+        rows.stream().map(row -> table.values(row, columns)).toList();
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int column = 0; column < columns.size(); column++) {
+      for (int row = 0; row < rows.size(); row++) {
+        values.add(rows.get(row).id());
+        values.add(cells.get(row).get(column));
+      }
+    }
+    String sql = "UPDATE " + BY_KEY + " SET " + EntryTable.join(columns, "%1$s = " + byId(rows))
+        + " WHERE newness = " + byId(rows) + " AND id IN (" + list("?", rows) + ")";
+    values.addAll(pairs(rows, expected));
     rows.forEach(row -> values.add(row.id()));
     return rows.isEmpty() || execute(BRIEF_WAIT + sql, values) == rows.size();
   }
@@ -60,15 +70,20 @@ final class MariaDbStatements extends RowStatements {
   boolean delete(List<Row> rows, Map<String, String> expected) throws SQLException {
     List<Object> values = new ArrayList<>(List.of(EntryTable.RESERVED));
     String sql = "DELETE supervised_entry FROM " + BY_KEY + " WHERE (cluster_name = ? OR newness = "
-        + byId(rows, row -> expected.getOrDefault(row.id(), ""), values)
-        + ") AND id IN (" + list("?, ?", rows) + ")";
+        + byId(rows) + ") AND id IN (" + list("?, ?", rows) + ")";
+    values.addAll(pairs(rows, expected));
     rows.forEach(row -> values.addAll(List.of(row.id(), session(row).id())));
     execute(BRIEF_WAIT + sql, values);
     return false; // the count includes session rows
   }
 
-  private static String byId(List<Row> rows, Function<Row, Object> value, List<Object> values) {
-    rows.forEach(row -> values.addAll(List.of(row.id(), value.apply(row))));
+  private static List<String> pairs(List<Row> rows, Map<String, String> expected) {
+    return rows.stream()
+        .flatMap(row -> Stream.of(row.id(), expected.getOrDefault(row.id(), "")))
+        .toList();
+  }
+
+  private static String byId(List<Row> rows) {
     return "CASE id" + " WHEN ? THEN ?".repeat(rows.size()) + " END";
   }
 
@@ -83,7 +98,8 @@ final class MariaDbStatements extends RowStatements {
   @Override
   boolean updateInTransaction(Row row) throws SQLException {
     execute(
-        INSERT + "(?, ?, CONCAT(CONNECTION_ID(), ':', ?), '')"
+        "INSERT INTO supervised_entry (id, cluster_name, newness, content)"
+            + " VALUES (?, ?, CONCAT(CONNECTION_ID(), ':', ?), '')"
             + " ON DUPLICATE KEY UPDATE newness = VALUES(newness)",
         List.of(
             session(row).id(),

@@ -1,13 +1,17 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.registry.store.EntryTable.Row;
+import io.supervised.engine.registry.store.RowIndex.Column;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends all rows as arrays in one statement. A JDBC batch would not do: the server keeps the locks of its first statements while it waits for the
@@ -17,16 +21,6 @@ final class PostgreSqlStatements extends RowStatements {
 
   /** Applies until the end of the statement, so it is safe behind PgBouncer. */
   private static final String BRIEF_WAIT = "set_config('lock_timeout', '250ms', true) IS NOT NULL";
-
-  /** Unlike a join, this always uses the primary key, and locks the rows in the given order. */
-  private static final String WRITE =
-      "INSERT INTO supervised_entry AS e (id, cluster_name, newness, content)"
-          + " SELECT v.id, ?, v.newness, v.content"
-          + " FROM unnest(?::text[], ?::text[], ?::bytea[], ?::text[]) v (id, newness, content, expected)"
-          + " WHERE " + BRIEF_WAIT
-          + " AND (v.expected = '' OR (SELECT true FROM supervised_entry s WHERE s.id = v.id))"
-          + " ON CONFLICT (id) DO UPDATE SET newness = excluded.newness, content = excluded.content"
-          + " WHERE e.id || e.newness = ANY (?::text[])";
 
   private static final String DELETE = "DELETE FROM supervised_entry WHERE id = ANY (?::text[])"
       + " AND id || newness = ANY (?::text[]) AND " + BRIEF_WAIT;
@@ -40,16 +34,42 @@ final class PostgreSqlStatements extends RowStatements {
     super(table, connection);
   }
 
+  /** Unlike a join, this statement always uses the primary key, and locks the rows in the given order. */
   @Override
   boolean write(List<Row> rows, Map<String, String> expected) throws SQLException {
-    List<Object> values = List.of(
+    List<Column> columns = table.columns();
+    List<List<@Nullable Object>> cells =
+        rows.stream().map(row -> table.values(row, columns)).toList();
+    List<Object> values = new ArrayList<>(List.of(
         table.origin().cluster(),
         array(rows, Row::id),
-        array(rows, Row::newness),
-        rows.stream().map(table::content).toArray(byte[][]::new),
-        array(rows, row -> expected.getOrDefault(row.id(), "")),
-        array(rows, row -> row.id() + expected.getOrDefault(row.id(), "")));
-    return execute(WRITE, values) == rows.size();
+        array(rows, row -> expected.getOrDefault(row.id(), ""))));
+    StringBuilder arrays = new StringBuilder("?::text[], ?::text[]");
+    for (int i = 0; i < columns.size(); i++) {
+      int type = columns.get(i).type();
+      @Nullable
+      Object[] array = type == Types.VARBINARY ? new byte[rows.size()][] : new String[rows.size()];
+      for (int row = 0; row < array.length; row++) {
+        Object value = cells.get(row).get(i);
+        array[row] = value instanceof Number ? value.toString() : value;
+      }
+      values.add(array);
+      arrays.append(
+          switch (type) {
+            case Types.VARBINARY -> ", ?::bytea[]";
+            case Types.VARCHAR -> ", ?::text[]";
+            default -> ", ?::text[]::bigint[]";
+          });
+    }
+    values.add(array(rows, row -> row.id() + expected.getOrDefault(row.id(), "")));
+    String names = EntryTable.join(columns, "%1$s");
+    String sql = "INSERT INTO supervised_entry AS e (id, cluster_name, " + names + ")"
+        + " SELECT id, ?, " + names + " FROM unnest(" + arrays + ") v (id, expected, " + names + ")"
+        + " WHERE " + BRIEF_WAIT
+        + " AND (v.expected = '' OR (SELECT true FROM supervised_entry s WHERE s.id = v.id))"
+        + " ON CONFLICT (id) DO UPDATE SET " + EntryTable.join(columns, "%1$s = excluded.%1$s")
+        + " WHERE e.id || e.newness = ANY (?::text[])";
+    return execute(sql, values) == rows.size();
   }
 
   @Override

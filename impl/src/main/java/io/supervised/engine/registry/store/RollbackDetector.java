@@ -1,38 +1,39 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.registry.store.EntryTable.Row;
-import io.supervised.engine.registry.store.JournalFormat.Origin;
-import java.nio.ByteBuffer;
+import io.supervised.engine.registry.store.Timeline.Stamp;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * Detects that the database has lost commits, without a statement on the write path.
  *
  * <p>A database that goes back in time loses all commits after some point. A node therefore stamps a reserved row, and then verifies the rows that
- * it wrote before. From then on, they cannot be lost without the stamp. The row holds the last stamp of each writer, so the later stamps of other
- * nodes cannot hide a lost one. Thread-safe.
+ * it wrote before. From then on, they cannot be lost without the stamp. The row holds the {@link Timeline}. Thread-safe.
  */
 final class RollbackDetector {
 
-  private static final int MAX_WRITERS = 64;
   private static final int MAX_UNVERIFIED = 100_000;
   private static final int ATTEMPTS = 20;
 
-  private final EntryTable reserved = new EntryTable(new Origin(EntryTable.RESERVED, 0));
+  /** A writer stamps the timeline within about a second of a commit, and the other nodes see that within another. */
+  private static final Duration STAMP_DELAY = Duration.ofSeconds(3);
+
   private final EntryTable table;
-  private final String key;
+  private final LossDetector losses;
+  private final Consumer<Map<String, byte[]>> marker;
   private final Runnable stale;
   private final long writer = new SecureRandom().nextLong();
   private final AtomicBoolean rolledBack = new AtomicBoolean();
@@ -40,15 +41,28 @@ final class RollbackDetector {
   /** By id, and without content. */
   private final Map<String, Row> unverified = new ConcurrentHashMap<>();
 
-  /** The writers by the numbers of their last stamps, as this node last saw them. */
-  private final AtomicReference<NavigableMap<Long, Long>> seen =
-      new AtomicReference<>(new TreeMap<>());
+  private final AtomicReference<Timeline> seen = new AtomicReference<>(Timeline.decode(null));
+  private volatile OptionalLong lastRollbackNanos = OptionalLong.empty();
 
-  /** {@code stale} runs when rows may be missing although the database has not provably gone back. */
-  RollbackDetector(EntryTable table, Runnable stale) {
+  /**
+   * Creates a detector.
+   *
+   * @param stale runs when rows may be missing although the database has not provably gone back
+   * @param marker receives the marker of the {@link TableMigration}, or no row, whenever the timeline is read
+   */
+  RollbackDetector(EntryTable table, Runnable stale, Consumer<Map<String, byte[]>> marker) {
     this.table = table;
-    this.key = "timeline:" + table.origin().cluster();
     this.stale = stale;
+    this.marker = marker;
+    this.losses = new LossDetector(table);
+  }
+
+  static String key(EntryTable table) {
+    return "timeline:" + table.origin().cluster();
+  }
+
+  LossDetector losses() {
+    return losses;
   }
 
   /** Notes that the database has committed a change, or has shown a newer one. */
@@ -66,7 +80,7 @@ final class RollbackDetector {
   /** Notes that a write found its row missing or older. Unless the row was recent, another node may have purged it. */
   void regressed(Row row) {
     if (unverified.containsKey(row.id())) {
-      rolledBack.set(true);
+      detected();
     } else {
       stale.run();
     }
@@ -80,11 +94,14 @@ final class RollbackDetector {
   /** Only reads the reserved row if the node has written nothing since the last check. */
   void check(Connection connection, Store.Lookup registry) throws SQLException {
     List<Row> rows = List.copyOf(unverified.values());
-    if (rows.isEmpty()) {
+    if (rows.isEmpty() && !losses.isMarkPending()) {
       read(connection);
       return;
     }
-    stamp(connection);
+    Stamp stamp = stamp(connection);
+    if (losses.isMarkPending()) {
+      losses.mark(connection, stamp);
+    }
     Map<String, String> stored = table.newness(connection, rows);
     List<Row> undeleted = new ArrayList<>();
     for (Row row : rows) {
@@ -100,7 +117,7 @@ final class RollbackDetector {
         if (present.isEmpty() && registry.get(row.change().key()) == null) {
           stale.run();
         } else {
-          rolledBack.set(true);
+          detected();
         }
       }
     }
@@ -110,48 +127,54 @@ final class RollbackDetector {
   }
 
   /** Ensures that the loss of anything that was committed before, by any node, is detected. */
-  void stamp(Connection connection) throws SQLException {
-    RowStatements statements = RowStatements.own(reserved, connection);
+  Stamp stamp(Connection connection) throws SQLException {
+    RowStatements statements = RowStatements.own(EntryTable.BOOKKEEPING, connection);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      NavigableMap<Long, Long> present = read(connection);
-      NavigableMap<Long, Long> next = new TreeMap<>(present);
-      next.values().remove(writer);
-      next.put(present.isEmpty() ? 1 : present.lastKey() + 1, writer);
-      if (next.size() > MAX_WRITERS) {
-        next.pollFirstEntry();
-      }
-      if (statements.replace(row(next), present.isEmpty() ? null : row(present).newness())
+      Timeline present = read(connection);
+      Timeline next = present.stampedBy(writer);
+      String key = key(table);
+      Row row = new Row(
+          EntryTable.BOOKKEEPING.id(key),
+          next.last().toString(),
+          EntryChange.write(key, next.encode()));
+      if (statements.replace(
+              row, present.stamps().isEmpty() ? null : present.last().toString())
           && seen.compareAndSet(present, next)) {
-        return;
+        return next.last();
       }
     }
     throw new SQLException("the timeline row changed during each of " + ATTEMPTS + " attempts");
   }
 
-  private NavigableMap<Long, Long> read(Connection connection) throws SQLException {
-    NavigableMap<Long, Long> before = seen.get();
-    NavigableMap<Long, Long> present = new TreeMap<>();
-    Map<Long, Long> byWriter = new HashMap<>();
-    ByteBuffer stamps = ByteBuffer.wrap(reserved.entry(connection, key).orElse(new byte[0]));
-    while (stamps.hasRemaining()) {
-      long number = stamps.getLong();
-      long author = stamps.getLong();
-      present.put(number, author);
-      byWriter.put(author, number);
+  /**
+   * Makes the loss of rows that were committed at least {@code age} ago a loss that memory cannot repair. Returns false instead if a repair may
+   * have written them since.
+   */
+  boolean protect(Connection connection, Duration age) throws SQLException {
+    read(connection);
+    if (lastRollbackNanos.stream().anyMatch(time -> System.nanoTime() - time < age.toNanos())) {
+      return false;
     }
-    long dropped = present.size() == MAX_WRITERS ? present.firstKey() - 1 : 0;
-    if (before.entrySet().stream()
-        .anyMatch(stamp -> byWriter.getOrDefault(stamp.getValue(), dropped) < stamp.getKey())) {
-      rolledBack.set(true);
-    }
-    seen.compareAndSet(before, present); // another thread may have seen a later one
-    return present;
+    Duration half = age.dividedBy(2);
+    Optional<Stamp> covering =
+        half.compareTo(STAMP_DELAY) < 0 ? Optional.empty() : losses.firstStampWithin(half);
+    losses.raiseFloor(connection, covering.isPresent() ? covering.get() : stamp(connection));
+    return true;
   }
 
-  private Row row(NavigableMap<Long, Long> stamps) {
-    ByteBuffer content = ByteBuffer.allocate(2 * Long.BYTES * stamps.size());
-    stamps.forEach((number, author) -> content.putLong(number).putLong(author));
-    Row row = reserved.row(EntryChange.write(key, content.array()));
-    return new Row(row.id(), stamps.lastKey() + ":" + stamps.get(stamps.lastKey()), row.change());
+  private Timeline read(Connection connection) throws SQLException {
+    Timeline before = seen.get();
+    LossDetector.Reading reading = losses.read(connection, List.of(table.markerId()));
+    marker.accept(reading.contents());
+    if (before.stamps().stream().anyMatch(reading.timeline()::lacks)) {
+      detected();
+    }
+    seen.compareAndSet(before, reading.timeline()); // another thread may have seen a later one
+    return reading.timeline();
+  }
+
+  private void detected() {
+    lastRollbackNanos = OptionalLong.of(System.nanoTime());
+    rolledBack.set(true);
   }
 }

@@ -139,7 +139,7 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
   }
 
   /** Returns the update count. */
-  final int execute(String sql, List<?> values) throws SQLException {
+  final int execute(String sql, List<? extends @Nullable Object> values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < values.size(); i++) {
         statement.setObject(i + 1, values.get(i));

@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.StartupException;
 import io.supervised.engine.base.jdbc.SharedDatabase;
 import io.supervised.engine.problem.Problem;
+import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.spill.HeapEvictor;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.spill.SpillMap;
+import io.supervised.engine.registry.store.DatabaseLocation.TableBackend;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,9 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +40,9 @@ public final class Store {
   private final Clock clock;
   private volatile String node = "";
   private volatile HeapEvictor eviction;
-  private volatile @Nullable StoreBackend backend;
+  private volatile StoreLocation.@Nullable Opened opened;
+  private volatile Optional<EntryArchive> archive = Optional.empty();
+  private final AtomicLong progress = new AtomicLong();
   private volatile @Nullable StoreWriter writer;
 
   Store(StoreLocation location, FailurePolicy policy, Clock clock) {
@@ -94,18 +101,88 @@ public final class Store {
   }
 
   /**
-   * Returns the newest entry of each key that previous runs of the cluster have stored. The map may exceed the heap; clear it after use.
+   * Prepares the store for an incarnation of a node, without reading the entries.
    *
    * @param node the name of the node, unique in the cluster
-   * @throws StartupException if the store is not writable, or has unreadable data that must not be lost
+   * @param segmentOfKey gives the segment in which the data grid stores a key
+   * @throws StartupException if the store is not writable
    */
+  public void open(String node, ToIntFunction<String> segmentOfKey) {
+    if (location instanceof DatabaseLocation database) {
+      database.indexBy(segmentOfKey);
+    }
+    connect(node);
+  }
+
+  /** Opens the store and returns the result of {@link #load}. The rows that it then writes are not indexed. */
   public Map<String, byte[]> open(String node) {
+    connect(node);
+    return load();
+  }
+
+  private void connect(String node) {
     eviction = new HeapEvictor(new SpillFile(location.scratchDirectory()));
-    StoreLocation.Opened opened = location.open(node, policy, eviction.file());
+    StoreLocation.Opened created = location.open(node, policy, eviction.file());
     this.node = node;
-    backend = opened.backend();
-    StoreLog.LOG.opened(node, opened.backend(), policy.refuses() ? "refuse" : "continue");
-    return opened.entries();
+    opened = created;
+    archive = table().filter(table -> policy.refuses()).map(table -> table.archive(this::submit));
+    StoreLog.LOG.opened(node, created.backend(), policy.refuses() ? "refuse" : "continue");
+  }
+
+  /**
+   * Returns the newest entry of each key that previous runs of the cluster have stored, except for those that an indexed {@link #archive} holds.
+   * The map may exceed the heap; clear it after use.
+   *
+   * @throws StartupException if the store has unreadable data that must not be lost
+   */
+  public Map<String, byte[]> load() {
+    return requireNonNull(opened, "not open").loader().apply(progress::incrementAndGet);
+  }
+
+  /** The last round in which one of the entries that {@link #load} omits was written; 0 if there is none. */
+  public long lastArchivedRound() {
+    return table().map(TableBackend::lastArchivedRound).orElse(0L);
+  }
+
+  /** The number of entries that {@link #load} has read so far. Never blocks. */
+  public long progress() {
+    return progress.get();
+  }
+
+  /** Present from {@link #open} on, for a database with {@code supervised.store.on-failure=refuse}. */
+  public Optional<EntryArchive> archive() {
+    return archive;
+  }
+
+  /** Whether the store may have entries that this node needs and the running members do not hold, because they use the {@link #archive}. */
+  public boolean hasArchivedEntries() {
+    return archive.isEmpty()
+        && table().filter(table -> table.migration().isComplete()).isPresent();
+  }
+
+  /** Indexes the table of the {@link #archive} in the background, while this node is the one that is responsible for it. The store must be started. */
+  public void migrateWhile(BooleanSupplier responsible) {
+    table()
+        .filter(table -> policy.refuses())
+        .ifPresent(table -> requireNonNull(writer, "not started")
+            .everyTick(() -> table.migration().runIfDue(responsible)));
+  }
+
+  /** Makes the {@link #archive} available again after the database has lost rows; returns whether it had. Blocks. */
+  public boolean acceptLoss() {
+    try {
+      Optional<TableBackend> table = table();
+      return table.isPresent() && table.get().acceptLoss();
+    } catch (Exception failed) {
+      throw StoreLog.LOG.notQueried(FailureText.of(failed));
+    }
+  }
+
+  private Optional<TableBackend> table() {
+    StoreLocation.Opened open = opened;
+    return open != null && open.backend() instanceof TableBackend table
+        ? Optional.of(table)
+        : Optional.empty();
   }
 
   /**
@@ -116,7 +193,7 @@ public final class Store {
    */
   public void start(Entries present, Lookup registry) {
     StoreWriter created = new StoreWriter(
-        node, requireNonNull(backend, "not open"), policy, present, registry, clock);
+        node, requireNonNull(opened, "not open").backend(), policy, present, registry, clock);
     writer = created;
     created.start(eviction::catchUp);
   }
@@ -146,10 +223,10 @@ public final class Store {
     return submit(new EntryChange(key, entry, true));
   }
 
-  /** Reads the selected keys from a {@linkplain #isShared shared} store. Blocks. */
+  /** As {@link #load}, for selected keys of a {@linkplain #isShared shared} store that is in use. Blocks. */
   public Map<String, byte[]> read(Predicate<String> keys) throws Exception {
     Map<String, byte[]> entries = new SpillMap(eviction.file(), StoreLocation.RESIDENT_BYTES);
-    location.read((key, entry) -> {
+    table().orElseThrow().reload((key, entry) -> {
       if (keys.test(key)) {
         entries.put(key, entry);
       }
@@ -232,7 +309,7 @@ public final class Store {
   public void close() {
     StoreWriter open = writer;
     writer = null;
-    backend = null;
+    opened = null;
     if (open != null) {
       open.close();
     }

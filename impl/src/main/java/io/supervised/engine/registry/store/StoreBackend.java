@@ -42,7 +42,7 @@ interface StoreBackend {
     return false;
   }
 
-  /** Passes all stored entries of a backend that {@linkplain #hasRolledBack can roll back}. */
+  /** Passes the stored entries that the data grid must hold, if the backend {@linkplain #hasRolledBack can roll back}. */
   default void read(BiConsumer<String, byte[]> action) throws Exception {}
 
   /** The reason why the current write is waiting, if known. Never blocks. */

@@ -4,7 +4,7 @@ import io.supervised.StartupException;
 import io.supervised.engine.registry.spill.SpillFile;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** A location that stores entries: a directory or a database. */
 interface StoreLocation {
@@ -13,14 +13,19 @@ interface StoreLocation {
   int RESIDENT_BYTES = 256 << 10;
 
   /**
-   * The stored entries, and the backend to write to.
+   * An open location.
    *
-   * @param entries the newest entry of each key
+   * @param loader reads the newest entry of each key that the data grid must hold, and runs its argument for each entry that it reads
    */
-  record Opened(Map<String, byte[]> entries, StoreBackend backend) {}
+  record Opened(Function<Runnable, Map<String, byte[]>> loader, StoreBackend backend) {
+
+    Map<String, byte[]> entries() {
+      return loader.apply(() -> {});
+    }
+  }
 
   /**
-   * Reads the stored entries.
+   * Prepares the location for use.
    *
    * @throws StartupException if the location is unusable, or has unreadable data that must not be lost
    */
@@ -31,9 +36,4 @@ interface StoreLocation {
 
   /** Whether all nodes write to the same storage. */
   boolean isShared();
-
-  /** Reads a shared store while nodes write to it. */
-  default void read(BiConsumer<String, byte[]> action) throws Exception {
-    throw new UnsupportedOperationException("not a shared store");
-  }
 }

@@ -175,6 +175,42 @@ public interface StoreLog extends BasicLogger {
           + " child's previous node is frozen or has lost power")
   void sessionEnded(String child);
 
+  @Message(
+      id = 4610,
+      value =
+          "The database has gone back in time further than the nodes' memory reaches, so passivated children may be"
+              + " outdated or missing. Children that no node holds are unavailable. Restore the current database if it"
+              + " still exists. Then, or to continue with the older rows, run 'supervised accept-loss'")
+  String lostRows();
+
+  @Message(
+      id = 4611,
+      value =
+          "Table supervised_entry cannot be read: %s. Passivated children are unavailable until it can. Check the database")
+  IllegalStateException notQueried(String reason);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4612,
+      value =
+          "Table supervised_entry cannot be indexed: %s. The node keeps trying, and until then each start loads all"
+              + " passivated children. If the nodes have no DDL rights, run the script that 'supervised schema DIALECT --upgrade' prints")
+  void notMigrated(String reason);
+
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(
+      id = 4613,
+      value =
+          "Table supervised_entry is indexed; this node has converted %d rows. Passivated children can live in the database alone")
+  void migrated(long rows);
+
+  @LogMessage(level = Logger.Level.WARN)
+  @Message(
+      id = 4614,
+      value =
+          "An operator has accepted the loss of rows. Passivated children continue with the states that the database has")
+  void lossAccepted();
+
   @Message(id = Message.NONE, value = "another transaction has locked the row")
   String rowLocked();
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreWriter {
 
   private static final long TICK_MILLIS = 100;
-  private static final int PERIODIC_TASKS = 5;
+  private static final int PERIODIC_TASKS = 6;
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final int RECENT_KEYS = 4_096;
@@ -98,7 +98,8 @@ final class StoreWriter {
     backlog.awaitCatchUp();
   }
 
-  private void everyTick(Runnable task) {
+  /** Runs a task periodically, until the store closes. The task may block. */
+  void everyTick(Runnable task) {
     Runnable guarded = () -> {
       try {
         task.run();

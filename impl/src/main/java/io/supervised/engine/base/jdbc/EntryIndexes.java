@@ -1,0 +1,125 @@
+package io.supervised.engine.base.jdbc;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The indexes of {@link Tables#ENTRY} and their columns, which the tables of release 95a146de lack. The connections must be in auto-commit mode. */
+public final class EntryIndexes {
+
+  static final List<String> COLUMNS = List.of(
+      "status INTEGER",
+      "segment_no INTEGER",
+      "indexed_newness VARCHAR(200)",
+      "bean_hash VARCHAR(16)",
+      "due_at NUMERIC(19)",
+      "round_no NUMERIC(19)");
+
+  private record Index(String name, String columns) {
+
+    /** PostgreSQL leaves out the states, which are most of the writes. */
+    String create(Dialect dialect, boolean online) {
+      boolean postgres = dialect == Dialect.POSTGRESQL;
+      return "CREATE INDEX " + (postgres && online ? "CONCURRENTLY " : "") + name
+          + " ON supervised_entry (cluster_name, status, " + columns + ")"
+          + (postgres ? " WHERE status < 2" : "");
+    }
+  }
+
+  private static final List<Index> INDEXES = List.of(
+      new Index("supervised_entry_due", "segment_no, due_at"),
+      new Index("supervised_entry_bean", "bean_hash"),
+      new Index("supervised_entry_round", "round_no"));
+
+  private EntryIndexes() {}
+
+  /** The statements that index a new table, or with {@code upgrade}, that add the columns and indexes to a table that is in use. */
+  public static String script(Dialect dialect, boolean upgrade) {
+    return (upgrade ? alter(dialect) + ";\n" : "")
+        + INDEXES.stream()
+            .map(index -> index.create(dialect, upgrade) + ";\n")
+            .collect(Collectors.joining());
+  }
+
+  private static String alter(Dialect dialect) {
+    return "ALTER TABLE supervised_entry ADD "
+        + switch (dialect) {
+          case POSTGRESQL -> String.join(", ADD ", COLUMNS);
+          case SQLSERVER -> String.join(", ", COLUMNS);
+          default -> "(" + String.join(", ", COLUMNS) + ")";
+        };
+  }
+
+  /** Causes no error in the database's log if the columns are missing, and works in a transaction. */
+  public static boolean hasColumns(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet none = statement.executeQuery("SELECT * FROM supervised_entry WHERE 1 = 0")) {
+      Set<String> names = new HashSet<>();
+      for (int column = none.getMetaData().getColumnCount(); column > 0; column--) {
+        names.add(none.getMetaData().getColumnLabel(column).toLowerCase(Locale.ROOT));
+      }
+      return COLUMNS.stream()
+          .allMatch(column -> names.contains(column.substring(0, column.indexOf(' '))));
+    }
+  }
+
+  /** Adds the columns if they are missing. Waits only briefly for the lock, since all writes queue behind the statement. */
+  public static void addColumns(Connection connection) throws SQLException {
+    if (!hasColumns(connection)) {
+      Dialect dialect = Dialect.of(connection);
+      execute(
+          connection,
+          switch (dialect) {
+                case POSTGRESQL -> "SET LOCAL lock_timeout = '500ms'; ";
+                case MARIADB -> "SET STATEMENT lock_wait_timeout = 1 FOR ";
+                default -> "";
+              }
+              + alter(dialect));
+    }
+  }
+
+  /** Creates the missing indexes, without blocking writes where the database allows that. */
+  public static void create(Connection connection) throws SQLException {
+    Dialect dialect = Dialect.of(connection);
+    Set<String> usable = usable(connection, dialect);
+    for (Index index : INDEXES) {
+      if (!usable.contains(index.name())) {
+        if (dialect == Dialect.POSTGRESQL) { // an interrupted build leaves an invalid index
+          execute(connection, "DROP INDEX CONCURRENTLY IF EXISTS " + index.name());
+        }
+        execute(connection, index.create(dialect, true));
+      }
+    }
+  }
+
+  private static Set<String> usable(Connection connection, Dialect dialect) throws SQLException {
+    DatabaseMetaData database = connection.getMetaData();
+    String table = database.storesUpperCaseIdentifiers() ? "SUPERVISED_ENTRY" : "supervised_entry";
+    Set<String> names = new HashSet<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet indexes = dialect == Dialect.POSTGRESQL
+            ? statement.executeQuery("SELECT relname AS index_name FROM pg_index"
+                + " JOIN pg_class ON pg_class.oid = indexrelid"
+                + " WHERE indrelid = 'supervised_entry'::regclass AND indisvalid")
+            : database.getIndexInfo(
+                connection.getCatalog(), connection.getSchema(), table, false, true)) {
+      while (indexes.next()) {
+        names.add(String.valueOf(indexes.getString("index_name")).toLowerCase(Locale.ROOT));
+      }
+    }
+    return names;
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.supervised.engine.registry;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of a strict database store, as the home of the entries that the data grid does not hold: passivated children that are not placed,
+ * their states, and pages of receipts.
+ *
+ * <p>The queries block with a time limit, and never return a partial result. They throw {@link IllegalStateException} if the database is
+ * unavailable, or if it has lost rows that no node holds and no operator has accepted that yet. Thread-safe.
+ */
+public interface EntryArchive {
+
+  /** Whether all rows are indexed, which {@link #passivated}, {@link #forEachDue} and {@link #countPassivated} require. Stays true. Never blocks. */
+  boolean isIndexed();
+
+  /** The stored entries of those keys that have one. */
+  Map<String, byte[]> read(Collection<String> keys);
+
+  /** Removes a row unless it is newer than the entry. Completes once it is removed, or once the store fails; it is then removed later. */
+  CompletionStage<Void> remove(String key, byte[] entry);
+
+  /**
+   * Returns the keys that the data grid may drop, because their rows are at least as new as the entries. From then on, the loss of these rows
+   * makes the queries fail.
+   *
+   * @param age how long ago the entries were stored, at least; a database that goes back by less than half of it is still repaired from memory
+   */
+  Set<String> release(Map<String, byte[]> entries, Duration age);
+
+  /** The entries of the passivated children of a segment, including the placed ones, without their states. */
+  Map<String, byte[]> passivated(int segment);
+
+  /**
+   * Visits the passivated children of a segment in the order of their due times, until the action returns false. A child with cron ticks or
+   * parked deliveries is due at time 0.
+   *
+   * @param fromMillis the earliest due time, in epoch milliseconds
+   */
+  void forEachDue(int segment, long fromMillis, BiPredicate<String, byte[]> more);
+
+  /** The number of passivated children of a bean, or of all beans for null. */
+  long countPassivated(@Nullable String bean);
+}

@@ -1,0 +1,247 @@
+package io.supervised.engine.registry.store;
+
+import static io.supervised.engine.codec.PendingWork.NEVER;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.engine.base.jdbc.Dialect;
+import io.supervised.engine.base.jdbc.EntryIndexes;
+import io.supervised.engine.cluster.arbiter.DatabaseServer;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.registry.EntryArchive;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.testing.LogCapture;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The indexed table: its migration, its queries, and the loss of rows that no node holds. */
+class TableArchiveTest {
+
+  private static final int CHILDREN = 600;
+  private static final int SEGMENT = 7;
+  private static final String PLACED = RegistryKey.placed(3, "placed");
+  private static final String PAGE = RegistryKey.stateOf("\u0005page:1:2");
+  private static final byte[] STATE = EntryCodec.of(TestEntries.savedState(1, 1));
+  private static final FailurePolicy REFUSE = new FailurePolicy(true, Duration.ofSeconds(10));
+
+  private final TestDatabase database = new TestDatabase();
+  private final List<Store> stores = new ArrayList<>();
+
+  @AfterEach
+  void close() throws SQLException {
+    stores.forEach(Store::close);
+    database.close();
+  }
+
+  @Test
+  void a_released_table_is_indexed_although_its_migration_is_interrupted() throws Exception {
+    migratesAndAnswers(database.source());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("processes")
+  void real_servers_index_a_released_table(DatabaseServer.Kind kind) throws Exception {
+    try (DatabaseServer server = new DatabaseServer(kind)) {
+      migratesAndAnswers(server.source());
+      lossIsReported(server.source());
+      stores.forEach(Store::close);
+    }
+  }
+
+  private void migratesAndAnswers(DataSource source) throws Exception {
+    ReleasedTable released = new ReleasedTable(source);
+    Map<String, byte[]> resident = Map.of(
+        "active",
+        EntryCodec.of(TestEntries.started(1, 1)),
+        RegistryKey.stateOf("active"),
+        STATE,
+        PLACED,
+        passivated(1, NEVER),
+        RegistryKey.stateOf(PLACED),
+        STATE);
+    Map<String, byte[]> all = new HashMap<>(resident);
+    all.put(PAGE, STATE);
+    for (int number = 0; number < CHILDREN; number++) {
+      all.put("cart-" + number, passivated(1, number / 2));
+      all.put(RegistryKey.stateOf("cart-" + number), STATE);
+    }
+    released.write(all);
+
+    Store interrupted = start(source, REFUSE);
+    AtomicInteger steps = new AtomicInteger();
+    interrupted.migrateWhile(() -> steps.incrementAndGet() < 3);
+    await().atMost(SOON).until(() -> steps.get() > 3);
+    assertThat(archive(interrupted).isIndexed()).isFalse();
+    interrupted.close();
+    assertThat(start(source, REFUSE).load()).containsExactlyInAnyOrderEntriesOf(all);
+
+    for (int number = 0; number < CHILDREN; number++) { // also the rows that are indexed by now
+      all.put("cart-" + number, passivated(2, 1_000 + number / 2));
+    }
+    released.write(all);
+    EntryArchive archive = archive(indexed(source));
+
+    assertThat(archive.countPassivated(null)).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivated("cart")).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivated("Cart")).isZero();
+    assertThat(archive.passivated(SEGMENT)).hasSize(CHILDREN).containsKey("cart-0");
+    assertThat(archive.passivated(3)).containsOnlyKeys(PLACED);
+    assertThat(archive.read(List.of("cart-5", PAGE, "unknown"))).containsOnlyKeys("cart-5", PAGE);
+    assertThat(dueTimes(archive, 1_001, Long.MAX_VALUE))
+        .isEqualTo(LongStream.range(2, CHILDREN)
+            .map(number -> 1_000 + number / 2)
+            .boxed()
+            .toList());
+    assertThat(dueTimes(archive, 0, 1_001)).containsExactly(1_000L, 1_000L, 1_001L);
+
+    Store restarted = start(source, REFUSE);
+    assertThat(restarted.load()).containsExactlyInAnyOrderEntriesOf(resident);
+    assertThat(restarted.lastArchivedRound()).isEqualTo(9);
+    Store lenient = start(source, FailurePolicy.DEFAULT);
+    assertThat(lenient.hasArchivedEntries()).isTrue();
+    assertThat(lenient.load()).containsExactlyInAnyOrderEntriesOf(all);
+
+    write(lenient, "cart-0", EntryCodec.of(TestEntries.started(3, 1)));
+    write(restarted, "new", passivated(3, 5));
+    assertThat(archive.countPassivated(null)).isEqualTo(CHILDREN + 1);
+    assertThat(dueTimes(archive, 0, 1_000)).containsExactly(5L, 1_000L);
+
+    Map<String, byte[]> late = Map.of("cart-1", passivated(4, 6));
+    released.write(late);
+    assertThat(archive.release(late, Duration.ZERO)).containsOnly("cart-1");
+    assertThat(dueTimes(archive, 0, 1_000)).containsExactly(5L, 6L, 1_001L);
+  }
+
+  @Test
+  void a_user_without_ddl_rights_works_as_before_until_the_upgrade_script_has_run()
+      throws Exception {
+    new ReleasedTable(database.source()).write(Map.of("cart-1", passivated(1, NEVER)));
+    database.execute("CREATE USER node PASSWORD 'node'");
+    database.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON SCHEMA public TO node");
+    LogCapture log = new LogCapture("io.supervised.store");
+    try (Connection owner = database.source().getConnection();
+        Statement script = owner.createStatement()) {
+      String url = owner.getMetaData().getURL();
+      Store store = start(
+          TestDatabase.sourceOf(() -> DriverManager.getConnection(url, "node", "node")), REFUSE);
+      store.migrateWhile(() -> true);
+      await().atMost(SOON).until(() -> !log.with("SUPV04612").isEmpty());
+      write(store, "cart-2", passivated(1, NEVER));
+      assertThat(archive(store).read(List.of("cart-1", "cart-2"))).hasSize(2);
+
+      script.execute(EntryIndexes.script(Dialect.H2, true));
+
+      await().atMost(SOON).until(archive(store)::isIndexed);
+      assertThat(archive(store).countPassivated("cart")).isEqualTo(2);
+    } finally {
+      log.close();
+    }
+  }
+
+  @Test
+  void the_loss_of_a_released_row_fails_all_queries_until_it_is_accepted() throws Exception {
+    lossIsReported(database.source());
+  }
+
+  private void lossIsReported(DataSource source) throws Exception {
+    Store store = start(source, REFUSE);
+    Store other = start(source, REFUSE);
+    List<String> key = List.of("bill");
+    write(store, "bill", passivated(1, NEVER));
+    TableCopy copy = new TableCopy(source);
+    write(store, "bill", passivated(2, NEVER));
+    assertThat(archive(store).release(Map.of("bill", passivated(3, NEVER)), Duration.ZERO))
+        .isEmpty();
+    assertThat(archive(store).release(Map.of("bill", passivated(2, NEVER)), Duration.ZERO))
+        .containsOnly("bill");
+    assertThat(archive(other).read(key)).containsEntry("bill", passivated(2, NEVER));
+    store.close();
+
+    copy.promote();
+
+    assertThatThrownBy(() -> archive(other).read(key)).hasMessageContaining("SUPV04610");
+    assertThat(other.problems()).anyMatch(problem -> problem.kind().equals("store-lost-rows"));
+    EntryArchive later = archive(start(source, REFUSE));
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThatThrownBy(() -> later.read(key)).hasMessageContaining("SUPV04610"));
+    assertThat(other.acceptLoss()).isTrue();
+    assertThat(archive(other).read(key)).containsEntry("bill", passivated(1, NEVER));
+    assertThat(later.read(key)).containsEntry("bill", passivated(1, NEVER));
+    assertThat(other.acceptLoss()).isFalse();
+  }
+
+  @Test
+  void a_rollback_that_spares_the_released_rows_is_no_loss() throws Exception {
+    Store store = start(database.source(), REFUSE);
+    write(store, "bill", passivated(1, NEVER));
+    assertThat(archive(store).release(Map.of("bill", passivated(1, NEVER)), Duration.ZERO))
+        .hasSize(1);
+    TableCopy copy = new TableCopy(database.source());
+    start(database.source(), REFUSE); // stamps the timeline
+    assertThat(archive(store).read(List.of("bill"))).hasSize(1);
+
+    copy.promote();
+
+    assertThat(archive(store).read(List.of("bill"))).hasSize(1);
+  }
+
+  private static List<Long> dueTimes(EntryArchive archive, long from, long until) {
+    List<Long> times = new ArrayList<>();
+    archive.forEachDue(SEGMENT, from, (key, entry) -> {
+      long due = EntryCodec.read(key, entry).orElseThrow().work().due();
+      times.add(due);
+      return due < until;
+    });
+    return times;
+  }
+
+  private static byte[] passivated(long grant, long due) {
+    return EntryCodec.of(TestEntries.passivated(grant, due));
+  }
+
+  private static void write(Store store, String key, byte[] entry) {
+    store.write(key, entry).toCompletableFuture().join();
+  }
+
+  private static EntryArchive archive(Store store) {
+    return store.archive().orElseThrow();
+  }
+
+  private Store indexed(DataSource source) {
+    Store store = start(source, REFUSE);
+    store.migrateWhile(() -> true);
+    await().atMost(SOON).until(archive(store)::isIndexed);
+    return store;
+  }
+
+  private Store start(DataSource source, FailurePolicy policy) {
+    Store store = Store.in(() -> source, "shop", 64, Clock.systemUTC()).with(policy);
+    stores.add(store);
+    store.open("a", key -> RegistryKey.segment(RegistryKey.childOf(key)).orElse(SEGMENT));
+    store.startAndCatchUp(none -> {});
+    return store;
+  }
+}
