@@ -15,7 +15,7 @@ import io.supervised.cdi.LogBook;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.DeliveryOperations;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.testing.TestPorts;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ class FailedDeliveriesTest {
   private static int operate(
       String name, Function<DeliveryOperations, DeliveryOperations.Bulk> operation) {
     DeliveryOperations deliveries = new DeliveryOperations(probe(name).activation);
-    return OperatorTask.submit(deliveries.child(), () -> operation.apply(deliveries))
+    return MailboxTask.submit(deliveries.child(), () -> operation.apply(deliveries))
         .result()
         .join()
         .orElseThrow()

@@ -19,7 +19,7 @@ import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.ledger.PendingDelivery;
 import io.supervised.engine.testing.TestPorts;
 import java.io.IOException;
@@ -123,7 +123,7 @@ class LedgerTest {
   }
 
   private static void operate(String name, Function<DeliveryOperations, Optional<?>> operation) {
-    assertThat(OperatorTask.submit(
+    assertThat(MailboxTask.submit(
                 probe(name).activation, () -> operation.apply(deliveries(name)).isPresent())
             .result()
             .join())

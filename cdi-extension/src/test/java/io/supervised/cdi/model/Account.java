@@ -17,7 +17,7 @@ import io.supervised.Supervisor;
 import io.supervised.Undeliverable;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.ledger.PendingDelivery;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -126,7 +126,7 @@ public abstract class Account implements Payee {
   @ReadOnly
   public void resolveParked(boolean retry) {
     DeliveryOperations operations = new DeliveryOperations((LiveChild) self);
-    var unused = OperatorTask.submit(
+    var unused = MailboxTask.submit(
         operations.child(), retry ? operations::retryParked : operations::discardParked);
   }
 

@@ -1,9 +1,11 @@
 package io.supervised.engine.call;
 
+import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallFrame.Abandoned;
 import io.supervised.engine.call.CallFrame.Beacon;
+import io.supervised.engine.call.CallFrame.Bytes;
 import io.supervised.engine.call.CallFrame.Deadlocked;
 import io.supervised.engine.call.CallFrame.Leaving;
 import io.supervised.engine.call.CallFrame.LeavingNoted;
@@ -23,12 +25,16 @@ import io.supervised.engine.core.NodeId;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the outgoing and incoming calls of this node. Thread-safe.
@@ -304,5 +310,91 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
   @Override
   public void close() {
     outgoing.close();
+  }
+
+  /** Sends a reply to a caller on another node. */
+  private record RemoteReply(PeerSessions sessions, PeerSession session, Codec codec, CallId id)
+      implements ReplyTo {
+
+    @Override
+    public void returned(@Nullable Object value) {
+      send(frame(value));
+    }
+
+    private CallFrame frame(@Nullable Object value) {
+      try {
+        return new Returned(id, Bytes.of(codec.encode(new Object[] {value}, "result")));
+      } catch (SerializationException failure) {
+        return new Unsendable(
+            id, String.valueOf(failure.getMessage()), failure.typeName(), failure.path());
+      }
+    }
+
+    @Override
+    public void threw(Throwable thrown) {
+      send(new Threw(id, Bytes.of(codec.encodeThrown(thrown))));
+    }
+
+    @Override
+    public void abandoned() {
+      send(new Abandoned(id));
+    }
+
+    @Override
+    public void refused(RefusalReason reason, String detail) {
+      send(new Refused(id, reason, detail));
+    }
+
+    /** Drops a reply that cannot be sent, as if it were lost in transit. */
+    private void send(CallFrame frame) {
+      if (!sessions.send(session, frame)) {
+        CallLog.LOG.debugf("answer to %s not sent", session.peer());
+      }
+    }
+  }
+
+  /** Notifies the other members that this node runs no more calls, and waits for their acknowledgments. Thread-safe. */
+  private static final class LeaveNotice {
+
+    private final ChildLocations cluster;
+    private final PeerSessions sessions;
+    private final Set<NodeId> unacknowledged = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> acknowledged = new CompletableFuture<>();
+
+    LeaveNotice(ChildLocations cluster, PeerSessions sessions) {
+      this.cluster = cluster;
+      this.sessions = sessions;
+    }
+
+    /** Sends the notice. The future completes when every other member has acknowledged it or is gone. */
+    CompletableFuture<Void> begin() {
+      List<PeerSession> others = cluster.members().stream()
+          .filter(member -> !member.equals(cluster.self()))
+          .map(sessions::sessionTo)
+          .filter(Objects::nonNull)
+          .toList();
+      others.forEach(other -> unacknowledged.add(other.peer()));
+      others.forEach(other -> sessions.send(other, new Leaving()));
+      completeIfAcknowledged();
+      return acknowledged;
+    }
+
+    void onAcknowledged(NodeId by) {
+      if (unacknowledged.remove(by)) {
+        completeIfAcknowledged();
+      }
+    }
+
+    void onNodesRemoved(Collection<NodeId> nodes) {
+      if (unacknowledged.removeAll(nodes)) {
+        completeIfAcknowledged();
+      }
+    }
+
+    private void completeIfAcknowledged() {
+      if (unacknowledged.isEmpty()) {
+        acknowledged.complete(null);
+      }
+    }
   }
 }

@@ -218,7 +218,7 @@ final class ChildCalls {
     try {
       var unused = host.threads().schedule(() -> complete(completion, false), RETRY_MILLIS);
     } catch (RejectedExecutionException nodeStopped) {
-      ChildLog.LOG.trace("the caller was told that the outcome is unknown", nodeStopped);
+      ChildLog.LOG.trace("the call has already failed with an unknown outcome", nodeStopped);
     }
   }
 

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChildHost {
 
   private static final long MAX_WAIT_MILLIS = 1_000;
+
+  /** Each save takes a thread that calls may need; further children replicate only when they stop. */
+  private static final int MAX_PRE_REPLICATIONS = 200;
 
   private final int mailboxCapacity;
   private final ChildThreads threads;
@@ -51,7 +55,9 @@ public final class ChildHost {
   private final Map<Class<?>, CallModes> modes = new ConcurrentHashMap<>();
   private volatile BooleanSupplier storeRefusing = () -> false;
   private final Map<String, LiveChild> children = new ConcurrentHashMap<>();
-  private final NodeCalls calls = new NodeCalls(children.values());
+  private final Semaphore preReplications = new Semaphore(MAX_PRE_REPLICATIONS);
+  private final NodeMetrics metrics = new NodeMetrics(System.nanoTime());
+  private volatile boolean countsCalls;
   private final Map<String, WaitingCalls> waiting = new ConcurrentHashMap<>();
   private volatile @Nullable Queue<Instance> undestroyed; // set by a simulated kill
   private volatile boolean called; // since the last scan for running calls
@@ -95,11 +101,11 @@ public final class ChildHost {
     }
   }
 
-  /** Saves the state of a child ahead of its stop, while it keeps running. Completes when the save ends, with any outcome. */
+  /** Saves the state of a child ahead of its stop, while it keeps running. Completes when the save ends, with any outcome, or immediately if too many are in progress. */
   public CompletableFuture<Void> preReplicate(String child, Token token) {
     LiveChild live = children.get(child);
-    return live != null && live.token().equals(token)
-        ? live.preReplicate()
+    return live != null && live.token().equals(token) && preReplications.tryAcquire()
+        ? live.preReplicate().whenComplete((done, failure) -> preReplications.release())
         : CompletableFuture.completedFuture(null);
   }
 
@@ -118,15 +124,15 @@ public final class ChildHost {
 
   /** Enables call statistics for monitoring. Must be called before the first child starts. */
   public void countCalls() {
-    calls.enableCounting();
+    countsCalls = true;
   }
 
   public boolean countsCalls() {
-    return calls.isCounting();
+    return countsCalls;
   }
 
   public NodeMetrics metrics() {
-    return calls.metrics();
+    return metrics;
   }
 
   public NodeDeliveries deliveries() {
@@ -144,7 +150,7 @@ public final class ChildHost {
    * @param busiest how many other children to report
    */
   public CallReport calls(Collection<String> named, int busiest) {
-    return calls.report(named, busiest);
+    return CallReport.of(this, named, busiest);
   }
 
   /** The running child of that name. */

@@ -118,6 +118,13 @@ public interface ChildLog extends BasicLogger {
           + " next instance restores the last saved state, if any. Correct its snapshot")
   void stateNotSaved(String child, ClusterNode node, Token token, @Cause Throwable cause);
 
+  @LogMessage(level = Logger.Level.ERROR)
+  @Message(
+      id = 1640,
+      value =
+          "The state of child '%s' on node '%s' (%s) could not be saved between calls; the last saved state remains. See the cause")
+  void saveFailed(String child, ClusterNode node, Token token, @Cause Throwable cause);
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 166,

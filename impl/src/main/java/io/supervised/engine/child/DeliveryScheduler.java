@@ -111,7 +111,7 @@ final class DeliveryScheduler {
     }
     if ((retry || unsaved.get() || relay.hasResults() || ledger.isFinished() || needsPaging(ledger))
         && saveQueued.compareAndSet(false, true)) {
-      var unused = SaveStateTask.submit(child, false, this::save)
+      var unused = MailboxTask.submitSave(child, false, this::save)
           .thenAccept(done -> release(saveQueued, done));
     }
     if (remind && reminderQueued.compareAndSet(false, true)) {

@@ -50,8 +50,8 @@ public final class ScheduledJobs {
   }
 
   /** Runs a method once in the child's turn. Its schedule does not change. */
-  public OperatorTask<JobRun> runNow(LiveChild child, Method method) {
-    OperatorTask<JobRun> task = new OperatorTask<>(true, instance -> {
+  public MailboxTask<JobRun> runNow(LiveChild child, Method method) {
+    MailboxTask<JobRun> task = new MailboxTask<>(true, false, instance -> {
       AtomicReference<JobRun> result = new AtomicReference<>();
       ScheduledWorkRunner run = new ScheduledWorkRunner(child, host);
       run.execute(run.monitored(method.getName(), recorded(child, method, result::set)), instance);

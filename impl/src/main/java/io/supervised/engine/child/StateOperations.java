@@ -14,14 +14,14 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
 
   /** Replicates the state; completes with whether all members have it. */
   CompletableFuture<Boolean> save(boolean onHold) {
-    return SaveStateTask.submit(child, onHold, keeper::save);
+    return MailboxTask.submitSave(child, onHold, keeper::save);
   }
 
   /** Completes with the reason why a stop would lose the state, if it would. */
   public CompletableFuture<Optional<String>> whyUnsaved() {
     CompletableFuture<Boolean> checked = keeper.isCurrent()
         ? CompletableFuture.completedFuture(true)
-        : SaveStateTask.submit(
+        : MailboxTask.submitSave(
                 child, true, () -> CompletableFuture.completedStage(keeper.tryCheckpoint()))
             .completeOnTimeout(false, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     return checked.thenApply(done -> snapshotFailure());
@@ -49,7 +49,7 @@ public record StateOperations(LiveChild child, StateKeeper keeper) {
   /** Restarts the child if it has only restored its state and the cluster has a newer one by now. May block. */
   public void reloadIfOutdated() {
     if (child.plan().state().hasNewerState()) {
-      var unused = SaveStateTask.submit(child, true, () -> {
+      var unused = MailboxTask.submitSave(child, true, () -> {
         boolean unchanged = keeper.isUnchanged();
         if (unchanged) {
           keeper.discard();

@@ -1,7 +1,17 @@
 /**
- * Creates, calls (one call at a time), runs and stops the instance of a child, on the supervisor's threads.
+ * Runs the activations of children on this node: creates an instance, restores its state, runs its calls and timers in turn, commits
+ * their changes, and destroys it. The {@code segment} area decides whether a child should run; this area executes its start and
+ * stop requests and reports the outcome to an {@link io.supervised.engine.child.ActivationListener}.
  *
- * <p>This package does not decide whether a child should run; it executes start and stop requests and reports the outcome.
+ * <p>{@link io.supervised.engine.child.ChildHost} holds one {@link io.supervised.engine.child.LiveChild} per activation. Calls,
+ * timers ({@code ChildTimers}) and the node's own work ({@link io.supervised.engine.child.MailboxTask}) wait in its {@code Mailbox}.
+ * After a call, {@code commit.CallCommit} decides whether to commit or roll back, and {@code commit.StateKeeper} writes the state.
+ * {@code ChildLedger} holds the reminders, outgoing messages and receipts that are committed with it.
+ *
+ * <p>{@link io.supervised.engine.child.executor.ChildThreads} owns the threads. An activation starts and stops on a {@code worker}
+ * thread, and a work loop has its own {@code run} thread. A mailbox has no thread: it borrows a {@code call} thread while it has
+ * work, or the thread of a local caller if the child is idle. A timer's thread only enqueues the work. If the server provides a managed
+ * executor, the application's code runs on that instead.
  */
 @NullMarked
 package io.supervised.engine.child;

@@ -5,6 +5,7 @@ import static io.supervised.engine.codec.CodecMessages.MESSAGES;
 import io.supervised.ChildFailedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StreamCorruptedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +146,51 @@ final class ThrownReader {
       } catch (IllegalStateException fixed) {
         thrown.addSuppressed(cause);
       }
+    }
+  }
+
+  /** Reads what {@link ThrownWriter} writes, and substitutes the separately read cause for its surrogate. */
+  private static final class ThrownInput extends ValueInput {
+
+    private final @Nullable Throwable cause;
+
+    ThrownInput(
+        InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
+        throws IOException {
+      super(in, context, filter);
+      this.cause = cause;
+    }
+
+    @Override
+    protected @Nullable Object resolveObject(Object object) throws IOException {
+      return object instanceof CauseSurrogate ? cause : super.resolveObject(object);
+    }
+  }
+
+  /** Reads a stored throwable as {@link ThrownInput} does, but fails rather than drop a field that this release has removed or renamed. */
+  private static final class StoredThrownInput extends StoredValueInput {
+    private final @Nullable Throwable cause;
+
+    StoredThrownInput(
+        InputStream in, CodecContext context, StreamFilter filter, @Nullable Throwable cause)
+        throws IOException {
+      super(in, context, filter, change -> {
+        if (change.removed()) {
+          throw new IllegalStateException(change.toString());
+        }
+      });
+      this.cause = cause;
+    }
+
+    /** Every throwable inherits a custom serial form, which does not cover the fields of its subclasses. */
+    @Override
+    boolean reportsChangesOf(Class<?> type) {
+      return Throwable.class.isAssignableFrom(type) || super.reportsChangesOf(type);
+    }
+
+    @Override
+    protected @Nullable Object resolveObject(Object object) throws IOException {
+      return object instanceof CauseSurrogate ? cause : super.resolveObject(object);
     }
   }
 }

@@ -1,12 +1,15 @@
 package io.supervised.engine.codec;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,6 +170,100 @@ final class ThrownWriter {
         return new byte[0];
       }
       return form.toByteArray();
+    }
+  }
+
+  /**
+   * The properties of a throwable, with fallbacks for accessors that throw.
+   *
+   * @param typeName its class
+   * @param message its message
+   * @param shortMessage the message, truncated if necessary
+   * @param frames its stack trace
+   * @param cause its cause, never the throwable itself
+   * @param suppressed its suppressed exceptions
+   */
+  private record ThrownParts(
+      String typeName,
+      @Nullable String message,
+      @Nullable String shortMessage,
+      List<StackTraceElement> frames,
+      @Nullable Throwable cause,
+      List<Throwable> suppressed) {
+
+    static ThrownParts of(Throwable thrown, int maxChars) {
+      String message = attempt(thrown::getMessage, "(message unavailable)");
+      return new ThrownParts(
+          shortened(thrown.getClass().getName(), 500),
+          message,
+          message == null ? null : shortened(message, maxChars),
+          attempt(() -> List.of(thrown.getStackTrace()), List.of()),
+          attempt(() -> causeOf(thrown), null),
+          List.of(thrown.getSuppressed()));
+    }
+
+    private static @Nullable Throwable causeOf(Throwable thrown) {
+      Throwable cause = thrown.getCause();
+      return cause == thrown ? null : cause;
+    }
+
+    private static <T extends @Nullable Object> T attempt(Supplier<T> method, T otherwise) {
+      try {
+        return method.get();
+      } catch (RuntimeException | LinkageError | StackOverflowError failure) {
+        return otherwise;
+      }
+    }
+
+    private static String shortened(String text, int maxChars) {
+      int rest = text.length() - maxChars;
+      return rest <= 0 ? text : text.substring(0, maxChars) + "... (" + rest + " characters more)";
+    }
+  }
+
+  /**
+   * Serializes a throwable without the parts that the frame holds separately: cause, stack trace and suppressed
+   * exceptions.
+   */
+  private static final class ThrownOutput extends ValueOutput {
+
+    private final ThrownParts parts;
+
+    ThrownOutput(
+        BoundedOutput out,
+        CodecContext context,
+        SerializationFailure firstFailure,
+        ThrownParts parts)
+        throws IOException {
+      super(out, context, firstFailure);
+      this.parts = parts;
+    }
+
+    @Override
+    protected @Nullable Object replaceObject(Object object) throws IOException {
+      if (object == parts.cause()) {
+        return new CauseSurrogate();
+      } else if (object instanceof StackTraceElement[] frames
+          && Arrays.asList(frames).equals(parts.frames())) {
+        return new StackTraceElement[0];
+      } else if (object instanceof ArrayList<?> list && isSame(list, parts.suppressed())) {
+        return new ArrayList<>();
+      } else if (object instanceof String text && text.equals(parts.message())) {
+        return parts.shortMessage();
+      }
+      return super.replaceObject(object);
+    }
+
+    private static boolean isSame(List<?> list, List<Throwable> suppressed) {
+      if (list.isEmpty() || list.size() != suppressed.size()) {
+        return false;
+      }
+      for (int i = 0; i < list.size(); i++) {
+        if (list.get(i) != suppressed.get(i)) {
+          return false;
+        }
+      }
+      return true;
     }
   }
 }

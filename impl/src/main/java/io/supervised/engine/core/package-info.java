@@ -11,6 +11,9 @@
  *
  * <p>This package uses no clock, thread, random number or I/O; times and names arrive with the inputs. Everything is immutable
  * and deterministic, so a simulator can drive many nodes in one thread.
+ *
+ * <p>In a node, {@code node.EventLoop} applies the inputs one at a time on the {@code loop} thread, and has their effects performed.
+ * The {@code lease} thread supplies the ticks. Any other thread may read the latest {@code State} without a lock.
  */
 @NullMarked
 package io.supervised.engine.core;

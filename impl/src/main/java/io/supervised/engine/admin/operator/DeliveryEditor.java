@@ -3,7 +3,7 @@ package io.supervised.engine.admin.operator;
 import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.PendingWork;
@@ -79,7 +79,7 @@ record DeliveryEditor(TargetChild child, LocalOperator node) {
       return Optional.empty();
     }
     var task =
-        OperatorTask.submit(live.get(), () -> change.apply(new DeliveryOperations(live.get())));
+        MailboxTask.submit(live.get(), () -> change.apply(new DeliveryOperations(live.get())));
     if (!child.awaitEnd(task)) {
       throw confirmation.unconfirmed().apply("its snapshot is still running");
     }

@@ -5,7 +5,7 @@ import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.operator.NodeOperator.JobProgress;
 import io.supervised.engine.registry.ChildEntry;
@@ -87,7 +87,7 @@ record JobOperations(List<SupervisedBean> beans, ChildHost host, SegmentHost seg
       var unused = child.held().ask(StateReplacement::wake);
       return Optional.empty();
     }
-    OperatorTask<JobRun> task = host.jobs().runNow(live.get(), method);
+    MailboxTask<JobRun> task = host.jobs().runNow(live.get(), method);
     return child.awaitEnd(task)
         ? task.result().join().map(JobProgress::new)
         : Optional.of(new JobProgress(null));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.supervised.engine.admin.AdminLog;
 import io.supervised.engine.child.LiveChild;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
@@ -109,7 +109,7 @@ final class StateEditor {
   }
 
   private <T> Optional<T> inTurn(StateOperations state, Supplier<T> work) {
-    OperatorTask<T> task = OperatorTask.submit(state.child(), work);
+    MailboxTask<T> task = MailboxTask.submit(state.child(), work);
     if (!child.awaitEnd(task)) {
       throw AdminLog.LOG.unconfirmed(child.name(), "its snapshot is still running");
     }

@@ -1,7 +1,7 @@
 package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.admin.AdminLog;
-import io.supervised.engine.child.OperatorTask;
+import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
@@ -50,7 +50,7 @@ record TargetChild(
    *
    * @return false if the task is still running
    */
-  boolean awaitEnd(OperatorTask<?> task) {
+  boolean awaitEnd(MailboxTask<?> task) {
     boolean ended = await(task.result()).isPresent();
     if (!ended && task.withdraw()) {
       throw AdminLog.LOG.busy(name(), WAIT.toSeconds());

@@ -42,7 +42,7 @@ final class ClassModel {
   private volatile @Nullable Constructor<?> allocator;
   private volatile boolean constructorChecked;
 
-  /** With {@code stored}, the shape records the initial collections, so that a later release can tell that it has changed them. */
+  /** With {@code stored}, the shape records the initial collections, so that a later release can detect that it has changed them. */
   ClassModel(Class<?> type, boolean stored) {
     this.type = type;
     this.fields = type.isEnum() ? List.of() : storedFields(type);

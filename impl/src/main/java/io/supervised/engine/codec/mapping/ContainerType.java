@@ -206,7 +206,7 @@ record ContainerType(
     return shape.type().current() + (setting == null || setting.equals(false) ? "" : " " + setting);
   }
 
-  /** The name that identifies a stored type; unlike that of its shape, it tells the immutable lists apart. */
+  /** The name that identifies a stored type; unlike that of its shape, it distinguishes the immutable lists. */
   static String name(Shape stored) {
     List<String> variant = stored.type().former();
     return variant.isEmpty() ? stored.type().current() : variant.get(0);
@@ -228,7 +228,7 @@ record ContainerType(
     return new ContainerType(shape, plain.type, false, plain.create, null);
   }
 
-  /** As {@link #choose(NodeKind, String, Class)}, and tells the immutable lists apart. */
+  /** As {@link #choose(NodeKind, String, Class)}, and distinguishes the immutable lists. */
   static @Nullable ContainerType choose(Shape stored, Class<?> declared) {
     ContainerType type = choose(stored.kind(), stored.type().current(), declared);
     if (type == null || !type.shape.equals(LIST_OF.shape)) {

@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows one tree as JSON that {@link JsonReader} turns into the same tree. What neither JSON nor the declared type tells is written
+ * Shows one tree as JSON that {@link JsonReader} turns into the same tree. What neither JSON nor the declared type expresses is written
  * next to the value if possible, so that scripts find plain arrays, objects and scalars. Secret and serialized values become placeholders.
  */
 public final class JsonWriter {

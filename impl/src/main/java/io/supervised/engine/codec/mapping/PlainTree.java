@@ -140,7 +140,7 @@ public final class PlainTree {
     try {
       if (!ContainerType.fill(map, entries)) {
         throw new MismatchException("a " + node.type()
-            + " has keys with equal fields, which a migration cannot tell apart");
+            + " has keys with equal fields, which a migration cannot distinguish");
       }
     } catch (StackOverflowError endlessHashCode) {
       throw new MismatchException("a " + node.type()

@@ -40,11 +40,6 @@ public final class UnknownValues {
     return part;
   }
 
-  /** The unknown fields of the bean itself. */
-  public TreeNode ofRoot() {
-    return unknownPart(previous.get(0));
-  }
-
   public boolean areNested() {
     return previous.stream().skip(1).anyMatch(TreeNode::hasUnknown);
   }

@@ -144,7 +144,8 @@ public final class HostedSegment implements SegmentChildren {
   private List<CompletableFuture<Void>> preReplicate() {
     List<CompletableFuture<Void>> saves = new ArrayList<>();
     if (mayWrite() && host.state().mayRunFor(PreReplication.LIMIT_MILLIS)) {
-      supervisor.forEachActive(child -> saves.add(host.preReplicationLimit().replicate(child)));
+      supervisor.forEachActive(
+          child -> saves.add(host.children().preReplicate(child.name(), child.token())));
     }
     return saves;
   }

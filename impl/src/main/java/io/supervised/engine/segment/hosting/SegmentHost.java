@@ -64,7 +64,7 @@ public final class SegmentHost implements AutoCloseable {
   private final CommandLimit limit;
   private final GroupWatch groups;
   private final SegmentReader reader;
-  private final PreReplicationLimit preReplicationLimit;
+
   private final Map<Integer, HostedSegment> segments = new ConcurrentHashMap<>();
   private final RestoredStates restored;
   private final SegmentEnvironment environment = new HostEnvironment(this);
@@ -92,7 +92,7 @@ public final class SegmentHost implements AutoCloseable {
     this.groups = new GroupWatch(plan.groups(), registry, threads, this::reconcile);
     this.reader = new SegmentReader(plan, registry, threads, names, groups);
     this.commands = commands;
-    this.preReplicationLimit = new PreReplicationLimit(children);
+
     this.restored = new RestoredStates(plan.hasLocalStore(), children, threads);
   }
 
@@ -151,10 +151,6 @@ public final class SegmentHost implements AutoCloseable {
 
   RestoredStates restored() {
     return restored;
-  }
-
-  PreReplicationLimit preReplicationLimit() {
-    return preReplicationLimit;
   }
 
   /** Sets the factory of each segment's listener. Must be called before a segment opens. */

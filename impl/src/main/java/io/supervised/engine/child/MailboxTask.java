@@ -5,27 +5,53 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Mailbox task for an operator's request. The requester can withdraw it until its turn begins. Thread-safe. */
-public final class OperatorTask<T> implements Delivery {
+/** Work of the node or an operator that takes its turn among a child's calls. The requester can withdraw it until its turn begins. Thread-safe. */
+public final class MailboxTask<T> implements Delivery {
 
   private final Function<Instance, T> work;
   private final boolean use;
+  private final boolean onHold;
   private final AtomicBoolean taken = new AtomicBoolean();
   private final CompletableFuture<Optional<T>> result = new CompletableFuture<>();
 
-  OperatorTask(boolean use, Function<Instance, T> work) {
+  /**
+   * Creates a task that has yet to be enqueued.
+   *
+   * @param use whether it postpones the child's passivation
+   * @param onHold whether it also runs while the mailbox is on hold
+   */
+  MailboxTask(boolean use, boolean onHold, Function<Instance, T> work) {
     this.use = use;
+    this.onHold = onHold;
     this.work = work;
   }
 
   /** Submits work that does not postpone the child's passivation. */
-  public static <T> OperatorTask<T> submit(LiveChild child, Supplier<T> work) {
-    OperatorTask<T> task = new OperatorTask<>(false, instance -> {
+  public static <T> MailboxTask<T> submit(LiveChild child, Supplier<T> work) {
+    return submit(child, false, work);
+  }
+
+  /** Submits work on the state. Completes with the result of its stage, or with false if the work is refused or throws. */
+  static CompletableFuture<Boolean> submitSave(
+      LiveChild child, boolean onHold, Supplier<CompletionStage<Boolean>> work) {
+    return submit(child, onHold, work)
+        .result()
+        .exceptionally(failed -> {
+          ChildLog.LOG.saveFailed(
+              child.plan().name(), child.node(), child.token(), Thrown.printable(failed));
+          return Optional.empty();
+        })
+        .thenCompose(stage -> stage.orElseGet(() -> CompletableFuture.completedStage(false)));
+  }
+
+  private static <T> MailboxTask<T> submit(LiveChild child, boolean onHold, Supplier<T> work) {
+    MailboxTask<T> task = new MailboxTask<>(false, onHold, instance -> {
       AtomicReference<T> value = new AtomicReference<>();
       child.lifecycle().run(() -> value.set(work.get()));
       return requireNonNull(value.get());
@@ -47,6 +73,11 @@ public final class OperatorTask<T> implements Delivery {
   @Override
   public boolean countsAsUse() {
     return use;
+  }
+
+  @Override
+  public boolean endsCall() {
+    return onHold;
   }
 
   @Override
