@@ -111,9 +111,17 @@ class JoinRefusedTest {
 
   @Test
   void a_peer_below_the_format_level_of_the_cluster_is_refused() {
+    OwnershipOptions usual = OwnershipOptions.defaults();
     Configuration older = nodes
         .configuration()
-        .with(OwnershipOptions.defaults().withFormatLevel(FormatGate.CURRENT - 1))
+        .with(new OwnershipOptions(
+            usual.lease(),
+            usual.quorum(),
+            usual.trustsRefusals(),
+            usual.available(),
+            usual.tieBreaker(),
+            usual.waitForSilent(),
+            FormatGate.CURRENT - 1))
         .named("second");
     assertThatThrownBy(() -> nodes.start(older))
         .isInstanceOf(StartupException.class)

@@ -7,6 +7,7 @@ import io.supervised.engine.segment.placement.PlacementOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The settings of one node. Values are not validated here; the code that reads external configuration validates them first.
@@ -67,136 +68,75 @@ public record Configuration(
 
   /** These settings for a node of the given name. */
   public Configuration named(String name) {
-    return new Configuration(
-        cluster,
-        ownership,
-        calls,
-        placement,
-        rebalance,
-        supervision,
-        supervisors,
-        Optional.of(name),
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.nodeName = Optional.of(name));
   }
 
   /** These settings with other cluster options. */
   public Configuration in(ClusterOptions other) {
-    return new Configuration(
-        other,
-        ownership,
-        calls,
-        placement,
-        rebalance,
-        supervision,
-        supervisors,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.cluster = other);
   }
 
   /** These settings with other ownership options. */
   public Configuration with(OwnershipOptions other) {
-    return new Configuration(
-        cluster,
-        other,
-        calls,
-        placement,
-        rebalance,
-        supervision,
-        supervisors,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.ownership = other);
   }
 
   /** These settings with other call options. */
   public Configuration with(CallOptions other) {
-    return new Configuration(
-        cluster,
-        ownership,
-        other,
-        placement,
-        rebalance,
-        supervision,
-        supervisors,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.calls = other);
   }
 
   /** These settings with other placement options. */
   public Configuration with(PlacementOptions other) {
-    return new Configuration(
-        cluster,
-        ownership,
-        calls,
-        other,
-        rebalance,
-        supervision,
-        supervisors,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.placement = other);
   }
 
   /** These settings with other rebalancing options. */
   public Configuration with(RebalanceOptions other) {
-    return new Configuration(
-        cluster,
-        ownership,
-        calls,
-        placement,
-        other,
-        supervision,
-        supervisors,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.rebalance = other);
   }
 
   /** These settings with other supervision options. */
   public Configuration with(SupervisionOptions other) {
-    return new Configuration(
-        cluster,
-        ownership,
-        calls,
-        placement,
-        rebalance,
-        other,
-        supervisors,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.supervision = other);
   }
 
   /** These settings with named supervisors. */
   public Configuration with(Map<String, Optional<Duration>> named) {
-    return new Configuration(
-        cluster,
-        ownership,
-        calls,
-        placement,
-        rebalance,
-        supervision,
-        named,
-        nodeName,
-        childStopTimeout,
-        admin);
+    return copy(copy -> copy.supervisors = named);
   }
 
   /** These settings with other admin options. */
   public Configuration with(AdminOptions other) {
+    return copy(copy -> copy.admin = other);
+  }
+
+  private Configuration copy(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new Configuration(
-        cluster,
-        ownership,
-        calls,
-        placement,
-        rebalance,
-        supervision,
-        supervisors,
-        nodeName,
+        copy.cluster,
+        copy.ownership,
+        copy.calls,
+        copy.placement,
+        copy.rebalance,
+        copy.supervision,
+        copy.supervisors,
+        copy.nodeName,
         childStopTimeout,
-        other);
+        copy.admin);
+  }
+
+  /** The components that a copy may replace. */
+  private final class Copy {
+    ClusterOptions cluster = cluster();
+    OwnershipOptions ownership = ownership();
+    CallOptions calls = calls();
+    PlacementOptions placement = placement();
+    RebalanceOptions rebalance = rebalance();
+    SupervisionOptions supervision = supervision();
+    Map<String, Optional<Duration>> supervisors = supervisors();
+    Optional<String> nodeName = nodeName();
+    AdminOptions admin = admin();
   }
 }

@@ -50,9 +50,4 @@ public record OwnershipOptions(
     return new OwnershipOptions(
         Duration.ofSeconds(3), OptionalInt.empty(), true, false, Optional.empty());
   }
-
-  public OwnershipOptions withFormatLevel(int level) {
-    return new OwnershipOptions(
-        lease, quorum, trustsRefusals, available, tieBreaker, waitForSilent, level);
-  }
 }
