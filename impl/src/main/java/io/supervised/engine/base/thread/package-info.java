@@ -1,4 +1,4 @@
-/** Creates the platform threads of a node, and serializes tasks on one of them. */
+/** Creates the platform threads of a node, serializes tasks on one of them, and schedules delayed tasks. */
 @NullMarked
 package io.supervised.engine.base.thread;
 

@@ -1,0 +1,18 @@
+/**
+ * Services that several areas share and that know nothing of supervision. Every area except {@code core} may use them, and they use none.
+ *
+ * <ul>
+ *   <li>{@code thread}: {@code Scheduler} for delayed tasks, {@code SerialExecutor} and {@code DaemonThreads}.
+ *   <li>{@code wire}: the binary primitives of all codecs, and {@code FrameChannel}, which carries frames between nodes.
+ *   <li>{@code format}: {@code FormatGate}, which says which formats all members can read.
+ *   <li>{@code jdbc}: {@code TransactionRunner} and {@code TableDefinition}, for the tables in the application's databases.
+ *   <li>{@code stub}: {@code StubClass}, which generates the stubs through which applications call children.
+ *   <li>{@code problem} and {@code text}: the problem list, and the text forms of durations.
+ * </ul>
+ *
+ * <p>The code runs on the threads of its callers, except that {@code jdbc} uses threads of its own to limit the duration of a transaction.
+ */
+@NullMarked
+package io.supervised.engine.base;
+
+import org.jspecify.annotations.NullMarked;
