@@ -4,8 +4,10 @@ import io.supervised.Child;
 import io.supervised.StartupException;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminEndpoint;
+import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.EventRecorder;
 import io.supervised.engine.admin.RecentEvents;
+import io.supervised.engine.admin.http.AdminRouteTable;
 import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallRules;
@@ -13,6 +15,7 @@ import io.supervised.engine.call.ChildReferences;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.LateDataException;
+import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodePlan;
@@ -111,7 +114,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
 
   /**
    * Joins the cluster, or bootstraps one, and returns once the node is a member; its children start meanwhile. Does nothing if the node has
-   * already started.
+   * already started. The admin endpoint answers probes from the beginning.
    *
    * @throws StartupException if the node can't join; nothing is left running
    */
@@ -120,21 +123,38 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       return;
     }
     long startNanos = System.nanoTime();
+    Optional<ReloadingContext> adminTls = adminTls();
+    AdminRouteTable routes = AdminRoutes.whileStarting(this::health);
+    openAdmin(adminTls, routes);
     try {
-      join(startNanos);
+      Node node = joinOrReconnect(adminTls, startNanos);
+      if (admin.isPresent()) {
+        routes.complete(AdminWiring.routes(plan, node, slot, events, this::health));
+      }
+      joined = true;
+    } catch (RuntimeException | Error failed) {
+      closeAdmin();
+      throw failed;
+    }
+  }
+
+  private Node joinOrReconnect(Optional<ReloadingContext> adminTls, long startNanos) {
+    try {
+      return join(adminTls, startNanos);
     } catch (StartupException failed) {
       if (!(failed.getCause() instanceof LateDataException)) {
         throw failed;
       }
       ClusterOptions cluster = plan.configuration().cluster();
       EngineLog.LOG.reconnecting(cluster.name(), cluster.startTimeout());
-      join(startNanos);
+      return join(adminTls, startNanos);
     }
   }
 
-  private void join(long startNanos) {
+  private Node join(Optional<ReloadingContext> adminTls, long startNanos) {
     Node joining = Node.connect(plan);
     MaintenanceWiring.install(joining);
+    adminTls.ifPresent(tls -> joining.monitor().watchCertificate("admin", tls));
     slot.set(joining); // from here on, children and observers can use the supervisor
     try {
       joining.join();
@@ -142,8 +162,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       ClusterOptions cluster = plan.configuration().cluster();
       EngineLog.LOG.joined(
           localNode(), cluster.name(), joining.ports(), millis, nodes(), cluster.describeTrust());
-      joined = true;
-      openAdmin(joining);
+      return joining;
     } catch (RuntimeException | Error failed) {
       slot.set(null);
       joining.abortJoin();
@@ -151,15 +170,27 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     }
   }
 
-  private void openAdmin(Node node) {
+  private Optional<ReloadingContext> adminTls() {
+    AdminOptions options = plan.configuration().admin();
+    // a default name depends on the node's port, which is not bound yet
+    String node = plan.configuration().nodeName().orElse(options.address());
+    return options
+        .tls()
+        .filter(files -> options.isEnabled())
+        .map(files -> new ReloadingContext(files, node, "supervised.admin.tls"));
+  }
+
+  private void openAdmin(Optional<ReloadingContext> tls, AdminRouteTable routes) {
     AdminOptions options = plan.configuration().admin();
     if (options.isEnabled()) {
       admin = AdminEndpoint.open(
-          options,
-          node.monitor().adminTls(),
-          AdminWiring.routes(plan, node, slot, events, this::health),
-          plan.loader());
+          options, tls.map(ReloadingContext::delegatingContext), routes, plan.loader());
     }
+  }
+
+  private void closeAdmin() {
+    admin.ifPresent(AdminEndpoint::close);
+    admin = Optional.empty();
   }
 
   /**
@@ -186,8 +217,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     slot.current().ifPresent(Node::leave);
     joined = false;
     slot.set(null);
-    admin.ifPresent(AdminEndpoint::close); // last, so that it can report the handoff
-    admin = Optional.empty();
+    closeAdmin(); // last, so that it can report the handoff
   }
 
   /** Calls a method of all children of a bean that are running or starting on this node, each in its turn among their calls. */

@@ -74,6 +74,12 @@ public interface AdminLog extends BasicLogger {
   String noRoute(String method, String path);
 
   @Message(
+      id = 1119,
+      value =
+          "The node is starting and answers only probes. Try again when /health/started returns 200; its log shows the progress")
+  String starting();
+
+  @Message(
       id = 1103,
       value = "The admin endpoint is serving %d requests, so nothing was done. Try again later")
   String busy(int requests);

@@ -27,6 +27,17 @@ public final class AdminRoutes {
 
   private AdminRoutes() {}
 
+  /** Returns the table that serves the probes while the node starts. */
+  public static AdminRouteTable whileStarting(Supplier<NodeHealth> health) {
+    AdminRouteTable routes = AdminRouteTable.ofStartingNode();
+    addProbes(routes, health);
+    return routes;
+  }
+
+  private static void addProbes(AdminRouteTable routes, Supplier<NodeHealth> health) {
+    routes.get("/health/{probe}", PUBLIC, request -> probe(request.required("probe"), health));
+  }
+
   /** Returns a table to which the caller may add further routes. */
   public static AdminRouteTable of(AdminContext node) {
     return of(node, child -> Map.of());
@@ -46,8 +57,7 @@ public final class AdminRoutes {
         "page-deliveries.js")) {
       routes.get("/" + script, PUBLIC, page(script, "text/javascript"));
     }
-    routes.get(
-        "/health/{probe}", PUBLIC, request -> probe(request.required("probe"), node.health()));
+    addProbes(routes, node.health());
     routes.get("/api/token", TOKEN, request -> Response.of(Map.of("valid", true)));
 
     ChildCounter counts = new ChildCounter(node.supervisor(), System::nanoTime);

@@ -282,6 +282,10 @@ public interface EngineLog extends BasicLogger {
           + " cluster took precedence")
   void restored(String node, int entries, long millis);
 
+  @LogMessage(level = Logger.Level.INFO)
+  @Message(id = 4810, value = "A node of cluster '%s' has been starting for %s. It is %s")
+  void starting(String cluster, @FormatWith(DurationText.class) Duration time, String step);
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 294,

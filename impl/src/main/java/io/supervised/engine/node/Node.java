@@ -7,7 +7,6 @@ import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.tls.ReloadingContext;
 import io.supervised.engine.core.Effect.MembersChanged;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
@@ -17,7 +16,6 @@ import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.Lifecycle.Stage;
-import io.supervised.engine.node.options.AdminOptions;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -51,16 +49,19 @@ public final class Node {
   final NodeWiring parts;
 
   private final NodeMonitor monitor;
+  private final StartProgress progress;
   private final ShutdownConsole console = new ShutdownConsole();
 
   /** Runs only the tick that renews the lease, so that no scan and no child's timer can delay it. */
   private final TaskTimer leaseTimer;
 
-  private Node(NodeWiring parts, Optional<ReloadingContext> adminTls) {
-    this.monitor = new NodeMonitor(parts, adminTls);
+  private Node(NodeWiring parts, StartProgress progress) {
+    this.progress = progress;
+    this.monitor = new NodeMonitor(parts);
     this.parts = parts;
     this.leaseTimer = new TaskTimer("supervised-" + parts.name + "-lease");
     parts.lifecycle.onStop(Stage.TIMERS, leaseTimer::close);
+    parts.lifecycle.onStop(Stage.TIMERS, progress::close);
     parts.lifecycle.every(PLACEMENT_GROUP_INTERVAL, this::pollPlacementGroups);
   }
 
@@ -68,17 +69,16 @@ public final class Node {
   public static Node connect(NodePlan plan) {
     NodeClock clock = new NodeClock();
     EventLoop loop = new EventLoop(clock);
-    Connections connections = Connections.open(plan, loop, clock);
+    StartProgress progress = new StartProgress(plan.configuration().cluster().name());
+    Connections connections = null;
     try {
-      AdminOptions admin = plan.configuration().admin();
-      Optional<ReloadingContext> adminTls = admin
-          .tls()
-          .filter(files -> admin.isEnabled())
-          .map(files ->
-              new ReloadingContext(files, connections.self().name(), "supervised.admin.tls"));
-      return new Node(new NodeWiring(plan, connections, loop, clock), adminTls);
-    } catch (RuntimeException failed) {
-      connections.close();
+      connections = Connections.open(plan, loop, clock);
+      return new Node(new NodeWiring(plan, connections, loop, clock), progress);
+    } catch (RuntimeException | Error failed) {
+      progress.close();
+      if (connections != null) {
+        connections.close();
+      }
       throw failed;
     }
   }
@@ -161,8 +161,9 @@ public final class Node {
   public void join() {
     JoinSequence joining =
         new JoinSequence(parts.name, parts.configuration, parts.loop, parts.connections.cluster());
+    progress.begin("checking that the nodes share their databases");
     joining.proveDatabases(parts.connections.proof());
-    RegistryStartup data = new RegistryStartup(parts, this::gridChanged);
+    RegistryStartup data = new RegistryStartup(parts, this::gridChanged, progress);
     data.restore();
     CompletableFuture<Void> joined = new CompletableFuture<>();
     parts.loop.start(
@@ -173,12 +174,16 @@ public final class Node {
         parts.configuration.ownership().lease().dividedBy(TICKS_PER_LEASE), this::tick);
     parts.connections.network().open();
     parts.tieBreaker.startChecks();
+    progress.begin("waiting to become a member");
     joining.await(joined);
+    progress.begin("checking that the members share its databases and its data grid");
     joining.proveDatabasesToMembers(parts.connections.proof());
     joining.awaitMembersInGrid();
     try {
       data.open();
+      progress.begin("waiting for the routing table");
       awaitPlacement();
+      progress.close();
       parts.lifecycle.start();
       parts.watch.begin(parts.plan.listener(), parts.registry, parts.directory.localNode());
     } catch (StartupException explained) {

@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 
 /** Answers monitoring questions about a running node and its cluster: health, problems, calls and certificates. Thread-safe. */
 public final class NodeMonitor {
@@ -48,12 +47,11 @@ public final class NodeMonitor {
 
   private final ClusterProblems problems;
 
-  private final Optional<ReloadingContext> adminTls;
   private final List<CertificateMonitor> certificates = new ArrayList<>();
 
-  NodeMonitor(NodeWiring parts, Optional<ReloadingContext> adminTls) {
+  NodeMonitor(NodeWiring parts) {
     this.parts = parts;
-    this.adminTls = adminTls;
+
     parts.historySync.ifPresent(
         historySync -> parts.host.problems().onRunFailure(historySync::runFailed));
     Discovery discovery = parts.configuration.cluster().discovery();
@@ -80,7 +78,6 @@ public final class NodeMonitor {
         && tls.context().expiry().isPresent()) {
       watchCertificate("transport", tls.context());
     }
-    adminTls.ifPresent(tls -> watchCertificate("admin", tls));
   }
 
   private void watchDatabases() {
@@ -95,7 +92,8 @@ public final class NodeMonitor {
     });
   }
 
-  private void watchCertificate(String use, ReloadingContext context) {
+  /** Reports the expiry of a certificate as a problem. To be called before the join. */
+  public void watchCertificate(String use, ReloadingContext context) {
     CertificateMonitor certificate = new CertificateMonitor(
         use, parts.name, context, parts.configuration.admin().certificateWarning());
     certificates.add(certificate);
@@ -168,10 +166,5 @@ public final class NodeMonitor {
 
   public List<CertificateMonitor> certificates() {
     return List.copyOf(certificates);
-  }
-
-  /** Returns the TLS context of the admin endpoint, whose certificate is monitored here. */
-  public Optional<SSLContext> adminTls() {
-    return adminTls.map(ReloadingContext::delegatingContext);
   }
 }

@@ -24,9 +24,11 @@ final class RegistryStartup {
 
   private final NodeWiring parts;
   private final ClusterEvents events;
+  private final StartProgress progress;
   private Optional<RestartMarks> marks = Optional.empty();
 
-  RegistryStartup(NodeWiring parts, ClusterEvents events) {
+  RegistryStartup(NodeWiring parts, ClusterEvents events, StartProgress progress) {
+    this.progress = progress;
     this.parts = parts;
     this.events = events;
   }
@@ -62,14 +64,20 @@ final class RegistryStartup {
   }
 
   private void restore(Store store) throws InterruptedException {
+    Cluster cluster = parts.connections.cluster();
+    progress.begin("reading its store", store::progress);
     Restored restored = new StoreRecovery(
             store,
             parts.name,
             parts.configuration.cluster().startTimeout(),
-            parts.connections.cluster()::segmentOf,
-            parts.connections.cluster()::segmentOfKey,
-            parts.connections.cluster().replicas().map(ReplicaManager::journal))
-        .restore(this::start);
+            cluster::segmentOf,
+            cluster::segmentOfKey,
+            cluster.replicas().map(ReplicaManager::journal))
+        .restore(() -> {
+          ReplicatedMap data = start();
+          progress.begin("importing stored entries into the registry");
+          return data;
+        });
     // nodes of release 95a146de write rows without the indexed columns
     store.migrateWhile(() -> parts.formats.allows(3) && parts.loop.state().leads());
     parts.discarded.report(restored.discarded());
@@ -94,8 +102,10 @@ final class RegistryStartup {
   }
 
   private ReplicatedMap start() {
+    Cluster cluster = parts.connections.cluster();
+    progress.begin("receiving the registry from the other nodes");
     try {
-      ReplicatedMap data = parts.connections.cluster().startData(events);
+      ReplicatedMap data = cluster.startData(events);
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;

@@ -48,6 +48,8 @@ final class AdminDispatcher {
       writer.send(Response.empty(405));
       return;
     }
+    boolean starting =
+        routes.isStarting(); // first, or a route that is just being added would be unknown
     Optional<AdminRouteTable.Entry> entry = routes.find(method, exchange.getRequestURI());
     Permission permission = entry
         .map(AdminRouteTable.Entry::permission)
@@ -63,6 +65,8 @@ final class AdminDispatcher {
     Response refusal;
     if (denialReason.isPresent()) {
       refusal = Response.error(403, denialReason.get());
+    } else if (entry.isEmpty() && starting) {
+      refusal = Response.error(503, AdminLog.LOG.starting());
     } else if (entry.isEmpty()) {
       refusal = Response.error(
           404, AdminLog.LOG.noRoute(method, exchange.getRequestURI().getRawPath()));

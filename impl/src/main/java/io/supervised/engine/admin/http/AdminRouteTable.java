@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.supervised.engine.admin.AdminLog;
 import java.net.URI;
 import java.net.URLDecoder;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +12,32 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The routing table. It is filled before the server starts, and only read afterwards. */
+/** The routing table. Thread-safe. */
 public final class AdminRouteTable {
 
-  private final List<Entry> entries = new ArrayList<>();
+  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  private volatile boolean starting;
+
+  /** Returns the table of a starting node, for which a missing route is a temporary failure until {@link #complete}. */
+  public static AdminRouteTable ofStartingNode() {
+    AdminRouteTable routes = new AdminRouteTable();
+    routes.starting = true;
+    return routes;
+  }
+
+  /** Adds the routes of the node, which has started. */
+  public void complete(AdminRouteTable started) {
+    entries.addAll(started.entries);
+    starting = false;
+  }
+
+  boolean isStarting() {
+    return starting;
+  }
 
   /** Adds a route for GET and HEAD. A segment such as <code>{name}</code> matches any text, and becomes a parameter.
    *

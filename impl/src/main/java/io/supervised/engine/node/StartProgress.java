@@ -1,0 +1,39 @@
+package io.supervised.engine.node;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Logs every few seconds what a starting node is doing, until it is closed. A quick start logs nothing. Thread-safe. */
+final class StartProgress implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private final long startNanos = System.nanoTime();
+  private final TaskTimer timer = new TaskTimer("supervised-start");
+  private volatile Supplier<String> step =
+      () -> "checking its databases and connecting to the other nodes";
+
+  StartProgress(String cluster) {
+    timer.every(INTERVAL, () -> {
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+      EngineLog.LOG.starting(cluster, Duration.ofSeconds(seconds), step.get());
+    });
+  }
+
+  /** Begins a step, whose description continues "It is". */
+  void begin(String description) {
+    step = () -> description;
+  }
+
+  /** Begins a step that handles entries of the registry. Their count must be thread-safe and must not block. */
+  void begin(String description, LongSupplier entries) {
+    step = () -> description + " (" + entries.getAsLong() + " entries so far)";
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+  }
+}
