@@ -18,7 +18,7 @@ public final class CurrentActivation implements ChildActivation {
 
   private CurrentActivation(LiveChild child, NodeWiring parts) {
     this.child = child;
-    this.lookup = new RegistryLookup(parts.registry, parts.names::homeOf);
+    this.lookup = parts.lookup;
   }
 
   public static Optional<ChildActivation> on(Node node) {

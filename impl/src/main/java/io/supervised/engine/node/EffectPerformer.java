@@ -1,11 +1,7 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.base.thread.Scheduler;
-import io.supervised.engine.cluster.Cluster;
-import io.supervised.engine.cluster.arbiter.NodeRegistration;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.cluster.peer.PeerNetwork;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Effect;
 import io.supervised.engine.core.Effect.AwaitIdle;
@@ -28,7 +24,6 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.DepartureKind;
-import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.BecameLeader;
 import io.supervised.engine.node.event.SupervisorEvent.Leased;
@@ -36,17 +31,13 @@ import io.supervised.engine.node.event.SupervisorEvent.NodeDown;
 import io.supervised.engine.node.event.SupervisorEvent.NodeUp;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumLost;
 import io.supervised.engine.node.event.SupervisorEvent.QuorumRegained;
-import io.supervised.engine.node.recovery.PartitionSnapshot;
-import io.supervised.engine.segment.hosting.SegmentHost;
 import io.supervised.event.DuplicateEvent;
 import io.supervised.event.QuorumEvent;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Performs the effects that the core has decided: sends, starts, stops and notifications. Runs on the event loop, so it never blocks. */
@@ -54,41 +45,24 @@ final class EffectPerformer implements Consumer<Effect> {
 
   private final String nodeName;
   private final EventLoop loop;
-  private final Components components;
+  private final NodeWiring parts;
+  private final Connections connections;
+  private final NodeMonitor monitor;
   private final CompletableFuture<Void> joined;
   private boolean quorumLost;
   private String lossCause = "";
-
-  /**
-   * The components that the effects act on.
-   *
-   * @param members is notified of membership changes; must not block
-   */
-  record Components(
-      PeerNetwork network,
-      Cluster grid,
-      TieBreakerClient tieBreaker,
-      Optional<NodeRegistration> registration,
-      LeaseGate gate,
-      SegmentHost segments,
-      Scheduler timer,
-      EventDispatcher events,
-      PartitionSnapshot partitionSnapshot,
-      DepartureTracker departures,
-      MembershipProblems problems,
-      Function<List<ClusterNode>, String> quorumLoss,
-      Consumer<MembersChanged> members) {}
 
   /**
    * Creates a performer.
    *
    * @param joined completed when the node is admitted for the first time, or refused
    */
-  EffectPerformer(
-      String nodeName, EventLoop loop, Components components, CompletableFuture<Void> joined) {
-    this.nodeName = nodeName;
-    this.loop = loop;
-    this.components = components;
+  EffectPerformer(NodeWiring parts, NodeMonitor monitor, CompletableFuture<Void> joined) {
+    this.nodeName = parts.name;
+    this.loop = parts.loop;
+    this.parts = parts;
+    this.connections = parts.connections;
+    this.monitor = monitor;
     this.joined = joined;
   }
 
@@ -98,17 +72,17 @@ final class EffectPerformer implements Consumer<Effect> {
       send(send);
     } else if (effect instanceof LeaseValid valid) {
       long since = System.nanoTime();
-      components.gate().validUntil(valid.until());
-      components.events().postChildEvent(new Leased(since, valid.until().mono()));
+      parts.gate.validUntil(valid.until());
+      parts.events.postChildEvent(new Leased(since, valid.until().mono()));
     } else if (effect instanceof OpenSegment open) {
-      components.segments().open(open.segment(), open.token());
+      parts.segments.open(open.segment(), open.token());
     } else if (effect instanceof CloseSegment close) {
-      components.segments().close(close.segment());
+      parts.segments.close(close.segment());
     } else if (effect instanceof AwaitIdle request) {
-      components.segments().awaitIdle(request);
+      parts.segments.awaitIdle(request);
     } else if (effect instanceof RetryAfter retry) {
       RetryDue due = new RetryDue(retry.segment(), retry.token());
-      components.timer().after(retry.millis(), () -> loop.post(due));
+      parts.lifecycle.timer.after(retry.millis(), () -> loop.post(due));
     } else if (effect instanceof MembersChanged change) {
       report(change);
     } else if (effect instanceof QuorumChanged change) {
@@ -118,24 +92,20 @@ final class EffectPerformer implements Consumer<Effect> {
     } else if (effect instanceof NewIncarnation incarnation) {
       EngineLog.LOG.rejoining(
           nodeName,
-          quorumLost
-              ? lossCause
-              : components.quorumLoss().apply(nodes(loop.state().members())));
-      components.partitionSnapshot().evicted();
-      components.network().switchIncarnation(incarnation.self());
+          quorumLost ? lossCause : monitor.quorumLoss(nodes(loop.state().members())));
+      parts.partitionSnapshot.evicted();
+      connections.network().switchIncarnation(incarnation.self());
     } else if (effect instanceof Effect.Heartbeat heartbeat) {
-      components.registration().ifPresent(own -> own.send(heartbeat));
+      connections.registration().ifPresent(own -> own.send(heartbeat));
     } else if (effect instanceof Effect.ProbeGrid probe) {
       watchLinks(probe.nodes());
     } else if (effect instanceof Effect.LeaveGrid leave) {
-      components.grid().isolate();
+      connections.cluster().isolate();
       Member self = loop.state().self();
-      components
-          .problems()
-          .linksBroken(
-              leave.unreachable().stream().map(other -> List.of(other, self)).toList());
+      monitor.membership.linksBroken(
+          leave.unreachable().stream().map(other -> List.of(other, self)).toList());
     } else if (effect instanceof Reach reach) {
-      components.network().addAddresses(reach.addresses());
+      connections.network().addAddresses(reach.addresses());
     } else if (effect instanceof Refused refused) {
       refuse(refused.reason());
     }
@@ -143,29 +113,29 @@ final class EffectPerformer implements Consumer<Effect> {
 
   private void send(Send send) {
     if (send.to().equals(NodeId.TIE_BREAKER)) {
-      components.tieBreaker().ask(send.message());
+      parts.tieBreaker.ask(send.message());
     } else {
-      components.network().send(send.to(), send.message());
+      connections.network().send(send.to(), send.message());
     }
   }
 
   private void watchLinks(List<Member> nodes) {
     State state = loop.state();
     Duration lease = Duration.ofMillis(state.self().settings().lease());
-    components
-        .grid()
+    connections
+        .cluster()
         .probe(nodes, lease, responding -> loop.post(new Input.GridReached(responding)));
-    components.network().expectSilence(idlePeers(state));
-    components.problems().linksBroken(LinkWatcher.brokenLinks(state));
+    connections.network().expectSilence(idlePeers(state));
+    monitor.membership.linksBroken(LinkWatcher.brokenLinks(state));
   }
 
   private void report(MembersChanged change) {
-    components.grid().rejoin(change.members());
-    components.members().accept(change);
+    connections.cluster().rejoin(change.members());
+    notifyComponents(change);
     for (Member member : change.removed()) {
-      DepartureKind departure = components.departures().classify(member);
-      components.problems().gone(member, departure);
-      components.events().postNodeEvent(new NodeDown(member.asNode(), departure));
+      DepartureKind departure = connections.departures().classify(member);
+      monitor.membership.gone(member, departure);
+      parts.events.postNodeEvent(new NodeDown(member.asNode(), departure));
       if (departure != DepartureKind.LEFT && !member.name().equals(nodeName)) {
         EngineLog.LOG.nodeFailed(
             member.name(),
@@ -174,19 +144,27 @@ final class EffectPerformer implements Consumer<Effect> {
             nodes(change.members()));
       }
     }
-    change
-        .added()
-        .forEach(member -> components.events().postNodeEvent(new NodeUp(member.asNode())));
-    change.added().forEach(components.problems()::joined);
-    components.problems().listsChanged(HostListTracker.inForce(loop.state()), change.members());
-    components.network().expectSilence(idlePeers(loop.state()));
+    change.added().forEach(member -> parts.events.postNodeEvent(new NodeUp(member.asNode())));
+    change.added().forEach(monitor.membership::joined);
+    monitor.membership.listsChanged(HostListTracker.inForce(loop.state()), change.members());
+    connections.network().expectSilence(idlePeers(loop.state()));
     if (loop.state().leads()) {
-      components.events().postNodeEvent(new BecameLeader());
+      parts.events.postNodeEvent(new BecameLeader());
     }
     if (!joined.complete(null)) {
       EngineLog.LOG.membersChanged(
           nodes(change.members()), nodes(change.removed()), nodes(change.added()));
     }
+  }
+
+  private void notifyComponents(MembersChanged change) {
+    connections.cluster().evict(change.removed(), loop.state().epoch());
+    Set<NodeId> incarnations =
+        change.removed().stream().map(Member::id).collect(Collectors.toSet());
+    parts.callTimer.after(0, () -> parts.calls.onNodesRemoved(incarnations));
+    change.removed().forEach(member -> parts.watch.gone(member.asNode()));
+    boolean haveDisks = parts.configuration.cluster().store().isPresent();
+    parts.segments.maintenance().membersChanged(haveDisks && !change.added().isEmpty());
   }
 
   /** No lease depends on the connection between two non-voters, so they reconnect only once a link report is overdue. */
@@ -205,19 +183,19 @@ final class EffectPerformer implements Consumer<Effect> {
         new QuorumEvent(loop.state().self().asNode(), nodes(loop.state().members()));
     if (!quorum) {
       quorumLost = true;
-      lossCause = components.quorumLoss().apply(event.members());
-      components.problems().quorumLost(nodeName, lossCause);
-      components.segments().onLeaseExpiring();
-      components.partitionSnapshot().quorumLost(incarnations());
+      lossCause = monitor.quorumLoss(event.members());
+      monitor.membership.quorumLost(nodeName, lossCause);
+      parts.segments.onLeaseExpiring();
+      parts.partitionSnapshot.quorumLost(incarnations());
       EngineLog.LOG.quorumLost(nodeName, lossCause);
-      components.events().postNodeEvent(new QuorumLost(event));
+      parts.events.postNodeEvent(new QuorumLost(event));
     } else if (quorumLost) {
       quorumLost = false;
-      components.problems().quorumRegained();
-      components.segments().onQuorumRegained();
-      components.partitionSnapshot().quorumRegained(incarnations());
+      monitor.membership.quorumRegained();
+      parts.segments.onQuorumRegained();
+      parts.partitionSnapshot.quorumRegained(incarnations());
       EngineLog.LOG.quorumRegained(nodeName, event.members());
-      components.events().postNodeEvent(new QuorumRegained(event));
+      parts.events.postNodeEvent(new QuorumRegained(event));
     }
   }
 
@@ -226,12 +204,12 @@ final class EffectPerformer implements Consumer<Effect> {
   }
 
   private void report(DuplicateResolved duplicate) {
-    components.segments().runsElsewhere(duplicate.segment());
-    components.segments().forEachActive(duplicate.segment(), child -> {
+    parts.segments.runsElsewhere(duplicate.segment());
+    parts.segments.forEachActive(duplicate.segment(), child -> {
       DuplicateEvent event = new DuplicateEvent(
           child.name(), child.bean(), child.node(), child.token(), duplicate.stays());
       EngineLog.LOG.duplicateResolved(child.name(), nodeName, event.stopped(), event.stays());
-      components.events().postNodeEvent(new SupervisorEvent.DuplicateResolved(event));
+      parts.events.postNodeEvent(new SupervisorEvent.DuplicateResolved(event));
     });
   }
 

@@ -1,7 +1,6 @@
 package io.supervised.engine.node;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.event.SupervisorEvent.ChildMoved.Reason;
 import io.supervised.engine.segment.directory.RouteHistory;
@@ -39,12 +38,10 @@ record HandoffReasons(Supplier<State> state, RouteHistory history)
     return now.members().stream()
         .filter(member -> member.asNode().equals(other))
         .findFirst()
-        .map(member -> isLeavingOrDraining(now, member) ? Reason.DRAIN : Reason.REBALANCE)
+        .map(member -> DepartureTracker.isLeavingOrDraining(now, member.id())
+            ? Reason.DRAIN
+            : Reason.REBALANCE)
         .orElse(Reason.FAILOVER);
-  }
-
-  private static boolean isLeavingOrDraining(State now, Member member) {
-    return now.isDraining(member.id()) || now.isLeaving(member.id());
   }
 
   @Override
@@ -53,7 +50,7 @@ record HandoffReasons(Supplier<State> state, RouteHistory history)
     if (!now.hasQuorum()) {
       return ", since its lease expired";
     }
-    return isLeavingOrDraining(now, now.self())
+    return DepartureTracker.isLeavingOrDraining(now, now.self().id())
         ? ", since it is drained or leaving"
         : ", for rebalancing";
   }

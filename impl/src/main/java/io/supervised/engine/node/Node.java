@@ -7,12 +7,9 @@ import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.core.Effect.MembersChanged;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
 import io.supervised.engine.core.Input.Tick;
-import io.supervised.engine.core.Member;
-import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
 import io.supervised.engine.core.State;
 import io.supervised.engine.node.Lifecycle.Stage;
@@ -33,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Owns all resources of a node from its join until it leaves.
@@ -167,7 +163,7 @@ public final class Node {
     data.restore();
     CompletableFuture<Void> joined = new CompletableFuture<>();
     parts.loop.start(
-        new EffectPerformer(parts.name, parts.loop, effectComponents(), joined),
+        new EffectPerformer(parts, monitor, joined),
         this::onState,
         "supervised-" + parts.name + "-loop");
     leaseTimer.every(
@@ -229,33 +225,6 @@ public final class Node {
     if (entry.desired() instanceof DesiredState.Groups groups) {
       parts.placement.groups(groups.constraints());
     }
-  }
-
-  private EffectPerformer.Components effectComponents() {
-    return new EffectPerformer.Components(
-        parts.connections.network(),
-        parts.connections.cluster(),
-        parts.tieBreaker,
-        parts.connections.registration(),
-        parts.gate,
-        parts.segments,
-        parts.lifecycle.timer,
-        parts.events,
-        parts.partitionSnapshot,
-        parts.connections.departures(),
-        monitor.membership,
-        monitor::quorumLoss,
-        this::membersChanged);
-  }
-
-  private void membersChanged(MembersChanged change) {
-    parts.connections.cluster().evict(change.removed(), parts.loop.state().epoch());
-    Set<NodeId> incarnations =
-        change.removed().stream().map(Member::id).collect(Collectors.toSet());
-    parts.callTimer.after(0, () -> parts.calls.onNodesRemoved(incarnations));
-    change.removed().forEach(member -> parts.watch.gone(member.asNode()));
-    boolean haveDisks = parts.configuration.cluster().store().isPresent();
-    parts.segments.maintenance().membersChanged(haveDisks && !change.added().isEmpty());
   }
 
   private void tick() {

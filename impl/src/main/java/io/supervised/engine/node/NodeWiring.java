@@ -26,7 +26,6 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.SupervisionOptions;
 import io.supervised.engine.node.recovery.DiscardedStateDetector;
 import io.supervised.engine.node.recovery.PartitionSnapshot;
-import io.supervised.engine.node.recovery.RegistryStateReader;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.SharedSignal;
@@ -195,7 +194,7 @@ public final class NodeWiring {
     this.lookup = new RegistryLookup(registry, names::homeOf);
     Scheduler callbacks = timer.on(threads.callbacks());
     this.discarded = new DiscardedStateDetector(
-        new RegistryStateReader(registry),
+        DiscardedStateDetector.Grid.of(registry),
         BeanNames.index(plan.beans()),
         stateCodec,
         events,

@@ -7,6 +7,8 @@ import io.supervised.engine.codec.Codec;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.node.event.EventDispatcher;
 import io.supervised.engine.node.event.SupervisorEvent.StateDiscarded;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
@@ -47,12 +49,26 @@ public final class DiscardedStateDetector {
   private boolean checkScheduled;
 
   /** Read access to the registry. May block on the data grid. */
-  interface Grid {
+  public interface Grid {
 
     /** The state under a {@link RegistryKey}; null if there is none. */
     byte @Nullable [] state(String key);
 
     Optional<ChildInfo> child(String name);
+
+    static Grid of(ChildRegistry registry) {
+      return new Grid() {
+        @Override
+        public byte @Nullable [] state(String key) {
+          return registry.stateFrame(key);
+        }
+
+        @Override
+        public Optional<ChildInfo> child(String name) {
+          return registry.of(name).flatMap(ChildEntry::child);
+        }
+      };
+    }
   }
 
   /**
