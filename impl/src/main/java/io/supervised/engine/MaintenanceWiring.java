@@ -7,6 +7,8 @@ import io.supervised.engine.admin.operator.LocalOperator;
 import io.supervised.engine.admin.operator.LockTable;
 import io.supervised.engine.admin.operator.OperatorEndpoint;
 import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeWiring;
 import io.supervised.engine.problem.Problem;
@@ -15,6 +17,7 @@ import io.supervised.engine.registry.RestoreMarker;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /** Connects backups, the view of locks and operators' requests to a running node. */
 final class MaintenanceWiring {
@@ -27,7 +30,9 @@ final class MaintenanceWiring {
   static void install(Node node) {
     NodeWiring parts = node.parts();
     LocalOperator operator = localOperator(parts);
-    parts.serveAtRegistrars(registrar -> new OperatorEndpoint(registrar, operator));
+    BooleanSupplier leased = () -> WriteRule.mayWrite(parts.loop.stateNow(), HeldSegments.LOCAL);
+    parts.serveAtRegistrars(registrar ->
+        new OperatorEndpoint(registrar, operator, parts.threads.internalCallbacks(), leased));
 
     // polled, because the problem list must not wait for a distributed registry
     AtomicReference<List<Problem>> restores = new AtomicReference<>(List.of());
@@ -49,7 +54,8 @@ final class MaintenanceWiring {
         parts.loop::stateNow,
         parts.registry,
         parts.names,
-        parts.registrars);
+        parts.registrars,
+        parts.survey);
   }
 
   static LockTable locks(Node node) {
@@ -73,16 +79,12 @@ final class MaintenanceWiring {
         parts.formats,
         parts.configuration.cluster().store(),
         () -> parts.calls.router().counts(),
+        parts.lifecycle::problems,
         parts.threads.callbacks());
   }
 
   static ClusterOperator operator(Node node) {
     NodeWiring parts = node.parts();
-    return new ClusterOperator(
-        localOperator(parts),
-        parts.loop::state,
-        parts.names,
-        parts.lookup,
-        parts.calls.router().completingOn(parts.threads.internalCallbacks()));
+    return new ClusterOperator(localOperator(parts), parts.survey, parts.names, parts.lookup);
   }
 }

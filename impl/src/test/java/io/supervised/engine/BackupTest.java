@@ -181,7 +181,8 @@ class BackupTest {
         real.state(),
         real.registry(),
         real.names(),
-        failing));
+        failing,
+        real.survey()));
     try {
       assertThat(restore.restore(new ByteArrayInputStream(backup), false).warnings())
           .isEmpty();

@@ -1,8 +1,8 @@
 package io.supervised.engine.node;
 
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.problem.Problem;
-import io.supervised.engine.segment.Registrar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +51,7 @@ final class ClusterProblems {
   private synchronized CompletableFuture<Map<String, List<Problem>>> answers(Duration wait) {
     if (round.isDone()) {
       previous = round.join();
-      round = survey.ask(Registrar::problems);
+      round = survey.askOthers(node -> node.call(NodeOperator::problems));
     }
     return round.copy().completeOnTimeout(previous, wait.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -78,7 +78,7 @@ public final class Lifecycle {
     reports(() -> source.get().stream().toList());
   }
 
-  List<Problem> problems() {
+  public List<Problem> problems() {
     return sources.stream().flatMap(source -> source.get().stream()).toList();
   }
 

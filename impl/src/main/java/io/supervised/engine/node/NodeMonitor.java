@@ -42,7 +42,7 @@ public final class NodeMonitor {
   final PauseDetector pauses;
 
   private final NodeWiring parts;
-  private final NodeSurvey survey;
+
   private final QuorumDiagnosis diagnosis;
 
   private final ClusterProblems problems;
@@ -64,12 +64,12 @@ public final class NodeMonitor {
         discovery instanceof DatabaseDiscovery database
             ? database.outageTolerance()
             : Duration.ZERO);
-    this.survey = new NodeSurvey(parts.name, parts.loop::state, parts.registrars);
-    this.problems = new ClusterProblems(survey, parts.lifecycle::problems);
+
+    this.problems = new ClusterProblems(parts.survey, parts.lifecycle::problems);
 
     parts.lifecycle.reports(membership::problems);
     parts.lifecycle.reportsOne(this::discoveryProblem);
-    parts.lifecycle.onJoin(() -> parts.segments.setProblemSource(parts.lifecycle::problems));
+
     parts.lifecycle.onJoin(
         this::sampleCalls); // or the first calls would be spread over the time of the join
     parts.lifecycle.everyBlocking(NodeMetrics.INTERVAL, this::sampleCalls);
@@ -149,8 +149,10 @@ public final class NodeMonitor {
    */
   public Map<String, CallReport> calls(Collection<String> named, int busiest) {
     List<String> children = List.copyOf(named);
-    Map<String, CallReport> reports = new TreeMap<>(
-        survey.ask(registrar -> registrar.calls(children, busiest)).join());
+    Map<String, CallReport> reports = new TreeMap<>(parts
+        .survey
+        .askOthers(node -> node.call(operator -> operator.calls(children, busiest)))
+        .join());
     reports.put(parts.name, parts.host.calls(children, busiest));
     return reports;
   }

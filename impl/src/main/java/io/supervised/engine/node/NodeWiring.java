@@ -108,6 +108,7 @@ public final class NodeWiring {
   public final Directory directory;
   public final CallExchange calls;
   public final RegistrarClient registrars;
+  public final NodeSurvey survey;
 
   final String name;
   final Connections connections;
@@ -248,6 +249,7 @@ public final class NodeWiring {
 
     // commands
     CallRouter commandRouter = calls.router().completingOn(threads.internalCallbacks());
+    this.survey = new NodeSurvey(loop::state, commandRouter);
     this.registrars = new RegistrarClient(
         registrar -> commandRouter,
         configuration.calls().deadline(),

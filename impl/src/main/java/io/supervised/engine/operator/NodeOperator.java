@@ -1,23 +1,42 @@
 package io.supervised.engine.operator;
 
 import io.supervised.ByReference;
+import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.JobRun;
 import io.supervised.engine.child.JobStatus;
 import io.supervised.engine.metrics.CallSample;
 import io.supervised.engine.metrics.MethodCalls;
+import io.supervised.engine.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that a node executes for the admin endpoint of any node. They are sent as calls under the name of a registrar.
- * Signatures and records are wire format.
+ * The requests that a node executes for the admin endpoint or the problem list of any node. They are sent as calls under the name of a
+ * registrar. Signatures and records are wire format. Methods that return a stage never block.
+ *
+ * <p>Release 95a146de declares {@link #calls}, {@link #problems} and {@link #saveStates} in {@code Registrar}. Both releases answer each
+ * other, because a call identifies a method by its signature alone, and one endpoint serves both interfaces.
  *
  * <p>An empty result for a child means that nothing was done because the child is starting, stopping or moving; the sender tries again.
  */
 @ByReference
 public interface NodeOperator {
+
+  /**
+   * Returns the last minute's call statistics for the children of this node.
+   *
+   * @param named the children to include, whether or not they run here
+   * @param busiest the number of other children to include
+   */
+  CompletionStage<CallReport> calls(List<String> named, int busiest);
+
+  CompletionStage<List<Problem>> problems();
+
+  /** Replicates the states of all children of this node, for a backup. Replies with names for which that failed. */
+  CompletionStage<List<String>> saveStates();
 
   NodeFacts facts();
 

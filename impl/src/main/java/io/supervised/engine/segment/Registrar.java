@@ -2,8 +2,6 @@ package io.supervised.engine.segment;
 
 import io.supervised.ByReference;
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.CallReport;
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RestoreMarker;
 import java.util.List;
@@ -72,21 +70,6 @@ public interface Registrar {
    * @param moves the move count of the name; an entry with a higher count is retained
    */
   CompletionStage<Reply> refer(String child, int segment, long moves);
-
-  /**
-   * Returns the last minute's call statistics for children of the answering node. Versions without this method refuse
-   * the call.
-   *
-   * @param named the children to include, whether or not they run there
-   * @param busiest the number of other children to include
-   */
-  CompletionStage<CallReport> calls(List<String> named, int busiest);
-
-  /** Returns the problems of the node that answers. Versions without a problem list refuse the call. */
-  CompletionStage<List<Problem>> problems();
-
-  /** Replicates the states of all children on the answering node, for a backup. Replies with names for which that failed. */
-  CompletionStage<List<String>> saveStates();
 
   /** Records the start or the end of a restore. */
   CompletionStage<Reply> markRestore(RestoreMarker marker);

@@ -1,17 +1,14 @@
 package io.supervised.engine.segment;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.PendingWork;
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -75,25 +72,12 @@ public interface SegmentEnvironment {
   /** The child's ties to the rest of its group, if it belongs to one. */
   Optional<GroupDependencies> groupDependencies(String child);
 
-  /** As {@link Registrar#calls}. */
-  CompletionStage<CallReport> calls(List<String> named, int busiest);
-
-  /** The problems of all components of this node. */
-  default CompletionStage<List<Problem>> nodeProblems() {
-    return CompletableFuture.completedFuture(List.of());
-  }
-
   /** Whether this node is shutting down, so that resources that children need may be gone. */
   boolean isShuttingDown();
 
   ClusterNode self();
 
   Instant now();
-
-  /** As {@link Registrar#saveStates}. */
-  default CompletionStage<List<String>> saveStates() {
-    return CompletableFuture.completedFuture(List.of());
-  }
 
   /** The reason for refusing new children, if a node is near its heap limit. */
   default Optional<String> memoryShortage() {

@@ -1,7 +1,5 @@
 package io.supervised.engine.segment;
 
-import io.supervised.engine.child.CallReport;
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
@@ -221,11 +219,6 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
     return ifDecidable(child, () -> moves().refer(child, where, moves));
   }
 
-  @Override
-  public CompletionStage<CallReport> calls(List<String> named, int busiest) {
-    return segment.context().node().calls(named, busiest);
-  }
-
   private SegmentPassivation passivation() {
     return new SegmentPassivation(segment);
   }
@@ -233,16 +226,6 @@ public record SegmentRegistrar(SegmentSupervisor segment) implements Registrar {
   private boolean isPassivated(String child) {
     ChildEntry entry = segment.known(child);
     return entry != null && entry.isPassivated();
-  }
-
-  @Override
-  public CompletionStage<List<Problem>> problems() {
-    return segment.context().node().nodeProblems();
-  }
-
-  @Override
-  public CompletionStage<List<String>> saveStates() {
-    return segment.context().node().saveStates();
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.supervised.ClusterNode;
 import io.supervised.Restart;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationOutcome;
-import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ExitReason;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
@@ -402,11 +401,6 @@ public final class SegmentFixture implements SegmentStorage, SegmentChildren, Se
   @Override
   public Optional<GroupDependencies> groupDependencies(String child) {
     return Optional.empty();
-  }
-
-  @Override
-  public CompletionStage<CallReport> calls(List<String> named, int busiest) {
-    return CompletableFuture.completedFuture(new CallReport(false, Map.of(), Map.of(), Map.of()));
   }
 
   @Override

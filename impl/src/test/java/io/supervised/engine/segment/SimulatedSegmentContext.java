@@ -1,6 +1,5 @@
 package io.supervised.engine.segment;
 
-import io.supervised.engine.child.CallReport;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.TombstoneHorizon;
 import java.time.Duration;
@@ -31,11 +30,6 @@ abstract class SimulatedSegmentContext
   @Override
   public void onChildStopped(String child) {
     // it has no calls
-  }
-
-  @Override
-  public CompletionStage<CallReport> calls(List<String> named, int busiest) {
-    throw new AssertionError("nobody is called");
   }
 
   @Override

@@ -27,25 +27,27 @@ final class BuildProcess implements AutoCloseable {
   private final PrintWriter orders;
   private final BufferedReader answers;
 
-  private BuildProcess(String node, String classPath, Path log, int formatLevel)
+  private BuildProcess(String node, String classPath, Path log, int formatLevel, String... options)
       throws IOException {
-    process = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xmx128m",
-            "-Dsupervised.node.name=" + node,
-            "-Dsupervised.cluster.name=upgrade-test",
-            "-Dsupervised.cluster.format-level=" + formatLevel,
-            "-Dsupervised.transport.port=" + PORT,
-            "-Dsupervised.transport.port-range=" + TestPorts.NODES,
-            // the machine may be busy with other things
-            "-Dsupervised.call.deadline=PT1M",
-            "-Dsupervised.node.start-timeout=PT2M",
-            "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
-            "-cp",
-            classPath,
-            BuildNode.class.getName())
+    List<String> command = new ArrayList<>(List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        "-Xmx128m",
+        "-Dsupervised.node.name=" + node,
+        "-Dsupervised.cluster.name=upgrade-test",
+        "-Dsupervised.cluster.format-level=" + formatLevel,
+        "-Dsupervised.transport.port=" + PORT,
+        "-Dsupervised.transport.port-range=" + TestPorts.NODES,
+        // the machine may be busy with other things
+        "-Dsupervised.call.deadline=PT1M",
+        "-Dsupervised.node.start-timeout=PT2M",
+        "-Dsupervised.bean.fencedLock.passivate-after=PT1S",
+        "-cp",
+        classPath));
+    command.addAll(List.of(options));
+    command.add(BuildNode.class.getName());
+    process = new ProcessBuilder(command)
         .redirectError(log.resolve(node + ".log").toFile())
         .start();
     orders = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
@@ -54,9 +56,11 @@ final class BuildProcess implements AutoCloseable {
   }
 
   /** A node of the present build; returns when it has joined. */
-  static BuildProcess ofThisBuild(String node, Path log, int formatLevel) throws IOException {
+  static BuildProcess ofThisBuild(String node, Path log, int formatLevel, String... options)
+      throws IOException {
     return joined(
-        new BuildProcess(node, System.getProperty("java.class.path"), log, formatLevel), log);
+        new BuildProcess(node, System.getProperty("java.class.path"), log, formatLevel, options),
+        log);
   }
 
   /** A node of the previous build. */
@@ -64,10 +68,10 @@ final class BuildProcess implements AutoCloseable {
     return ofThePreviousBuild(node, log, PREVIOUS_LEVEL);
   }
 
-  /** The same, with a configured format level. */
-  static BuildProcess ofThePreviousBuild(String node, Path log, int formatLevel)
+  /** The same, with a configured format level and further options for the JVM. */
+  static BuildProcess ofThePreviousBuild(String node, Path log, int formatLevel, String... options)
       throws IOException {
-    return joined(new BuildProcess(node, previousClassPath(), log, formatLevel), log);
+    return joined(new BuildProcess(node, previousClassPath(), log, formatLevel, options), log);
   }
 
   private static BuildProcess joined(BuildProcess started, Path log) throws IOException {

@@ -1,11 +1,16 @@
 package io.supervised.tck.upgrade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.admin.cli.CommandRunner;
 import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.testing.TestPorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 class RollingUpgradeTest {
 
+  private static final String TOKEN = "only-for-the-upgrade-test";
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final List<String> CHILDREN =
       IntStream.range(0, 20).mapToObj(number -> "tally-" + number).toList();
@@ -75,6 +82,26 @@ class RollingUpgradeTest {
     assertThat(logs.resolve("new.log")).content().contains("SUPV01210", "SUPV00298");
     areSpreadOver(Set.of("pinned"), pinned);
     addsUpTo(2, pinned);
+  }
+
+  @Test
+  void each_version_answers_the_reports_and_backups_of_the_other() throws IOException {
+    int port = TestPorts.draw(); // the second node takes the next one
+    String[] admin = {"-Dsupervised.admin.port=" + port, "-Dsupervised.admin.token=" + TOKEN};
+    BuildProcess old =
+        kept(BuildProcess.ofThePreviousBuild("old", logs, BuildProcess.PREVIOUS_LEVEL, admin));
+    start(CHILDREN, old);
+    BuildProcess upgraded = kept(BuildProcess.ofThisBuild("new", logs, FormatGate.CURRENT, admin));
+    areSpreadOver(Set.of("old", "new"), old, upgraded);
+    for (int asked : List.of(port, port + 1)) {
+      for (String report : List.of("problems", "top", "nodes")) {
+        await()
+            .atMost(SOON)
+            .untilAsserted(() -> assertThat(command(asked, report)).contains("\"silentNodes\":[]"));
+      }
+      assertThat(command(asked, "backup", logs.resolve("backup-" + asked).toString()))
+          .contains("\"warnings\":[]");
+    }
   }
 
   @Test
@@ -212,6 +239,17 @@ class RollingUpgradeTest {
 
   private static void awaitPassivation(BuildProcess process) {
     await().atMost(SOON).untilAsserted(() -> assertThat(process.ask("children")).isEqualTo("0"));
+  }
+
+  /** Runs a command against an admin endpoint, and returns its JSON output. */
+  private static String command(int port, String... words) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(output, true, UTF_8);
+    Stream<String> options =
+        Stream.of("--json", "--url=http://127.0.0.1:" + port, "--token=" + TOKEN);
+    CommandRunner.run(
+        false, out, out, Stream.concat(options, Stream.of(words)).toArray(String[]::new));
+    return output.toString(UTF_8);
   }
 
   private BuildProcess previous(String name) throws IOException {

@@ -2,11 +2,12 @@ package io.supervised.engine.admin.backup;
 
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.State;
+import io.supervised.engine.node.NodeSurvey;
+import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.segment.Registrar;
-import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.command.RegistrarClient;
 import io.supervised.engine.segment.command.RegistrarClient.RegistrarCommand;
 import io.supervised.engine.segment.directory.ChildNames;
@@ -37,7 +38,8 @@ public record BackupContext(
     Supplier<State> state,
     ChildRegistry registry,
     ChildNames names,
-    RegistrarClient registrars) {
+    RegistrarClient registrars,
+    NodeSurvey survey) {
 
   /** Outlasts a failover, and the shutdown of a child that is replaced. */
   private static final Duration DEADLINE = Duration.ofMinutes(5);
@@ -71,13 +73,19 @@ public record BackupContext(
             "A step of a backup or restore", registrar, command, isUndecided));
   }
 
+  /** Asks a member to replicate the states of its children. Replies with names for which that failed. */
+  CompletableFuture<List<String>> saveStates(String member) {
+    return survey.ask(member, DEADLINE, node -> node.call(NodeOperator::saveStates));
+  }
+
   /** Asks all members at once and waits. The reply of a member that fails or leaves is empty. */
-  <R> Map<String, Optional<R>> askMembers(Function<Registrar, CompletionStage<R>> question) {
+  <R> Map<String, Optional<R>> askMembers(Function<String, CompletableFuture<R>> question) {
     Map<String, CompletableFuture<Optional<R>>> pending = new TreeMap<>();
     for (Member member : state.get().members()) {
       pending.put(
           member.name(),
-          submit(RegistrarNames.at(member.name()), question, reply -> false)
+          question
+              .apply(member.name())
               .thenApply(Optional::of)
               .exceptionally(failed -> Optional.empty()));
     }

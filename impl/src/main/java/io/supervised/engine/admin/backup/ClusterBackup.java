@@ -5,7 +5,6 @@ import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.SavedChild;
-import io.supervised.engine.segment.Registrar;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -36,7 +35,7 @@ public final class ClusterBackup {
    */
   public static ClusterBackup prepare(BackupContext node) {
     ClusterBackup backup = new ClusterBackup(node);
-    node.askMembers(Registrar::saveStates)
+    node.askMembers(node::saveStates)
         .forEach((member, unsaved) -> backup.warnings.addAll(unsaved
             .map(names -> names.stream().map(BackupLog.LOG::childNotSaved).toList())
             .orElseGet(() -> List.of(BackupLog.LOG.nodeNotSaved(member)))));

@@ -5,6 +5,7 @@ import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RestoreMarker;
 import io.supervised.engine.registry.SavedChild;
+import io.supervised.engine.segment.RegistrarNames;
 import io.supervised.engine.segment.RestoreOrder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,7 +78,9 @@ public final class ClusterRestore {
     if (header.segments() != node.segments()) {
       throw BackupLog.LOG.otherSegments(header.segments(), node.segments());
     }
-    node.askMembers(registrar -> registrar.loadRestored(List.of())).forEach((member, reply) -> {
+    var replies = node.askMembers(member -> node.submit(
+        RegistrarNames.at(member), registrar -> registrar.loadRestored(List.of()), reply -> false));
+    replies.forEach((member, reply) -> {
       if (reply.isEmpty()) {
         throw BackupLog.LOG.nodeCannotRestore(member);
       }

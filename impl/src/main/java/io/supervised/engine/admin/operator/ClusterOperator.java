@@ -1,14 +1,10 @@
 package io.supervised.engine.admin.operator;
 
-import io.supervised.Child;
 import io.supervised.QuorumLostException;
 import io.supervised.WrongTypeException;
 import io.supervised.engine.admin.AdminLog;
-import io.supervised.engine.base.stub.StubClass;
-import io.supervised.engine.call.CallRouter;
-import io.supervised.engine.call.ChildReference;
 import io.supervised.engine.cluster.peer.NodePorts;
-import io.supervised.engine.core.State;
+import io.supervised.engine.node.NodeSurvey;
 import io.supervised.engine.operator.DeliveryList;
 import io.supervised.engine.operator.JsonState;
 import io.supervised.engine.operator.NodeActivity;
@@ -23,47 +19,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Sends operators' requests to the nodes that can answer them. Methods block; thread-safe. */
 public final class ClusterOperator {
 
-  /** A node that hangs must not hold up a report. */
-  private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(1);
-
   private static final Duration REQUEST_TIMEOUT = TargetChild.WAIT.multipliedBy(3);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final StubClass<NodeOperator> stub = StubClass.of(NodeOperator.class);
   private final LocalOperator local;
-  private final Supplier<State> state;
+  private final NodeSurvey nodes;
   private final ChildNames names;
   private final RegistryLookup registry;
-  private final CallRouter router;
 
   public ClusterOperator(
-      LocalOperator local,
-      Supplier<State> state,
-      ChildNames names,
-      RegistryLookup registry,
-      CallRouter router) {
+      LocalOperator local, NodeSurvey nodes, ChildNames names, RegistryLookup registry) {
     this.local = local;
-    this.state = state;
+    this.nodes = nodes;
     this.names = names;
     this.registry = registry;
-    this.router = router;
   }
 
   /** The address of each member, by name. */
   public Map<String, String> addresses() {
     Map<String, String> addresses = new TreeMap<>();
-    state
+    nodes
+        .state()
         .get()
         .members()
         .forEach(member ->
@@ -73,19 +57,11 @@ public final class ClusterOperator {
 
   /** Returns the answers by node name. Nodes that are silent for a second, or too old to know the question, are missing. */
   public <R> Map<String, R> survey(Function<NodeOperator, R> question) {
-    String self = state.get().self().name();
-    Map<String, R> answers = new ConcurrentHashMap<>();
-    CompletableFuture<?>[] pending = addresses().keySet().stream()
-        .filter(node -> !node.equals(self))
-        .map(node -> CompletableFuture.completedFuture(at(RegistrarNames.at(node), SURVEY_TIMEOUT))
-            .thenCompose(operator -> operator.callAsync(question::apply)) // throws without a quorum
-            .thenAccept(answer -> answers.put(node, answer)))
-        .toArray(CompletableFuture<?>[]::new);
-    answers.put(self, question.apply(local));
-    return CompletableFuture.allOf(pending)
-        .orTimeout(SURVEY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .handle((all, someSilent) -> new TreeMap<>(answers))
-        .join();
+    var pending = nodes.<R>askOthers(node -> node.callAsync(question::apply));
+    R own = question.apply(local);
+    Map<String, R> answers = new TreeMap<>(pending.join());
+    answers.put(nodes.self(), own);
+    return answers;
   }
 
   /** Returns the names of the members that are missing from the answers of a survey. */
@@ -99,7 +75,7 @@ public final class ClusterOperator {
   public Map<String, NodeActivity> activity() {
     return local.formats().allows(3)
         ? survey(NodeOperator::activity)
-        : Map.of(state.get().self().name(), local.activity());
+        : Map.of(nodes.self(), local.activity());
   }
 
   public JobProgress runJob(String child, String method) {
@@ -145,7 +121,7 @@ public final class ClusterOperator {
 
   /** Asks one member a question that may take longer than a survey. */
   <R> R ask(String node, Function<NodeOperator, R> question) {
-    return at(RegistrarNames.at(node), REQUEST_TIMEOUT).call(question::apply);
+    return nodes.at(RegistrarNames.at(node), REQUEST_TIMEOUT).call(question::apply);
   }
 
   private <R> R askHolder(String child, BiFunction<NodeOperator, Integer, Optional<R>> request) {
@@ -168,7 +144,8 @@ public final class ClusterOperator {
     do {
       int segment = registry.segmentOf(child);
       try {
-        Optional<R> answer = at(
+        Optional<R> answer = nodes
+            .at(
                 node == null ? RegistrarNames.of(segment) : RegistrarNames.at(node),
                 REQUEST_TIMEOUT)
             .call(operator -> request.apply(operator, segment));
@@ -182,9 +159,5 @@ public final class ClusterOperator {
       backoff = Math.min(2 * backoff, RETRY_NANOS);
     } while (System.nanoTime() - end < 0);
     throw AdminLog.LOG.unavailable(child, TargetChild.WAIT.toSeconds());
-  }
-
-  private Child<NodeOperator> at(String registrar, Duration timeout) {
-    return new ChildReference<>(stub, registrar, name -> router).within(timeout);
   }
 }

@@ -2,8 +2,10 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallerCounts;
+import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.JobStatus;
+import io.supervised.engine.child.StateFlush;
 import io.supervised.engine.child.bean.BeanNames;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.metrics.NodeMetrics;
@@ -17,6 +19,7 @@ import io.supervised.engine.operator.NodeFacts;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.operator.ParkedChildren;
 import io.supervised.engine.operator.StateChanges;
+import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.store.Store;
 import io.supervised.engine.segment.hosting.HeldChild;
 import io.supervised.engine.segment.hosting.SegmentHost;
@@ -28,6 +31,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -47,8 +52,24 @@ public record LocalOperator(
     FormatGate formats,
     Optional<Store> store,
     Supplier<CallerCounts> callers,
+    Supplier<List<Problem>> problemSource,
     Executor executor)
     implements NodeOperator {
+
+  @Override
+  public CompletionStage<CallReport> calls(List<String> named, int busiest) {
+    return CompletableFuture.completedFuture(host.calls(named, busiest));
+  }
+
+  @Override
+  public CompletionStage<List<Problem>> problems() {
+    return CompletableFuture.completedFuture(problemSource.get());
+  }
+
+  @Override
+  public CompletionStage<List<String>> saveStates() {
+    return StateFlush.of(host);
+  }
 
   @Override
   public NodeFacts facts() {

@@ -2,16 +2,26 @@ package io.supervised.engine.admin.operator;
 
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.Delivery;
+import io.supervised.engine.child.Refusal;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.segment.Registrar;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the calls to a registrar's name: it executes those of {@link NodeOperator}, which may block, and passes the others on. */
-public record OperatorEndpoint(Callee registrar, LocalOperator operator)
+/**
+ * Receives the calls to a registrar's name: it executes those of {@link NodeOperator}, and passes the others on.
+ *
+ * @param nonBlocking runs the requests that return a stage, so that blocked callbacks of the application cannot delay a report
+ * @param leased whether this node may write; otherwise it refuses those requests, so that a backup cannot take its states for saved
+ */
+public record OperatorEndpoint(
+    Callee registrar, LocalOperator operator, Executor nonBlocking, BooleanSupplier leased)
     implements Callee, Instance {
 
   private interface CallableTypes extends Registrar, NodeOperator {}
@@ -28,12 +38,15 @@ public record OperatorEndpoint(Callee registrar, LocalOperator operator)
 
   @Override
   public void enqueue(Delivery call) {
-    if (call.method()
-        .filter(method -> method.getDeclaringClass() == NodeOperator.class)
-        .isPresent()) {
-      operator.executor().execute(() -> call.perform(this));
-    } else {
+    Method method = call.method().orElse(null);
+    if (method == null || method.getDeclaringClass() != NodeOperator.class) {
       registrar.enqueue(call);
+    } else if (method.getReturnType() != CompletionStage.class) {
+      operator.executor().execute(() -> call.perform(this));
+    } else if (leased.getAsBoolean()) {
+      nonBlocking.execute(() -> call.perform(this));
+    } else {
+      call.refuse(Refusal.NO_LEASE);
     }
   }
 

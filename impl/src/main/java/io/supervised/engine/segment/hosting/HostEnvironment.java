@@ -1,13 +1,10 @@
 package io.supervised.engine.segment.hosting;
 
 import io.supervised.ClusterNode;
-import io.supervised.engine.child.CallReport;
 import io.supervised.engine.child.ChildHost;
-import io.supervised.engine.child.StateFlush;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.PendingWork;
 import io.supervised.engine.core.Member;
-import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.segment.Backoff;
@@ -17,10 +14,8 @@ import io.supervised.engine.segment.SegmentEvents;
 import io.supervised.engine.segment.group.GroupDependencies;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -137,17 +132,6 @@ final class HostEnvironment implements SegmentEnvironment {
   }
 
   @Override
-  public CompletionStage<CallReport> calls(List<String> named, int busiest) {
-    return CompletableFuture.supplyAsync(
-        () -> host.children().calls(named, busiest), host.threads().replying());
-  }
-
-  @Override
-  public CompletionStage<List<Problem>> nodeProblems() {
-    return CompletableFuture.supplyAsync(host.nodeProblems(), host.threads().replying());
-  }
-
-  @Override
   public boolean isShuttingDown() {
     return host.state().heldSegments().leaving() || isJvmShuttingDown();
   }
@@ -162,11 +146,6 @@ final class HostEnvironment implements SegmentEnvironment {
     } catch (IllegalStateException shuttingDown) {
       return true;
     }
-  }
-
-  @Override
-  public CompletionStage<List<String>> saveStates() {
-    return StateFlush.of(host.children());
   }
 
   @Override

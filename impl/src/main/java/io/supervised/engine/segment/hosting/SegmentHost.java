@@ -53,7 +53,6 @@ public final class SegmentHost implements AutoCloseable {
 
   private static final Reply UNSETTLED = new Reply(Registrar.Kind.UNSETTLED, "");
 
-  private volatile Supplier<List<Problem>> nodeProblems = List::of;
   private final SegmentPlan plan;
   private final Supplier<State> state;
   private final ChildHost children;
@@ -122,15 +121,6 @@ public final class SegmentHost implements AutoCloseable {
 
   public SegmentThreads threads() {
     return threads;
-  }
-
-  /** Sets the source of the problems that registrars report to other nodes. */
-  public void setProblemSource(Supplier<List<Problem>> source) {
-    nodeProblems = source;
-  }
-
-  Supplier<List<Problem>> nodeProblems() {
-    return nodeProblems;
   }
 
   GroupWatch groups() {
