@@ -43,15 +43,15 @@
     <opentelemetry.version>1.49.0</opentelemetry.version>
     <!-- the one of Infinispan 16.1.4 is not published -->
     <infinispan-annotations.version>16.1.0</infinispan-annotations.version>
-    <jackson.version>2.21.3</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- Infinispan and smallrye-config each bring a different one -->
     <smallrye-common.version>2.17.1</smallrye-common.version>
 
     <!-- what runs and tests it -->
-    <weld.version>5.1.6.Final</weld.version>
-    <smallrye-fault-tolerance.version>6.9.1</smallrye-fault-tolerance.version>
+    <weld.version>5.1.7.Final</weld.version>
+    <smallrye-fault-tolerance.version>6.9.3</smallrye-fault-tolerance.version>
     <narayana.version>7.2.2.Final</narayana.version>
     <smallrye-config.version>3.17.2</smallrye-config.version>
     <jboss-logging-tools.version>3.0.4.Final</jboss-logging-tools.version>
@@ -61,9 +61,10 @@
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
     <lincheck.version>3.7</lincheck.version>
+    <asm.version>9.9.1</asm.version>
     <h2.version>2.5.252</h2.version>
-    <postgresql.version>42.7.8</postgresql.version>
-    <mariadb.version>3.5.6</mariadb.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <jmh.version>1.37</jmh.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.13.8</nullaway.version>
@@ -119,7 +120,13 @@
       <dependency>
         <groupId>org.wildfly.security</groupId>
         <artifactId>wildfly-elytron-x500-cert</artifactId>
-        <version>2.6.4.Final</version>
+        <version>2.6.5.Final</version>
+      </dependency>
+      <dependency>
+        <!-- Infinispan brings an earlier one -->
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -21,6 +21,7 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <infinispan.version>16.1.4</infinispan.version>
     <jboss-logging.version>3.6.3.Final</jboss-logging.version>
+    <jgroups.version>5.5.7.Final</jgroups.version>
   </properties>
 
   <dependencyManagement>
@@ -69,6 +70,11 @@
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>
         <version>${cron-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jgroups</groupId>
+        <artifactId>jgroups</artifactId>
+        <version>${jgroups.version}</version>
       </dependency>
       <dependency>
         <groupId>org.infinispan</groupId>

@@ -146,6 +146,18 @@
         <version>3.11.0</version>
         <executions>
           <execution>
+            <!-- BuildProcess runs the previous build with the JGroups that it was released with -->
+            <id>previous-jgroups</id>
+            <goals>
+              <goal>get</goal>
+            </goals>
+            <phase>process-test-resources</phase>
+            <configuration>
+              <artifact>org.jgroups:jgroups:5.5.2.Final</artifact>
+              <transitive>false</transitive>
+            </configuration>
+          </execution>
+          <execution>
             <id>libraries</id>
             <goals>
               <goal>copy-dependencies</goal>

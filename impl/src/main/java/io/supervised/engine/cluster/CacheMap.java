@@ -1,5 +1,8 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.patch.EvictingContainer;
+import io.supervised.engine.cluster.patch.EvictingSegment;
+import io.supervised.engine.cluster.patch.RemoteReader;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
@@ -26,7 +29,7 @@ import org.infinispan.remoting.transport.Address;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the registry's map on an Infinispan cache. */
-final class CacheMap implements ReplicatedMap {
+public final class CacheMap implements ReplicatedMap {
 
   private final Cache<String, byte[]> cache;
   private final boolean replicated;

@@ -3,7 +3,9 @@ package io.supervised.engine.cluster;
 import io.supervised.StartupException;
 import io.supervised.engine.base.text.Durations;
 import io.supervised.engine.base.wire.FrameChannel;
-import io.supervised.engine.cluster.jgroups.GridTransport;
+import io.supervised.engine.cluster.patch.GridTransport;
+import io.supervised.engine.cluster.patch.LibraryCheck;
+import io.supervised.engine.cluster.patch.OutdatedWriteRetrier;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import io.supervised.engine.core.Address;
@@ -85,9 +87,7 @@ public final class Cluster {
    */
   public void connect(
       NodePorts endpoint, List<NodePorts> endpoints, String name, NodeSocketFactory sockets) {
-    InfinispanVersionCheck library = InfinispanVersionCheck.detect();
-    library.warn();
-    InfinispanJarCheck.check(Cluster.class.getClassLoader(), library.built());
+    LibraryCheck.detect().verify();
     Duration attemptTimeout = options.startTimeout().dividedBy(ATTEMPTS);
     for (int attempt = 1; attempt <= ATTEMPTS && connection == null; attempt++) {
       try {
@@ -100,7 +100,7 @@ public final class Cluster {
         throw failure(endpoint, stop);
       } catch (ExecutionException failed) {
         throw failure(endpoint, failed.getCause());
-      } catch (Exception failed) {
+      } catch (Exception | LinkageError failed) {
         throw failure(endpoint, failed);
       }
     }
@@ -130,6 +130,9 @@ public final class Cluster {
 
   private StartupException failure(NodePorts endpoint, @Nullable Throwable cause) {
     close();
+    if (cause instanceof LinkageError changed) {
+      return LibraryCheck.detect().incompatible(changed);
+    }
     return cause instanceof StartupException startupFailure
         ? startupFailure
         : ClusterLog.LOG.notConnected(
@@ -186,9 +189,17 @@ public final class Cluster {
   /**
    * Starts the replicated data, and begins to report changes of the consistent hash.
    *
-   * @throws StartupException if the other nodes use different registry settings
+   * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
   public ReplicatedMap startData(ClusterEvents events) {
+    try {
+      return startCache(events);
+    } catch (LinkageError changed) {
+      throw LibraryCheck.detect().incompatible(changed);
+    }
+  }
+
+  private ReplicatedMap startCache(ClusterEvents events) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
     ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store());

@@ -22,8 +22,6 @@ public interface ClusterLog extends BasicLogger {
 
   ClusterLog LOG =
       Logger.getMessageLogger(MethodHandles.lookup(), ClusterLog.class, "io.supervised.cluster");
-  ClusterLog STORE_LOG =
-      Logger.getMessageLogger(MethodHandles.lookup(), ClusterLog.class, "io.supervised.store");
 
   @Message(id = 202, value = "The node could not connect to cluster '%s' from %s: %s")
   StartupException notConnected(
@@ -135,14 +133,6 @@ public interface ClusterLog extends BasicLogger {
           + " succeeds. If this persists, check these nodes and the network between them")
   void mergeFailed(List<?> members, @Cause Throwable cause);
 
-  @LogMessage(level = Logger.Level.WARN)
-  @Message(
-      id = 219,
-      value =
-          "This version of Infinispan cannot resume an interrupted merge, so a node may keep"
-              + " stale state after a network partition: %s. Use the version that Supervised depends on")
-  void mergesUnprotected(String reason);
-
   @Message(id = 207, value = "The node cannot send calls over the channel of the data grid: %s")
   StartupException noCallChannel(String reason, @Cause Throwable cause);
 
@@ -152,11 +142,18 @@ public interface ClusterLog extends BasicLogger {
           + " io.supervised:supervised-bom before other BOMs, such as that of Quarkus")
   StartupException mismatched(String jars, String version);
 
-  @LogMessage(level = Logger.Level.WARN)
   @Message(
-      id = 3320,
-      value =
-          "Passivated children stay in the heap, because this Infinispan version cannot evict them: %s."
-              + " Use the version that Supervised was built with")
-  void unsupported(String reason);
+      id = 2751,
+      value = "Supervised cannot run with %s %s, found in %s. Use version %s: import"
+          + " io.supervised:supervised-bom before other BOMs, or move the application's own copy"
+          + " to another archive")
+  StartupException unsupportedLibrary(
+      String library, String found, List<String> copies, String supported);
+
+  @Message(
+      id = 2752,
+      value = "The data grid does not link with Infinispan %s and JGroups %s: %s. Use the versions"
+          + " that io.supervised:supervised-bom selects")
+  StartupException incompatibleLibraries(
+      String infinispan, String jgroups, String reason, @Cause Throwable cause);
 }

@@ -2,6 +2,8 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.cluster.patch.EvictingContainer;
+import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.PartitionedCache;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
+import io.supervised.engine.cluster.jgroups.GroupChannel;
 import org.infinispan.Cache;
 
 /** The data grid of a node: either its own or the application's. */

@@ -11,7 +11,7 @@ import org.infinispan.remoting.transport.Address;
 import org.infinispan.topology.CacheTopology.Phase;
 
 /** Converts cache topologies to the views that the core and the registry use. */
-final class GridViews {
+public final class GridViews {
 
   private GridViews() {}
 
@@ -29,7 +29,7 @@ final class GridViews {
   }
 
   /** The view of a topology. It has no members during conflict resolution after a merge, when it is unknown which entries a member has. */
-  static GridView of(LocalizedCacheTopology topology) {
+  public static GridView of(LocalizedCacheTopology topology) {
     Set<UUID> members = topology.getPhase() == Phase.CONFLICT_RESOLUTION
         ? Set.of()
         : topology.getActualMembers().stream()

@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.store.Store;
 import java.util.Optional;

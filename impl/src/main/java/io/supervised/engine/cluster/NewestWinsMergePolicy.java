@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Resolves conflicts when a network partition heals: the entry with the highest version wins, from either side.
  * Infinispan passes entries in storage format, as wrapped arrays.
  */
-final class NewestWinsMergePolicy implements EntryMergePolicy<Object, Object> {
+public final class NewestWinsMergePolicy implements EntryMergePolicy<Object, Object> {
 
   private volatile Consumer<Object> conflicts = key -> {};
 
   /** From now on, passes the key of each conflict to this listener instead of the previous one. */
-  void onConflict(Consumer<Object> listener) {
+  public void onConflict(Consumer<Object> listener) {
     conflicts = listener;
   }
 

@@ -1,8 +1,11 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.patch.ConflictResolutionRetrier;
+import io.supervised.engine.cluster.patch.GridEventLogger;
+import io.supervised.engine.cluster.patch.InitialTransfer;
+import io.supervised.engine.cluster.patch.MergeStrategy;
 import io.supervised.engine.registry.store.Store;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
@@ -51,14 +54,14 @@ final class OwnCacheManager {
 
   private final DefaultCacheManager manager;
   private final ClusterOptions options;
-  private final Optional<ConflictResolutionRetrier> resolution;
+  private final ConflictResolutionRetrier resolution;
   private volatile @Nullable Cache<String, byte[]> started;
 
   OwnCacheManager(ClusterOptions options, String node, JChannel channel, ClassLoader loader) {
     this.options = options;
     this.manager =
         new DefaultCacheManager(globalConfiguration(options, node, channel, loader), false);
-    this.resolution = MergeStrategy.install(GlobalComponentRegistry.of(manager));
+    this.resolution = MergeStrategy.install(GlobalComponentRegistry.of(manager), CHILDREN);
   }
 
   /** Connects the channel without starting the node's cache. */
@@ -82,7 +85,7 @@ final class OwnCacheManager {
   Cache<String, byte[]> start() {
     manager.defineConfiguration(CHILDREN, cacheConfiguration(options));
     Cache<String, byte[]> cache = startCache();
-    resolution.ifPresent(retried -> retried.attach(cache.getAdvancedCache()));
+    resolution.attach(cache.getAdvancedCache());
     started = cache;
     return cache;
   }

@@ -1,7 +1,10 @@
 package io.supervised.engine.cluster;
 
-import io.supervised.engine.cluster.jgroups.GridMembership;
+import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.jgroups.MergeCoordinatorPolicy;
+import io.supervised.engine.cluster.patch.DiscardedRequestRetrier;
+import io.supervised.engine.cluster.patch.GridMembership;
+import io.supervised.engine.cluster.patch.StalledTopologyMonitor;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
 import org.infinispan.Cache;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;

@@ -2,6 +2,8 @@ package io.supervised.engine.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.cluster.jgroups.GroupChannel;
+import io.supervised.engine.cluster.patch.InitialTransfer;
 import org.infinispan.Cache;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.lifecycle.ComponentStatus;

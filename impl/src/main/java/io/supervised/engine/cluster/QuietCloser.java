@@ -1,11 +1,11 @@
 package io.supervised.engine.cluster;
 
 /** Logs a failure to close a resource, so that the remaining resources are still closed. */
-final class QuietCloser {
+public final class QuietCloser {
 
   private QuietCloser() {}
 
-  static void closeQuietly(String what, Runnable close) {
+  public static void closeQuietly(String what, Runnable close) {
     try {
       close.run();
     } catch (RuntimeException failure) {

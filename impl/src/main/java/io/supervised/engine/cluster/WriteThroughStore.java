@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.registry.spill.HeapEvictor;
 import io.supervised.engine.registry.store.Store;
 import java.util.EnumSet;
@@ -35,14 +36,14 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
   private volatile @Nullable DataContainer<?, ?> memory;
 
   /** Returns the store of a cache that is configured with one. */
-  static WriteThroughStore of(Cache<?, ?> cache) {
+  public static WriteThroughStore of(Cache<?, ?> cache) {
     return ComponentRegistry.componentOf(cache, PersistenceManager.class)
         .getStores(WriteThroughStore.class)
         .iterator()
         .next();
   }
 
-  Optional<EvictingContainer> evicting() {
+  public Optional<EvictingContainer> evicting() {
     return evicting;
   }
 
@@ -57,7 +58,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
     executor = context.getNonBlockingExecutor();
     // the only callback between the creation of the data container and the first state transfer
     if (context.getConfiguration().properties().get(EVICTION) instanceof HeapEvictor eviction) {
-      evicting = EvictingContainer.install(context.getCache(), eviction);
+      evicting = Optional.of(new EvictingContainer(context.getCache(), eviction));
     }
     return CompletableFuture.completedStage(null);
   }
@@ -100,7 +101,7 @@ public final class WriteThroughStore implements NonBlockingStore<Object, Object>
             .thenApplyAsync(done -> true, next);
   }
 
-  static byte[] frame(Object value) {
+  public static byte[] frame(Object value) {
     return value instanceof WrappedByteArray wrapped ? wrapped.getBytes() : (byte[]) value;
   }
 

@@ -4,7 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.supervised.engine.cluster.jgroups.GridTransport;
+import io.supervised.engine.cluster.patch.GridTransport;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.registry.TestFrames;

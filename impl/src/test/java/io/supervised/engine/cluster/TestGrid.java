@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.cluster.tls.NodeSocketFactory;
@@ -25,13 +26,13 @@ import org.infinispan.Cache;
 /** One node's real data grid, which records the changes that it reports. */
 public final class TestGrid implements ClusterEvents, AutoCloseable {
 
-  static final int SEGMENTS = 64;
+  public static final int SEGMENTS = 64;
   private static final long CONNECT_TIMEOUT_MILLIS = 30_000;
 
   /** One reported change. */
   public record GridChange(Placement placement, GridView view) {}
 
-  final List<GridChange> changes = new CopyOnWriteArrayList<>();
+  public final List<GridChange> changes = new CopyOnWriteArrayList<>();
   private final ServerSocket lifeSocket;
   private final Grid grid;
   private final Cache<String, byte[]> cache;
@@ -45,7 +46,8 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         usual -> distributed ? usual.partitioned(ReplicaOptions.DEFAULT) : usual);
   }
 
-  TestGrid(NodePorts endpoint, List<NodePorts> endpoints, UnaryOperator<ClusterOptions> configured)
+  public TestGrid(
+      NodePorts endpoint, List<NodePorts> endpoints, UnaryOperator<ClusterOptions> configured)
       throws Exception {
     // shows the next node that there is a cluster to join
     this.lifeSocket =
@@ -103,12 +105,12 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
         new ClusterSettings(SEGMENTS, "replicated", 1, 3_000, "any", "none", "safe", "all"));
   }
 
-  static CacheMap map(Cache<String, byte[]> cache) {
+  public static CacheMap map(Cache<String, byte[]> cache) {
     boolean replicated = !cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
     return new CacheMap(cache, replicated, Optional.empty());
   }
 
-  Member member() {
+  public Member member() {
     return member;
   }
 
@@ -121,7 +123,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   }
 
   /** Whether this node has seen the end of the rebalance among that many members. */
-  boolean isBalancedOver(int members) {
+  public boolean isBalancedOver(int members) {
     var topology = cache.getAdvancedCache().getDistributionManager().getCacheTopology();
     return topology.getPendingCH() == null
         && topology.getCurrentCH().getMembers().size() == members;
@@ -138,7 +140,7 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
   }
 
   /** Simulates a killed process. */
-  void simulateCrash() {
+  public void simulateCrash() {
     grid.simulateCrash();
   }
 

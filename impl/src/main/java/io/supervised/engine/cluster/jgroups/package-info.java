@@ -1,4 +1,4 @@
-/** Extensions of JGroups: transport, discovery, membership and merging. */
+/** The JGroups channel of a node, and what it plugs into the public extension points: forks for frames, sockets and the merge policy. */
 @NullMarked
 package io.supervised.engine.cluster.jgroups;
 

@@ -4,6 +4,7 @@ import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.cluster.tls.HandshakeFailure;
 import io.supervised.engine.core.Address;
 import io.supervised.engine.core.Message;
+import io.supervised.engine.core.NodeId;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -13,6 +14,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -300,5 +305,60 @@ final class LifeSocket {
       Thread.currentThread().interrupt();
     }
     closeConnections();
+  }
+
+  /** Logs rejected connections once per host and reason, up to a limit. Thread-safe. */
+  private static final class RejectedConnectionLog {
+
+    private static final int MAX_LOGGED = 20;
+
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Logs a rejected connection.
+     *
+     * @param host the remote host; null if it has disconnected
+     */
+    void refused(@Nullable InetAddress host, String reason) {
+      String from = host == null ? "a disconnected host" : host.getHostAddress();
+      if (logged.size() > MAX_LOGGED || !logged.add(from + reason)) {
+        return;
+      }
+      if (logged.size() > MAX_LOGGED) {
+        PeerLog.LOG.moreConnectionsRejected();
+      } else {
+        PeerLog.LOG.connectionRejected(from, reason);
+      }
+    }
+  }
+
+  /**
+   * The inbound connections from each incarnation, oldest first. There is more than one while a connection is being replaced, or
+   * after the other end has silently lost one. Thread-safe.
+   */
+  private static final class InboundConnections {
+
+    private final Map<NodeId, List<Socket>> open = new HashMap<>();
+
+    synchronized void add(NodeId node, Socket socket) {
+      open.computeIfAbsent(node, first -> new ArrayList<>()).add(socket);
+    }
+
+    /** The node's connections that this one supersedes, because a node sends only on its newest connection. */
+    synchronized List<Socket> before(NodeId node, Socket socket) {
+      List<Socket> sockets = open.getOrDefault(node, List.of());
+      int index = sockets.indexOf(socket);
+      return index > 0 ? List.copyOf(sockets.subList(0, index)) : List.of();
+    }
+
+    /** Removes an ended connection, and returns whether it was the node's last. */
+    synchronized boolean removeLast(NodeId node, Socket socket) {
+      List<Socket> sockets = open.getOrDefault(node, List.of());
+      if (!sockets.remove(socket) || !sockets.isEmpty()) {
+        return false;
+      }
+      open.remove(node);
+      return true;
+    }
   }
 }

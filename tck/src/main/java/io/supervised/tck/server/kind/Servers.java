@@ -15,10 +15,10 @@ public final class Servers {
   public static List<Server> all() {
     String main = Main.class.getName();
     return List.of(
-        new JavaSe("weld-5", "Weld SE 5.1.6.Final", main, 17),
+        new JavaSe("weld-5", "Weld SE 5.1.7.Final", main, 17),
         JavaSe.withoutConfig(
             "weld-5-plain",
-            "Weld SE 5.1.6.Final without MicroProfile Config, started in a folder without the right to write",
+            "Weld SE 5.1.7.Final without MicroProfile Config, started in a folder without the right to write",
             main),
         new JavaSe("weld-6", "Weld SE 6.0.4.Final", main, 17),
         new JavaSe("openwebbeans-4", "OpenWebBeans SE 4.0.3", main, 17),

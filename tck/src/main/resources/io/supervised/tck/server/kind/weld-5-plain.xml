@@ -9,7 +9,7 @@
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
-      <version>5.1.6.Final</version>
+      <version>5.1.7.Final</version>
     </dependency>
     <dependency>
       <groupId>jakarta.transaction</groupId>

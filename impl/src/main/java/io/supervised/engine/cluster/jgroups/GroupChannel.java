@@ -1,0 +1,177 @@
+package io.supervised.engine.cluster.jgroups;
+
+import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.cluster.QuietCloser;
+import io.supervised.engine.cluster.patch.ConnectionThreadFactory;
+import io.supervised.engine.cluster.patch.FixedStack;
+import io.supervised.engine.cluster.patch.GridMembership;
+import io.supervised.engine.cluster.patch.GridTransport;
+import io.supervised.engine.cluster.patch.MergeTrigger;
+import io.supervised.engine.cluster.peer.NodePorts;
+import io.supervised.engine.cluster.tls.NodeSocketFactory;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jgroups.JChannel;
+import org.jgroups.View;
+import org.jgroups.ViewId;
+import org.jgroups.protocols.BasicTCP;
+import org.jgroups.protocols.FD_SOCK2;
+import org.jgroups.protocols.TP;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.MembershipChangePolicy;
+import org.jgroups.util.DefaultSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The JGroups channel of this node's Infinispan, and the forks that carry frames over it. */
+public final class GroupChannel {
+
+  private static final String FORK = "supervised";
+
+  private final JChannel channel;
+  private final String fork;
+  private final List<ForkedFrameChannel> frames = new CopyOnWriteArrayList<>();
+
+  /** Creates the node's own channel. */
+  public GroupChannel(String stack, String name, NodeSocketFactory sockets) throws Exception {
+    this(new JChannel(protocols(stack, sockets)), FORK);
+    this.channel.setName(name);
+    TP transport = channel.getProtocolStack().getTransport();
+    transport.setThreadFactory(new ConnectionThreadFactory(transport.getThreadFactory()));
+    if (sockets.isSecure() && transport instanceof BasicTCP connections) {
+      connections.setSocketFactory(new GridSocketFactory(sockets));
+      connections.enableSuspectEvents(true);
+    }
+  }
+
+  /**
+   * Omits the socket failure detector under TLS, because its connections cannot be encrypted. Any other closed connection then signals a
+   * failure.
+   */
+  private static FixedStack protocols(String stack, NodeSocketFactory sockets) throws IOException {
+    FixedStack all = FixedStack.of(stack);
+    return sockets.isSecure() ? all.without(FD_SOCK2.class.getSimpleName()) : all;
+  }
+
+  /** Wraps a shared channel, which must not be closed. */
+  public GroupChannel(JChannel channel, String fork) {
+    this.channel = channel;
+    this.fork = fork;
+  }
+
+  public JChannel raw() {
+    return channel;
+  }
+
+  public UUID self() {
+    return ForkedFrameChannel.uuid(channel.getAddress());
+  }
+
+  /** Sets the policy that selects the merge coordinator. */
+  public void setMergePolicy(MembershipChangePolicy policy) {
+    GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
+    membership.setMembershipChangePolicy(policy);
+  }
+
+  /** The members of this node's view. */
+  public Set<UUID> members() {
+    return channel.getView().getMembers().stream()
+        .map(ForkedFrameChannel::uuid)
+        .collect(Collectors.toSet());
+  }
+
+  /** The control network has just connected to a node. Has no effect on the application's channel. */
+  public void onPeerConnected(NodePorts endpoint) {
+    ownTransport()
+        .ifPresent(transport -> new MergeTrigger(channel, transport).onPeerConnected(endpoint));
+  }
+
+  /** Empty for the application's channel. */
+  public Optional<GridTransport> ownTransport() {
+    return channel.getProtocolStack().getTransport() instanceof GridTransport transport
+        ? Optional.of(transport)
+        : Optional.empty();
+  }
+
+  /** The control network has given up an address. The application's channel has its own discovery. */
+  public void forget(NodePorts endpoint) {
+    if (channel.getProtocolStack().getTransport() instanceof GridTransport transport) {
+      new MergeTrigger(channel, transport).forget(endpoint);
+    }
+  }
+
+  /** Opens a frame channel alongside the data grid. */
+  public <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiverFactory) {
+    return openFrames("", receiverFactory);
+  }
+
+  /** Opens a frame channel in a separate fork. */
+  public <R extends FrameChannel.Receiver> R openFrames(
+      String suffix, Function<FrameChannel, R> receiverFactory) {
+    ForkedFrameChannel forked = ForkedFrameChannel.over(channel, fork + suffix);
+    R receiver = receiverFactory.apply(forked);
+    forked.open(receiver);
+    frames.add(forked);
+    return receiver;
+  }
+
+  /**
+   * Has JGroups remove members from the view, unless they answer its probe. Returns at once. The application's channel is left to its own failure
+   * detector.
+   */
+  public void suspect(Set<UUID> silent) {
+    if (channel.getProtocolStack().<GMS>findProtocol(GMS.class)
+        instanceof GridMembership membership) {
+      membership.probe(member -> silent.contains(ForkedFrameChannel.uuid(member)));
+    }
+  }
+
+  /** Simulates a kill: the sockets close, no member is notified, and this node installs a view of itself alone. */
+  public void simulateCrash() {
+    @Nullable FD_SOCK2 detector = channel.getProtocolStack().findProtocol(FD_SOCK2.class);
+    GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
+    channel.getProtocolStack().getTransport().stop();
+    if (detector != null) {
+      detector.stop();
+    }
+    ViewId next = new ViewId(channel.getAddress(), channel.getView().getViewId().getId() + 1);
+    membership.installView(new View(next, List.of(channel.getAddress())));
+  }
+
+  /** Closes only the frame channels. */
+  public void closeFrames() {
+    frames.forEach(open -> QuietCloser.closeQuietly("frames", open::close));
+  }
+
+  public void close() {
+    closeFrames();
+    channel.close();
+  }
+
+  /** Creates the sockets of the data grid's transport, which calls only these two factory methods. */
+  private static final class GridSocketFactory extends DefaultSocketFactory {
+
+    private final NodeSocketFactory sockets;
+
+    GridSocketFactory(NodeSocketFactory sockets) {
+      this.sockets = sockets;
+    }
+
+    @Override
+    public Socket createSocket(String service) {
+      return sockets.client();
+    }
+
+    @Override
+    public ServerSocket createServerSocket(String service) throws IOException {
+      return sockets.authenticatingServer();
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.supervised.engine.cluster.patch;
+
+import io.supervised.engine.cluster.WriteThroughStore;
+import io.supervised.engine.registry.spill.HeapEvictor;
+import io.supervised.engine.registry.spill.SpillMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.infinispan.Cache;
+import org.infinispan.commons.util.IntSets;
+import org.infinispan.conflict.impl.InternalConflictManager;
+import org.infinispan.conflict.impl.StateReceiver;
+import org.infinispan.container.entries.InternalCacheEntry;
+import org.infinispan.container.impl.AbstractDelegatingInternalDataContainer;
+import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.factories.impl.BasicComponentRegistry;
+import org.infinispan.notifications.Listener;
+import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
+import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes Infinispan's data container consist of {@link EvictingSegment}s. Infinispan 16.1 has no setting for that,
+ * and reads the whole container for each segment of a merge.
+ * Public for Infinispan. Thread-safe.
+ *
+ * <p>Can be removed once the maps of a data container are configurable.
+ */
+@Listener
+public final class EvictingContainer {
+
+  private final InternalDataContainer<Object, Object> container;
+  private final AtomicReferenceArray<@Nullable Object> segments;
+  private final Object conflicts;
+
+  /** Installs the segments. Must be called before the cache joins. */
+  @SuppressWarnings("unchecked") // the declared types of these fields
+  public EvictingContainer(Cache<?, ?> cache, HeapEvictor eviction) {
+    BasicComponentRegistry components =
+        ComponentRegistry.componentOf(cache, BasicComponentRegistry.class);
+    container = components.getComponent(InternalDataContainer.class).wired();
+    conflicts = components.getComponent(InternalConflictManager.class).wired();
+    segments = (AtomicReferenceArray<@Nullable Object>) PrivateField.SEGMENTS.get(container);
+
+    Object receiver = components.getComponent(StateReceiver.class).wired();
+    Map<Integer, ?> requests = (Map<Integer, ?>) PrivateField.REQUESTED_SEGMENTS.get(receiver);
+    PrivateField.RECEIVER_CONTAINER.set(receiver, new RequestedSegments(requests.keySet()));
+
+    Supplier<Object> supplier = () -> new EvictingSegment(eviction.newSegment());
+    PrivateField.SEGMENT_SUPPLIER.set(container, supplier);
+    for (int segment = 0; segment < segments.length(); segment++) {
+      segments.set(segment, supplier.get());
+    }
+  }
+
+  /** Empty if the cache evicts nothing. */
+  public static Optional<EvictingContainer> of(Cache<?, ?> cache) {
+    return cache.getCacheConfiguration().persistence().usingStores()
+        ? WriteThroughStore.of(cache).evicting()
+        : Optional.empty();
+  }
+
+  /** Empty if this node has no replica of the segment. */
+  public Optional<SpillMap> segment(int segment) {
+    return segments.get(segment) instanceof EvictingSegment present
+        ? Optional.of(present.entries())
+        : Optional.empty();
+  }
+
+  public Map<String, byte[]> snapshot(int segment) {
+    return segment(segment).<Map<String, byte[]>>map(SpillMap::snapshot).orElse(Map.of());
+  }
+
+  /** A merge compares all entries within one time limit, so the limit grows by a millisecond for each. */
+  @TopologyChanged
+  public void extendMergeTimeout(TopologyChangedEvent<?, ?> event) {
+    Cache<?, ?> cache = event.getCache();
+    long entries = (long) container.sizeIncludingExpired()
+        * cache.getCacheManager().getMembers().size();
+    PrivateField.CONFLICT_TIMEOUT.set(
+        conflicts, cache.getCacheConfiguration().clustering().stateTransfer().timeout() + entries);
+  }
+
+  /** For each segment of a merge, Infinispan would read the whole container, and so the whole spill file. */
+  private final class RequestedSegments
+      extends AbstractDelegatingInternalDataContainer<Object, Object> {
+
+    private final Set<Integer> requested;
+
+    RequestedSegments(Set<Integer> requested) {
+      this.requested = requested;
+    }
+
+    @Override
+    protected InternalDataContainer<Object, Object> delegate() {
+      return container;
+    }
+
+    @Override
+    public void forEach(Consumer<? super InternalCacheEntry<Object, Object>> action) {
+      requested.forEach(segment -> container.forEach(IntSets.immutableSet(segment), action));
+    }
+  }
+}

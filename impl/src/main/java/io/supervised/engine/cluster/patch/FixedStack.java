@@ -1,0 +1,90 @@
+package io.supervised.engine.cluster.patch;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jgroups.conf.ProtocolConfiguration;
+import org.jgroups.conf.ProtocolStackConfigurator;
+import org.jgroups.conf.XmlConfigurator;
+import org.jgroups.protocols.FD_SOCK2;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.TCP;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.Protocol;
+
+/**
+ * A stack that takes its attributes only from its XML. It ignores the {@code jgroups.*} system properties, which are meant for the
+ * application's own channels.
+ *
+ * <p>Can be removed once JGroups can ignore system properties for one channel, and no protocol needs a replacement.
+ */
+public record FixedStack(List<ProtocolConfiguration> protocols)
+    implements ProtocolStackConfigurator {
+
+  /** The replacements for protocols that the XML names. */
+  private static final Map<Class<? extends Protocol>, Class<? extends Protocol>> REPLACEMENTS =
+      Map.of(
+          TCP.class,
+          GridTransport.class,
+          TCPPING.class,
+          GridDiscovery.class,
+          MERGE3.class,
+          SplitDetector.class,
+          FD_SOCK2.class,
+          SocketFailureDetector.class,
+          VERIFY_SUSPECT2.class,
+          SuspectVerifier.class,
+          GMS.class,
+          GridMembership.class);
+
+  public static FixedStack of(String xml) throws IOException {
+    ByteArrayInputStream bytes = new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8));
+    return new FixedStack(XmlConfigurator.getInstance(bytes).getProtocolStack().stream()
+        .<ProtocolConfiguration>map(FixedConfiguration::new)
+        .toList());
+  }
+
+  /** Returns a copy without the given protocol. */
+  public FixedStack without(String protocol) {
+    return new FixedStack(protocols.stream()
+        .filter(each -> !each.getProtocolName().equals(protocol))
+        .toList());
+  }
+
+  @Override
+  public List<ProtocolConfiguration> getProtocolStack() {
+    return protocols;
+  }
+
+  @Override
+  public String getProtocolStackString() {
+    return protocols.toString();
+  }
+
+  /**
+   * Returns a copy of the attributes each time. JGroups removes an attribute once it has set it, sets the transport's address twice, and
+   * falls back to system properties for missing attributes.
+   */
+  private static final class FixedConfiguration extends ProtocolConfiguration {
+
+    FixedConfiguration(ProtocolConfiguration configured) {
+      super(configured.getProtocolName(), configured.getProperties(), configured.getClassLoader());
+    }
+
+    @Override
+    public Map<String, String> getProperties() {
+      return new HashMap<>(super.getProperties());
+    }
+
+    @Override
+    public Class<? extends Protocol> loadProtocolClass(Class<?> loading) throws Exception {
+      Class<? extends Protocol> configured = super.loadProtocolClass(loading);
+      return REPLACEMENTS.getOrDefault(configured, configured);
+    }
+  }
+}

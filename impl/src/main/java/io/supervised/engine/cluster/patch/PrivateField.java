@@ -1,0 +1,66 @@
+package io.supervised.engine.cluster.patch;
+
+import java.lang.reflect.Field;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Supplier;
+import org.infinispan.conflict.impl.DefaultConflictManager;
+import org.infinispan.conflict.impl.StateReceiverImpl;
+import org.infinispan.container.impl.DefaultSegmentedDataContainer;
+import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.partitionhandling.impl.AvailabilityStrategy;
+import org.infinispan.remoting.transport.impl.RequestRepository;
+import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
+import org.infinispan.topology.ClusterCacheStatus;
+import org.infinispan.topology.ClusterTopologyManagerImpl;
+
+/** The fields of Infinispan that the patches access by reflection. {@link LibraryCheck} resolves them all before a node connects. */
+enum PrivateField {
+  CACHE_STATUSES(ClusterTopologyManagerImpl.class, "cacheStatusMap", ConcurrentMap.class),
+  AVAILABILITY_STRATEGY(
+      ClusterCacheStatus.class, "availabilityStrategy", AvailabilityStrategy.class),
+  CONFLICT_TIMEOUT(DefaultConflictManager.class, "conflictTimeout", long.class),
+  PENDING_REQUESTS(JGroupsTransport.class, "requests", RequestRepository.class),
+  SEGMENTS(DefaultSegmentedDataContainer.class, "maps", AtomicReferenceArray.class),
+  SEGMENT_SUPPLIER(DefaultSegmentedDataContainer.class, "mapSupplier", Supplier.class),
+  REQUESTED_SEGMENTS(StateReceiverImpl.class, "requestMap", ConcurrentHashMap.class),
+  RECEIVER_CONTAINER(StateReceiverImpl.class, "dataContainer", InternalDataContainer.class);
+
+  private final Class<?> owner;
+  private final String name;
+  private final Class<?> type;
+
+  PrivateField(Class<?> owner, String name, Class<?> type) {
+    this.owner = owner;
+    this.name = name;
+    this.type = type;
+  }
+
+  /** Throws a {@link NoSuchFieldError} if the field is missing or has another type. */
+  Field resolve() {
+    for (Field field : owner.getDeclaredFields()) {
+      if (field.getName().equals(name) && field.getType() == type) {
+        field.setAccessible(true);
+        return field;
+      }
+    }
+    throw new NoSuchFieldError(type.getSimpleName() + " " + owner.getName() + "." + name);
+  }
+
+  Object get(Object target) {
+    try {
+      return resolve().get(target);
+    } catch (IllegalAccessException denied) {
+      throw new LinkageError(name, denied);
+    }
+  }
+
+  void set(Object target, Object value) {
+    try {
+      resolve().set(target, value);
+    } catch (IllegalAccessException denied) {
+      throw new LinkageError(name, denied);
+    }
+  }
+}
