@@ -73,12 +73,17 @@
     <!-- what a plain build leaves out, by tag; the profile all runs it -->
     <excludedGroups>nodes,processes,proof,interleavings,soak</excludedGroups>
     <!-- how much of each simulation runs -->
-    <simulation.percent>2</simulation.percent>
+    <simulation.percent>1</simulation.percent>
     <!-- by name, with commas between them, or all -->
     <servers />
 
     <doclint>-Xdoclint:none</doclint>
     <error-prone.paths>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</error-prone.paths>
+    <!-- these two checks are slow; the profile checks runs them -->
+    <spotless.check.skip>true</spotless.check.skip>
+    <error-prone.tests>-XepDisableAllChecks</error-prone.tests>
+    <!-- omits the two lines for each test class; the profile all prints them -->
+    <test.quiet>true</test.quiet>
     <test.heap>256m</test.heap>
     <!-- set by the profile coverage -->
     <test.agent />
@@ -398,7 +403,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne ${error-prone.paths} -Xep:NullAway:OFF</arg>
+                <arg>-Xplugin:ErrorProne ${error-prone.paths} ${error-prone.tests}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -409,6 +414,17 @@
         <version>3.5.6</version>
         <configuration>
           <argLine>@{test.agent} -Xmx${test.heap} ${test.jvm} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+          <!-- to target/surefire-reports; FailureLog prints the log of a failed test -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <statelessTestsetInfoReporter>
+            <disable>${test.quiet}</disable>
+          </statelessTestsetInfoReporter>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.extensions.autodetection.enabled = true
+              junit.jupiter.extensions.autodetection.include = io.supervised.engine.testing.FailureLog
+            </configurationParameters>
+          </properties>
         </configuration>
       </plugin>
       <plugin>
@@ -429,6 +445,14 @@
   </build>
 
   <profiles>
+    <!-- mvn verify -P checks: with the format check, and Error Prone on the tests -->
+    <profile>
+      <id>checks</id>
+      <properties>
+        <spotless.check.skip>false</spotless.check.skip>
+        <error-prone.tests>-Xep:NullAway:OFF</error-prone.tests>
+      </properties>
+    </profile>
     <!-- mvn verify -P all: every test, in the first servers too -->
     <profile>
       <id>all</id>
@@ -439,6 +463,7 @@
         <excludedGroups />
         <simulation.percent>100</simulation.percent>
         <servers>weld-5,openwebbeans-4,wildfly</servers>
+        <test.quiet>false</test.quiet>
       </properties>
     </profile>
     <!-- a module that only this needs, since it brings other products along -->
@@ -554,7 +579,6 @@
       <id>quick-start</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
         <japicmp.skip>true</japicmp.skip>
         <folder />
       </properties>
@@ -570,7 +594,6 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
         <japicmp.skip>true</japicmp.skip>
       </properties>
       <build>

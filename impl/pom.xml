@@ -283,6 +283,8 @@
               <!-- empty with -Dmaven.test.skip, or other modules would miss it -->
               <skip>false</skip>
               <includes>
+                <include>META-INF/services/org.junit.jupiter.api.extension.Extension</include>
+                <include>io/supervised/engine/testing/FailureLog*.class</include>
                 <include>io/supervised/engine/testing/TestPorts.class</include>
                 <include>io/supervised/engine/testing/WithoutLibrary.class</include>
                 <include>io/supervised/engine/testing/TestTimeouts.class</include>

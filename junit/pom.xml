@@ -33,6 +33,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-impl</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>

@@ -84,7 +84,7 @@ class ProtocolSimulationTest {
   @ParameterizedTest
   @EnumSource(Family.class)
   void a_schedule_runs_the_same_way_each_time(Family family) {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed = 0; seed < Math.min(20, SimulationSize.of(200)); seed++) {
       Plan plan = Plan.of(seed, family);
       assertThat(Schedule.run(plan)).as(plan.asCode()).isEqualTo(Schedule.run(plan));
     }

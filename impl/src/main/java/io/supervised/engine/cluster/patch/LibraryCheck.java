@@ -56,10 +56,12 @@ public record LibraryCheck(ClassLoader loader, String infinispan, String jgroups
   public void verify() {
     requireMatchingJars();
     if (!INFINISPAN_VERSIONS.contains(minor(infinispan))) {
-      throw ClusterLog.LOG.unsupportedLibrary("Infinispan", infinispan, copies(CORE), minor(built) + ".x");
+      throw ClusterLog.LOG.unsupportedLibrary(
+          "Infinispan", infinispan, copies(CORE), minor(built) + ".x");
     }
     if (!jgroups.matches(JGROUPS_VERSIONS)) {
-      throw ClusterLog.LOG.unsupportedLibrary("JGroups", jgroups, copies(CHANNEL), "5.5.2 or a later 5.5.x");
+      throw ClusterLog.LOG.unsupportedLibrary(
+          "JGroups", jgroups, copies(CHANNEL), "5.5.2 or a later 5.5.x");
     }
     try {
       Stream.of(PrivateField.values()).forEach(PrivateField::resolve);

@@ -108,7 +108,9 @@ class ConnectionThreadFactoryTest {
     public synchronized void start() {
       super.start();
       // JGroups 5.5.7 makes it wait for a lock that the starter holds
-      await().atMost(SOON).until(() -> getState() == State.TERMINATED || getState() == State.WAITING);
+      await()
+          .atMost(SOON)
+          .until(() -> getState() == State.TERMINATED || getState() == State.WAITING);
     }
   }
 }

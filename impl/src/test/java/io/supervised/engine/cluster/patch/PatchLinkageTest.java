@@ -159,10 +159,12 @@ class PatchLinkageTest {
     if (inherited(type, name -> name.startsWith("java/"), signature).findAny().isPresent()) {
       return true;
     }
-    List<MethodNode> overridden = inherited(type, PatchLinkageTest::isLibrary, signature).toList();
+    List<MethodNode> overridden =
+        inherited(type, PatchLinkageTest::isLibrary, signature).toList();
     return overridden.isEmpty()
         ? usedByUs.contains(signature)
-        : usedByLibraries.contains(signature) || overridden.stream().allMatch(PatchLinkageTest::isAbstract);
+        : usedByLibraries.contains(signature)
+            || overridden.stream().allMatch(PatchLinkageTest::isAbstract);
   }
 
   private List<ClassNode> subclassesOfLibraries() {
