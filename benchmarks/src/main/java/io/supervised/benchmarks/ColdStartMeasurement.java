@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * How long a process takes from its start to the first answer of a child, as it is and with an archive of its classes that an earlier one
- * has left, in turn. Medians.
+ * Measures the time from the start of a process to the first reply of a child, alternately without and with the CDS archive of an earlier
+ * process. Prints medians.
  */
 public final class ColdStartMeasurement {
 

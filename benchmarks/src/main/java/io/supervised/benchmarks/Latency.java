@@ -23,7 +23,7 @@ public record Latency(double p50, double p99, double perSecond) {
   private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(SECONDS);
   private static final int MOST_SAMPLES = 4_000_000;
 
-  /** Asks again and again, with so many questions under way. */
+  /** Sends requests continuously, with the given number in flight. */
   public static Latency measure(int inFlight, LongFunction<CompletionStage<Long>> asking)
       throws InterruptedException {
     long[] samples = new long[MOST_SAMPLES];

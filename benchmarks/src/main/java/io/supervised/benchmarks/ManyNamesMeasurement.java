@@ -153,7 +153,7 @@ public final class ManyNamesMeasurement {
     }
   }
 
-  /** Calls children that sleep, and then the same ones again. */
+  /** Calls passivated children, and then the same ones again. */
   private static void wake(ClusterSupervisor node) {
     List<Child<Visit>> sleepers = IntStream.range(0, SLEEPERS)
         .mapToObj(number -> node.child(Visit.class, "sleeper-" + number))

@@ -12,7 +12,7 @@ import org.jgroups.Address;
 
 /**
  * Calls to a child in another JVM on this machine, beside request and response over JGroups alone between the same two JVMs, with
- * 1, 64 and 512 of them under way. The two take turns, and the last turn of each counts. A process of its own for each side.
+ * 1, 64 and 512 of them in flight. The two alternate, and the last run of each counts. Each side has its own process.
  */
 public final class RemoteCallBenchmark {
 

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * What a sick child costs its siblings: 1,000 children of one node are called from another node of the same JVM, alone and beside a
+ * Measures the effect of a failing child on its siblings: 1,000 children of one node are called from another node of the same JVM, alone and beside a
  * child that crashes, one that is blocked, and one whose mailbox is full. Prints the 99th percentile of each, and its ratio to the calls
  * alone; fails if a call to a sibling failed.
  */

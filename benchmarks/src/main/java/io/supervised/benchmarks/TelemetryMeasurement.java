@@ -152,7 +152,7 @@ public final class TelemetryMeasurement {
     return new OtherProcess(List.of("-Xmx1g"), TelemetryMeasurement.class, kind);
   }
 
-  /** The median of short turns, so that what disturbs the machine meets both. */
+  /** The median of short runs, so that noise on the machine affects both variants. */
   private static double compare(Calls calls, OtherProcess without, OtherProcess with) {
     List<Double> ratios = new ArrayList<>();
     for (int turn = 0; turn <= TURNS; turn++) {
@@ -227,7 +227,7 @@ public final class TelemetryMeasurement {
     return calls * 1e9 / (System.nanoTime() - begun);
   }
 
-  /** Calls of which so many are under way. */
+  /** Makes calls with the given number in flight. */
   private static double perSecond(Child<Counter> child, int inFlight, long nanos)
       throws InterruptedException {
     Semaphore room = new Semaphore(inFlight);

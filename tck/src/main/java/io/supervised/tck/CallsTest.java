@@ -34,7 +34,7 @@ class CallsTest {
   }
 
   @Test
-  @Proves("injection: an injected bean is one instance, whoever calls it")
+  @Proves("injection: an injected bean is one instance for all callers")
   void calls_from_two_nodes_meet_in_one_instance() {
     TckNode a = cluster.start("a");
     TckNode b = cluster.start("b");

@@ -39,7 +39,7 @@ class EventsTest {
   }
 
   @Test
-  @Proves("child-events: ChildStarted and ChildStopped are told where the child runs")
+  @Proves("child-events: ChildStarted and ChildStopped are fired where the child runs")
   void a_child_that_moves_stops_before_it_starts_elsewhere() {
     TckNode a = cluster.start("a");
     Eventually.settled(a);

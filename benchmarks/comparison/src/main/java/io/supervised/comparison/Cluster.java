@@ -54,7 +54,7 @@ final class Cluster implements AutoCloseable {
     nodes.remove(nodes.size() - 1).kill();
   }
 
-  /** Lets the last node leave in order. */
+  /** Shuts the last node down gracefully. */
   void shrink() throws IOException {
     last().ask("leave");
     kill();
@@ -80,7 +80,7 @@ final class Cluster implements AutoCloseable {
     return counts;
   }
 
-  /** The processor time of all nodes, in nanoseconds: unlike a clock, it does not see what else the machine does. */
+  /** The CPU time of all nodes, in nanoseconds: unlike a clock, it does not see what else the machine does. */
   long processorNanos() throws IOException {
     return sum("processor");
   }

@@ -55,7 +55,7 @@ public final class Comparison {
     return name -> wanted.contains("all") || wanted.contains(name.toLowerCase(Locale.ROOT));
   }
 
-  /** What fails in one turn is told, and does not end the others. */
+  /** A failure in one run is reported, and does not end the others. */
   private static void measure(Row row, Product product, Results results) {
     try {
       row.measure(product, (figure, value) -> results.add(figure, product, value));

@@ -16,7 +16,7 @@ interface Contender {
   /** Adds to a counter, wherever it is, and has its new value. */
   CompletionStage<Long> add(int counter, int amount);
 
-  /** The same for somebody who waits for the answer. */
+  /** The same for a caller that waits for the answer. */
   default long addNow(int counter, int amount) throws Exception {
     return add(counter, amount).toCompletableFuture().get(10, TimeUnit.SECONDS);
   }

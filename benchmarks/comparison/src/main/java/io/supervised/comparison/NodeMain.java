@@ -39,7 +39,7 @@ final class NodeMain {
       failed.printStackTrace();
       status = 1;
     }
-    Runtime.getRuntime().halt(status); // products have threads that would go on
+    Runtime.getRuntime().halt(status); // products have threads that would keep running
   }
 
   private static void run(String[] args, PrintStream answers) throws Exception {

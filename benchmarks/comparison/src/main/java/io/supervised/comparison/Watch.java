@@ -34,7 +34,7 @@ final class Watch {
     }
   }
 
-  /** The longest silence since somebody asked last, in milliseconds, and how many questions have failed. */
+  /** The longest downtime since the previous query, in milliseconds, and the number of failed requests. */
   String seen() {
     return longest.getAndSet(0) / 1e6 + " " + failed.getAndSet(0);
   }

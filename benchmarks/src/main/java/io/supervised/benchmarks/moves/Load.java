@@ -70,7 +70,7 @@ final class Load {
     return failed.get();
   }
 
-  /** The last one, for whoever reads the output. */
+  /** The last one, for the output. */
   @Nullable
   RuntimeException failure() {
     return failure;

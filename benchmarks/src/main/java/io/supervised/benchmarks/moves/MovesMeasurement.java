@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * What 10,000 stateful children and their callers notice when a third and a fourth node join, and when all four restart in turn. Prints
- * for each step how long it took, how many children moved and how many had to, the longest silence of one, for how long threads could not
- * go on for reasons of the machine, and the longest call; fails if a call failed, or a child has lost or doubled an acknowledged one.
+ * for each step how long it took, how many children moved and how many had to, the longest downtime of one, how long the machine
+ * stalled threads, and the longest call; fails if a call failed, or a child has lost or doubled an acknowledged one.
  *
  * <p>All nodes are in this JVM, or with {@code -Dprocesses=true} each in a process of its own. {@code -Dpause} is how many milliseconds
  * each of the four callers waits between two calls, {@code -Dconcurrent} how many segments move at a time.

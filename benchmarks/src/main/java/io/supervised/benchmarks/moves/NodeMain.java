@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** A node in a process of its own, which does what it is told on its standard input and answers in lines. */
+/** A node in its own process, which executes the commands on its standard input and answers each with a line. */
 final class NodeMain {
 
   static final String BEGIN = "begin";

@@ -6,7 +6,7 @@ package io.supervised.benchmarks.moves;
  * @param moved how many children have come
  * @param last when the last one came, on the clock that all processes of this machine share
  * @param silent for how long the one that was away for the longest time was, in nanoseconds
- * @param stalled for how long, at most, a thread that wanted to go on could not, in nanoseconds: so much of a silence is the machine's
+ * @param stalled the longest time for which a runnable thread did not run, in nanoseconds; the machine causes this much of a downtime
  */
 record Seen(long moved, long last, long silent, long stalled) {
 

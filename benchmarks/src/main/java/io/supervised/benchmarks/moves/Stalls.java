@@ -3,7 +3,7 @@ package io.supervised.benchmarks.moves;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How long threads of this process could not go on, for its garbage collector or for want of a core: one tries all the time. Thread-safe. */
+/** Measures how long garbage collection or a lack of cores stalls this process, with a thread that runs continuously. Thread-safe. */
 final class Stalls {
 
   private static final long STEP = TimeUnit.MILLISECONDS.toNanos(1);

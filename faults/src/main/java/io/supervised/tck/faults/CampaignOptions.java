@@ -69,7 +69,7 @@ record CampaignOptions(
       --gap=4000         ms; the longest time between two faults
       --calm=3000        ms; for so long nothing may move at the end; usually a lease, and 2000 at least
       --patience=60000   ms; how long the cluster may take to come to rest
-      --silence=9000     ms; the longest silence of a child while enough nodes run and hear each other; usually 3 leases
+      --silence=9000     ms; the maximum downtime of a child while enough nodes run and reach each other; usually 3 leases
       --explain=yes      or no: whether a node is asked afterwards why children did not run; takes about a second for each fault
       --results=target/faults   --keep (files of green schedules too)
       """.formatted(labels(FaultKind.ALL), labels(FaultKind.MACHINE));

@@ -5,7 +5,7 @@ import io.supervised.tck.faults.history.EventLog;
 import io.supervised.tck.faults.history.History;
 import io.supervised.tck.faults.history.Life;
 import io.supervised.tck.faults.network.Network;
-import io.supervised.tck.faults.witness.Witness;
+import io.supervised.tck.faults.overlap.OverlapDetector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +42,8 @@ final class Cluster implements AutoCloseable {
 
   /** Starts all listed nodes at once, and the others once there is a cluster to join; all that is written goes to the folder, which is empty. */
   static Cluster start(ClusterOptions options, Network network, Path folder) throws IOException {
-    Witness.open(folder.resolve("witness"), options.names().size());
+    OverlapDetector.open(
+        folder.resolve(OverlapDetector.FILE_NAME), options.names().size());
     EventLog log = EventLog.open(History.file(folder, Life.DRIVER), Life.DRIVER);
     Cluster cluster = new Cluster(options, network, folder, log);
     int hosts = (int) options.hosts().count();

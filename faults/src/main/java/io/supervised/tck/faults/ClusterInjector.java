@@ -173,7 +173,7 @@ final class ClusterInjector implements Injector {
     launchMissing(HEAL);
   }
 
-  /** Starts again whoever has ended by itself, as a node that could not join. */
+  /** Restarts each process that has ended by itself, such as a node that could not join. */
   void launchMissing() {
     launchMissing(HEAL);
   }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * @param load what nodes do besides running children
  * @param heapMegabytes of each node
  * @param port first of the ports that nodes listen on
- * @param ownership how safe and how fast take-over is
+ * @param ownership the safety and speed of failover
  * @param encrypted whether nodes have a secret
  * @param listed how many nodes are on the host list; 0 for all
  * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
@@ -60,7 +60,7 @@ record ClusterOptions(
 
   private static final int LEAST_CALM = 2_000;
 
-  /** One until the lease of a silent node is over, one until whoever is back is a member, and one to spare. */
+  /** One until the lease of a silent node expires, one until a returning node is a member, and one to spare. */
   private static final int LEASES_OF_SILENCE = 3;
 
   /** All children, of both kinds. */

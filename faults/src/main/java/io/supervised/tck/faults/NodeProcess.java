@@ -87,7 +87,7 @@ final class NodeProcess {
     }
   }
 
-  /** Whether it has ended in time, and its end was told; not, if this thread is interrupted before. */
+  /** Whether it has ended in time and its end was reported; false if this thread is interrupted first. */
   boolean awaitEnd(Duration limit) {
     try {
       end.get(limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -18,7 +18,7 @@ public class Single implements Located {
     return self.node().name();
   }
 
-  /** On which node the instance is, and the how manieth call this is: {@code a 1}. */
+  /** Returns the node of the instance and the sequence number of this call: {@code a 1}. */
   public String whereabouts() {
     calls++;
     return self.node() + " " + calls;

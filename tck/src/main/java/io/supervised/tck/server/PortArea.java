@@ -6,8 +6,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * A thousand ports of 127.0.0.1 for one cluster of servers. Whoever listens at the last of them has them all, so the clusters of two builds
- * do not meet, and the operating system gives them back however a build ends.
+ * A thousand ports of 127.0.0.1 for one cluster of servers. The process that listens on the last one owns them all, so the
+ * clusters of two builds do not meet, and the operating system gives them back however a build ends.
  */
 final class PortArea implements AutoCloseable {
 

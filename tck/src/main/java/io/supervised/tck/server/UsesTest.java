@@ -78,7 +78,7 @@ class UsesTest {
 
   @Test
   @Proves(
-      "servers: orders, sessions, a cache, locks, jobs and an endpoint go on when the server that"
+      "servers: orders, sessions, a cache, locks, jobs and an endpoint continue when the server that"
           + " has them is killed")
   void each_use_goes_on_when_its_server_is_killed() throws Exception {
     assertThat(use(a, "order/pay")).isEqualTo("done");

@@ -71,7 +71,7 @@ public class UsesServlet extends HttpServlet {
     return supervisor.child(Session.class, "session-ada").proxy();
   }
 
-  /** The fence, or 0 if somebody else holds the lock. */
+  /** The fence, or 0 if another owner holds the lock. */
   private long acquireLock() {
     try {
       return locks.tryLock("stock", Duration.ZERO).map(Hold::fence).orElse(0L);

@@ -49,7 +49,7 @@ final class AcknowledgedStays implements Check {
     return Optional.empty();
   }
 
-  /** What is asked for after an answer is answered with more, whoever asks. */
+  /** A call that begins after a reply gets a higher count, regardless of the caller. */
   private Optional<Violation> fallen(Counting counting) {
     Map<Integer, Event> highest = new HashMap<>(); // by the age of memory
     Map<String, @Nullable Event> before = new HashMap<>(); // by caller, the highest when it asked

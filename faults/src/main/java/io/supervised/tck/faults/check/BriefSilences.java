@@ -26,7 +26,7 @@ final class BriefSilences implements Check {
         .map(BriefSilences::violation);
   }
 
-  /** Children that fall silent together are told of together. */
+  /** Children that become unavailable together are reported together. */
   private static Violation violation(List<Silence> alike) {
     Silence worst = alike.stream()
         .max(Comparator.comparingLong(silence -> silence.chance().nanos()))

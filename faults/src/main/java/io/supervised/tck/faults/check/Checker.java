@@ -35,7 +35,7 @@ public final class Checker {
             new CrossFooting(),
             new OneAtATime(),
             new EffectsInTime(effects),
-            new SecondWitness(),
+            new DetectedOverlaps(),
             new TokensGrow(effects),
             new ToldInOrder(),
             new StayStopped(),

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** S6: an increment runs at most once, not if its caller was told that it did not, and surely if its caller got an answer. */
+/** S6: an increment runs at most once, never if it was reported as not executed, and always if its caller got a reply. */
 final class CountedOnce implements Check {
 
   private final Collection<Counting> countings;

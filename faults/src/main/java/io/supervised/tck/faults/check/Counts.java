@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param open activations that ended with their process
  * @param late effects after the end of a lease that could not be helped; a resource that checks tokens fences them
  * @param fenced effects that such a resource refused
- * @param doubles how often the second witness found a place taken by a live process, excused or not
+ * @param doubles how often the overlap detector found a place taken by a live process, excused or not
  * @param harm how often each kind of fault hit a process or the network
  * @param torn files that end in the middle of a line
  */

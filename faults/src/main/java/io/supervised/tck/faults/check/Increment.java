@@ -14,7 +14,7 @@ import java.util.Optional;
 record Increment(Id id, List<Event> asked, List<Event> ran) {
 
   /**
-   * How it is told from others.
+   * Identifies an increment.
    *
    * @param caller the process that asks
    */

@@ -3,7 +3,7 @@ package io.supervised.tck.faults.check;
 import java.time.Instant;
 
 /**
- * A child that a fault kept from running for a while, until it was started anew: there or on another node.
+ * A child that a fault kept from running for a while, until it was restarted, there or on another node.
  *
  * @param fault the label of its kind
  * @param node on which the child had run

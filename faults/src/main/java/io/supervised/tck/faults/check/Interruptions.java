@@ -97,7 +97,7 @@ public record Interruptions(List<Interruption> longest, int forgotten, int harml
       }
     }
 
-    /** Whether a child went in order while its node had the quorum: for the sake of balance, and of no fault. */
+    /** Whether a child stopped gracefully while its node had quorum, that is, for rebalancing and not because of a fault. */
     private boolean isMove(Activation activation) {
       Event end = activation.ended();
       return end != null

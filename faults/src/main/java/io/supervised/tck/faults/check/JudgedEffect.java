@@ -35,7 +35,7 @@ record JudgedEffect(Event line, Verdict verdict) {
     return verdict == Verdict.LATE;
   }
 
-  /** Effects of one activation are told of together. */
+  /** Effects of one activation are reported together. */
   String activation() {
     return line.life() + "/" + line.child() + "/" + Texts.token(line.activation());
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Whether anybody who lives at the end can know what happened: who was a member then, or one later together with somebody who knew. */
+/** Decides whether a node that is alive at the end can know of an event: it was a member then, or later together with a node that knew. */
 final class Remembrance {
 
   private final Evidence evidence;

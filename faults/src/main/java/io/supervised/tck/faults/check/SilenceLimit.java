@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  *
  * @param longest while nodes that are enough to run children run and hear each other; less time is nobody's fault
  * @param pause a process that stands still for longer than this is one that does not run
- * @param leastNodes how many nodes of a cluster must be there to run children, whoever its members are
+ * @param leastNodes how many nodes of a cluster must be there to run children, regardless of which nodes are members
  * @param listed the nodes on the host list, which alone vote; empty if all are on it
  */
 public record SilenceLimit(Duration longest, Duration pause, int leastNodes, Set<String> listed) {

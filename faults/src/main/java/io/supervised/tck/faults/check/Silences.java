@@ -40,7 +40,7 @@ final class Silences {
     return fault == null ? "nothing" : fault.getValue();
   }
 
-  /** What ends a fault, and so harms too, is told apart from what begins it. */
+  /** What ends a fault, and so harms too, is distinguished from what begins it. */
   private static String label(Event fault) {
     return switch (fault.kind()) {
       case LAUNCHED -> fault.detail() + "/launch";

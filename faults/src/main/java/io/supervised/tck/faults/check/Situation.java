@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record Situation(
     Span span, Set<String> running, Set<String> dead, Set<String> members, Set<String> cut) {
 
-  private static final int WITNESSES = 5; // the oldest members decide
+  private static final int VOTERS = 5; // the oldest members decide
 
   Situation {
     running = Set.copyOf(running);
@@ -27,7 +27,7 @@ record Situation(
 
   /**
    * Whether these nodes could run all children without the others: they run, hear each other, and have the quorum even if
-   * those that they lack are witnesses.
+   * the missing nodes are voters.
    *
    * @param late nodes that should be members by now
    */
@@ -91,7 +91,7 @@ record Situation(
 
   private boolean haveQuorum(Set<String> group, Set<String> voters) {
     Set<String> all = new HashSet<>(voters);
-    int votes = Math.min(WITNESSES, all.size());
+    int votes = Math.min(VOTERS, all.size());
     Set<String> present = new HashSet<>(all);
     present.retainAll(group);
     all.removeAll(group);

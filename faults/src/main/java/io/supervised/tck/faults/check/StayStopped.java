@@ -5,7 +5,7 @@ import io.supervised.tck.faults.history.EventKind;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** S3: after its stop was acknowledged a child is active no more, unless it was started anew. */
+/** S3: after its stop was acknowledged a child is active no more, unless it was started again. */
 final class StayStopped implements Check {
 
   @Override

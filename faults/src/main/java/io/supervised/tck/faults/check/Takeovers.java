@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public record Takeovers(Map<String, List<Long>> nanos, List<String> missing) {
 
-  /** The take-overs after each kill in a history. */
+  /** The failovers after each kill in a history. */
   public static Takeovers in(History history) {
     return new Search().follow(history.events());
   }

@@ -24,13 +24,16 @@ final class ToldInOrder implements Check {
         Event before = up.put(name(line), line);
         if (before != null) {
           violations.add(Violation.of(
-              Rule.S9, line.life() + " was told of a member that was there", before, line));
+              Rule.S9,
+              line.life() + " was notified of the arrival of an existing member",
+              before,
+              line));
         }
       } else if (line.kind() == EventKind.NODEDOWN) {
         Event before = up.get(name(line));
         if (before == null || !before.detail().equals(line.detail())) {
           violations.add(Violation.of(
-              Rule.S9, line.life() + " was told that a member left which was not there", line));
+              Rule.S9, line.life() + " was notified of the departure of a non-member", line));
         } else {
           up.remove(name(line));
         }

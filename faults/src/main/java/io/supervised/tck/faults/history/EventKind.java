@@ -29,16 +29,16 @@ public enum EventKind {
   DEA(Subject.ACTIVATION, Detail.NONE),
   /** The child did something; its running number within the activation, and whether the resource refused it. */
   EFFECT(Subject.ACTIVATION, Pattern.compile("\\d+(/refused)?")),
-  /** The second witness saw another live process in the child's place, {@code pid/ticks/state}. */
+  /** The overlap detector saw another live process in the child's place, {@code pid/ticks/state}. */
   DOUBLE(Subject.ACTIVATION, Pattern.compile("\\d+/\\d+/\\w")),
 
   /** The node may run children until then, by the monotonic clock. */
   LEASE(Subject.NONE, Pattern.compile("-?\\d+")),
   /** The node may run no children. */
   LEASE_LOST(Subject.NONE, Detail.ANY),
-  /** The node was told of a member, {@code name/incarnation}. */
+  /** The node was notified of a new member, {@code name/incarnation}. */
   NODEUP(Subject.NONE, Detail.MEMBER),
-  /** The node was told that a member is one no more, {@code name/incarnation}. */
+  /** The node was notified of a member's departure, {@code name/incarnation}. */
   NODEDOWN(Subject.NONE, Detail.MEMBER),
 
   /** An increment of a counter was asked for, perhaps once more; its number among those of this process. */
@@ -68,7 +68,7 @@ public enum EventKind {
   KILL(Subject.CHILD, Detail.SOME),
   /** The driver is about to stop the process in its tracks. */
   PAUSE(Subject.CHILD, Detail.SOME),
-  /** The driver is about to let it go on. */
+  /** The driver is about to resume it. */
   RESUME(Subject.CHILD, Detail.SOME),
   /** The driver is about to ask the process to end in order. */
   STOP(Subject.CHILD, Detail.SOME),

@@ -30,7 +30,7 @@ class Counter implements Stateful<String> {
     return tally.add(caller, number);
   }
 
-  /** Ends this instance; the next one goes on with what was counted. */
+  /** Ends this instance; the next one continues with its count. */
   void crash() {
     throw new IllegalStateException("asked to crash");
   }

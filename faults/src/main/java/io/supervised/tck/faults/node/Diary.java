@@ -3,10 +3,10 @@ package io.supervised.tck.faults.node;
 import io.supervised.ChildContext;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
-import io.supervised.tck.faults.witness.Attendant;
-import io.supervised.tck.faults.witness.Witness;
+import io.supervised.tck.faults.overlap.Attendant;
+import io.supervised.tck.faults.overlap.OverlapDetector;
 
-/** What one activation of a child writes down, and shows to the second witness. */
+/** Records one activation of a child in the history and in the overlap detector. */
 final class Diary {
 
   private final ChildContext child;
@@ -23,11 +23,11 @@ final class Diary {
   /**
    * The activation begins; nothing of the child has run yet.
    *
-   * @param number of the child, for the second witness
+   * @param number of the child, for the overlap detector
    */
-  static Diary begin(ChildContext child, int number, EventLog log, Witness witness) {
+  static Diary begin(ChildContext child, int number, EventLog log, OverlapDetector detector) {
     log.write(EventKind.ACT_BEGIN, child.name(), child.token(), "");
-    Attendant attendant = witness.activate(
+    Attendant attendant = detector.activate(
         number,
         child.token(),
         intruder -> log.write(EventKind.DOUBLE, child.name(), child.token(), intruder.text()));

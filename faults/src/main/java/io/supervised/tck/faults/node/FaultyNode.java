@@ -13,8 +13,8 @@ import io.supervised.tck.faults.check.Checker;
 import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
 import io.supervised.tck.faults.history.History;
-import io.supervised.tck.faults.witness.ProcessId;
-import io.supervised.tck.faults.witness.Witness;
+import io.supervised.tck.faults.overlap.OverlapDetector;
+import io.supervised.tck.faults.overlap.ProcessId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Clock;
@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node as a process of its own. It leaves in order when its standard input ends, also by the death of whoever started it.
+ * A node in its own process. It shuts down gracefully when its standard input ends, which includes the death of its parent.
  *
  * <p>This class alone knows how a node is started.
  */
@@ -70,14 +70,15 @@ public final class FaultyNode {
   }
 
   private static ClusterSupervisor node(NodeSettings settings, EventLog log) throws IOException {
-    Witness witness = Witness.open(settings.witness(), settings.allChildren());
-    RecordedInstances workers = RecordedInstances.workers(log, witness, settings.effectMillis());
+    OverlapDetector detector =
+        OverlapDetector.open(settings.detectorFile(), settings.allChildren());
+    RecordedInstances workers = RecordedInstances.workers(log, detector, settings.effectMillis());
     List<SupervisedBean> beans = new ArrayList<>();
     beans.add(SupervisedBean.of(Children.BEAN, workers.type(), workers)
         .withInstances(settings.children()));
     if (settings.counters().count() > 0) {
       beans.add(counters(
-          settings.counters(), RecordedInstances.counters(log, witness, settings.children())));
+          settings.counters(), RecordedInstances.counters(log, detector, settings.children())));
     }
     return new ClusterSupervisor(
         configuration(settings), beans, new NodeEvents(log), FaultyNode.class.getClassLoader());

@@ -7,6 +7,7 @@ import io.supervised.engine.cluster.peer.LocalDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.tck.faults.history.Life;
+import io.supervised.tck.faults.overlap.OverlapDetector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Properties;
 import java.util.Set;
 
 /**
- * What a node's process is told on its command line.
+ * The command-line settings of a node's process.
  *
  * @param cluster the cluster's name
  * @param life who it is
@@ -29,7 +30,7 @@ import java.util.Set;
  * @param effectMillis pause between two effects of a child; 0 for children that do nothing
  * @param counters those that have state besides
  * @param load what the node does besides
- * @param ownership how safe and how fast take-over is
+ * @param ownership the safety and speed of failover
  * @param encrypted whether nodes have a secret
  * @param replicas copies of each segment in a partitioned registry; 0 for a replicated one
  * @param adminPort the first port of the admin endpoints; 0 for none
@@ -127,9 +128,9 @@ public record NodeSettings(
     return children + counters.count();
   }
 
-  /** The file of the second witness. */
-  Path witness() {
-    return folder.resolve("witness");
+  /** The file of the overlap detector. */
+  Path detectorFile() {
+    return folder.resolve(OverlapDetector.FILE_NAME);
   }
 
   private static String option(String key, String value) {

@@ -17,7 +17,7 @@ public enum FaultKind {
   KILL_ALL(1, Needs.NOTHING),
   /** A process is stopped in its tracks for a while. */
   PAUSE(1, Needs.NOTHING),
-  /** A node leaves in order and comes back. */
+  /** A node shuts down gracefully and restarts. */
   RESTART(2, Needs.NOTHING),
   /** A minority is cut off. */
   SPLIT(3, Needs.CUTS),

@@ -47,7 +47,7 @@ sealed interface ProcessFault extends Fault {
     }
   }
 
-  /** Kill -9 of whoever leads when it happens. */
+  /** Kill -9 of the current leader. */
   record KillCoordinator(Duration downtime) implements ProcessFault {
 
     @Override

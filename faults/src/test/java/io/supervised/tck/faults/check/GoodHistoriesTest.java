@@ -147,14 +147,14 @@ class GoodHistoriesTest {
   }
 
   @Test
-  void a_second_witness_that_saw_a_stopped_process() {
+  void an_overlap_detector_that_saw_a_stopped_process() {
     Report report =
         good(Story.of("c").begin("a", "c", 1, 100).doubled("b", "c", 2, 5000, "a", "T"));
     assertThat(report.counts().doubles()).isEqualTo(1);
   }
 
   @Test
-  void a_second_witness_that_saw_a_holder_without_a_lease() {
+  void an_overlap_detector_that_saw_a_holder_without_a_lease() {
     good(Story.of("c")
         .leased("a", 0, 5000)
         .leased("b", 0, Story.END + 100)

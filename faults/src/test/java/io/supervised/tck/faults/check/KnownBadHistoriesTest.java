@@ -113,7 +113,7 @@ class KnownBadHistoriesTest {
   }
 
   @Nested
-  class the_second_witness {
+  class the_overlap_detector {
 
     @Test
     void sees_a_live_holder() {

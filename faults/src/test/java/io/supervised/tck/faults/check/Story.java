@@ -110,7 +110,7 @@ final class Story {
     return add(at, observer, kind, "", null, member);
   }
 
-  /** The second witness found another process in the child's place. */
+  /** The overlap detector found another process in the child's place. */
   Story doubled(String finder, String child, int token, int at, String holder, String state) {
     return add(at, finder, EventKind.DOUBLE, child, token(token), pid(holder) + "/1/" + state);
   }

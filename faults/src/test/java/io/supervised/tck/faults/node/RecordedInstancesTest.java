@@ -10,7 +10,7 @@ import io.supervised.tck.faults.history.EventKind;
 import io.supervised.tck.faults.history.EventLog;
 import io.supervised.tck.faults.history.History;
 import io.supervised.tck.faults.history.Life;
-import io.supervised.tck.faults.witness.Witness;
+import io.supervised.tck.faults.overlap.OverlapDetector;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -30,12 +30,12 @@ class RecordedInstancesTest {
   Path folder;
 
   private EventLog log;
-  private Witness witness;
+  private OverlapDetector detector;
 
   @BeforeEach
   void open() throws IOException {
     log = EventLog.open(History.file(folder, LIFE), LIFE);
-    witness = Witness.open(folder.resolve("witness"), 2);
+    detector = OverlapDetector.open(folder.resolve(OverlapDetector.FILE_NAME), 2);
   }
 
   @AfterEach
@@ -53,7 +53,7 @@ class RecordedInstancesTest {
 
   @Test
   void an_activation_is_written_from_its_beginning_to_its_end() throws IOException {
-    RecordedInstances idle = RecordedInstances.workers(log, witness, 0);
+    RecordedInstances idle = RecordedInstances.workers(log, detector, 0);
     idle.create(new FixedChild(1, token(1), true)).destroy();
     assertThat(written())
         .extracting(Event::kind)
@@ -65,8 +65,8 @@ class RecordedInstancesTest {
   }
 
   @Test
-  void a_second_activation_at_the_same_time_is_seen_by_the_witness() throws IOException {
-    RecordedInstances idle = RecordedInstances.workers(log, witness, 0);
+  void a_second_activation_at_the_same_time_is_seen_by_the_detector() throws IOException {
+    RecordedInstances idle = RecordedInstances.workers(log, detector, 0);
     idle.create(new FixedChild(1, token(1), true));
     idle.create(new FixedChild(1, token(2), true));
     assertThat(written())
@@ -100,7 +100,7 @@ class RecordedInstancesTest {
 
   /** Runs the work loop as the engine does. */
   private Thread work(FixedChild child) {
-    RecordedInstances working = RecordedInstances.workers(log, witness, PAUSE_MILLIS);
+    RecordedInstances working = RecordedInstances.workers(log, detector, PAUSE_MILLIS);
     Instance instance = working.create(child);
     Method method =
         SupervisedBean.of("worker", working.type(), working).workLoop().orElseThrow();

@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import java.util.Optional;
 

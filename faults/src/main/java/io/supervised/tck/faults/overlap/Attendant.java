@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 /** Watches over one activation of a child: that it is alone, and that its effects are taken by the resource. */
 public final class Attendant {

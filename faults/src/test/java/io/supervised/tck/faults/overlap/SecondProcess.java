@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import io.supervised.Token;
 import java.io.IOException;
@@ -11,8 +11,8 @@ final class SecondProcess {
   private SecondProcess() {}
 
   public static void main(String[] arguments) throws IOException {
-    Witness witness = Witness.open(Path.of(arguments[0]), 1);
-    Attendant attendant = witness.activate(0, new Token(1, "p", 1, 0), intruder -> {});
+    OverlapDetector detector = OverlapDetector.open(Path.of(arguments[0]), 1);
+    Attendant attendant = detector.activate(0, new Token(1, "p", 1, 0), intruder -> {});
     System.out.println("in");
     for (int effect = 0; effect < Integer.parseInt(arguments[1]); effect++) {
       attendant.effect();

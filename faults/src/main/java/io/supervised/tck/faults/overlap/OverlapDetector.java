@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import io.supervised.Token;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * The file of the second witness: a line of memory for each child, shared by all nodes of a run.
+ * The file of the overlap detector: a line of memory for each child, shared by all nodes of a run.
  *
  * <pre>
  *   0  who has activated the child        8  who is inside of it, for one effect
@@ -14,7 +14,10 @@ import java.util.function.Consumer;
  *  24  effects taken   32  effects refused   40  live processes found in a place
  * </pre>
  */
-public final class Witness {
+public final class OverlapDetector {
+
+  /** The name of the file in the folder of a run. */
+  public static final String FILE_NAME = "witness";
 
   private static final int LINE = 64;
   private static final int INSIDE = 8;
@@ -29,7 +32,7 @@ public final class Witness {
   private final int children;
   private final ProcessId process;
 
-  private Witness(SharedFile file, int children, ProcessId process) {
+  private OverlapDetector(SharedFile file, int children, ProcessId process) {
     this.file = file;
     this.children = children;
     this.process = process;
@@ -37,13 +40,13 @@ public final class Witness {
   }
 
   /** Opens the file, or makes it; all processes of a run name the same number of children. */
-  public static Witness open(Path file, int children) throws IOException {
+  public static OverlapDetector open(Path file, int children) throws IOException {
     return open(file, children, ProcessId.own());
   }
 
-  static Witness open(Path file, int children, ProcessId process) throws IOException {
+  static OverlapDetector open(Path file, int children, ProcessId process) throws IOException {
     int bytes = LINE * (children + 1) + TokenTable.bytes(ACTIVATIONS);
-    return new Witness(SharedFile.map(file, bytes), children, process);
+    return new OverlapDetector(SharedFile.map(file, bytes), children, process);
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +30,7 @@ class TwoProcessesTest {
 
   @BeforeEach
   void start() throws IOException {
-    file = folder.resolve("witness");
+    file = folder.resolve(OverlapDetector.FILE_NAME);
     second = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx32m",
@@ -52,7 +52,7 @@ class TwoProcessesTest {
   }
 
   private Attendant activate() throws IOException {
-    return Witness.open(file, 1).activate(0, new Token(1, "p", 2, 0), seen::add);
+    return OverlapDetector.open(file, 1).activate(0, new Token(1, "p", 2, 0), seen::add);
   }
 
   private void signal(String signal) throws IOException, InterruptedException {
@@ -89,8 +89,8 @@ class TwoProcessesTest {
       here.effect();
     }
     assertThat(told.readLine()).isEqualTo("done");
-    Witness witness = Witness.open(file, 1);
-    assertThat(witness.taken() + witness.refused()).isEqualTo(2L * EFFECTS);
-    assertThat(witness.taken()).isGreaterThanOrEqualTo(EFFECTS);
+    OverlapDetector detector = OverlapDetector.open(file, 1);
+    assertThat(detector.taken() + detector.refused()).isEqualTo(2L * EFFECTS);
+    assertThat(detector.taken()).isGreaterThanOrEqualTo(EFFECTS);
   }
 }

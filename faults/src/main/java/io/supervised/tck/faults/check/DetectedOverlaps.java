@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * S2 by the second witness: whoever found another live process in its child's place. Excused is what the leases allow: the
- * other one stood still or had no lease, or the finder itself was late.
+ * Checks S2 with the overlap detector's reports of another live process in a child's place. The leases allow an overlap if the other
+ * process was paused or had no lease, or if the reporting process itself was late.
  */
-final class SecondWitness implements Check {
+final class DetectedOverlaps implements Check {
 
   private static final Set<String> CANNOT_RUN = Set.of("T", "t", "Z", "X");
 

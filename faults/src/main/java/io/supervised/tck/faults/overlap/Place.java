@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +24,7 @@ final class Place {
     this.alarm = alarm;
   }
 
-  /** Takes the place, whoever is there; a dead process in it is no news, a live one is. */
+  /** Takes the place from any holder, and reports the holder if its process is alive. */
   void enter(long own) {
     while (!file.compareAndSet(at, Holder.NOBODY, own)) {
       long other = file.get(at);
@@ -39,7 +39,7 @@ final class Place {
     }
   }
 
-  /** Gives the place back, unless somebody else has taken it since. */
+  /** Releases the place, unless another activation has taken it since. */
   void leave(long own) {
     file.compareAndSet(at, own, Holder.NOBODY);
   }

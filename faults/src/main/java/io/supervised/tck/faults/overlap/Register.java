@@ -1,9 +1,9 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import io.supervised.Token;
 
 /**
- * A resource that checks tokens, as users are told to have one: it remembers the greatest token it has seen and refuses
+ * A resource that checks tokens, as the manual recommends: it remembers the greatest token it has seen and refuses
  * smaller ones. Lock-free, for a process that is killed or stopped while it holds a lock would stop all others.
  */
 final class Register {

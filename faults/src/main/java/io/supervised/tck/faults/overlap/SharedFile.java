@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -43,7 +43,7 @@ final class SharedFile {
     return (long) WORDS.getAndAdd(memory, at, 1L);
   }
 
-  /** Bytes that nobody else changes; they are seen by whoever reads a word that is set after this. */
+  /** Writes bytes that have no other writer. They are visible to a process that reads a word that is set afterwards. */
   void putBytes(int at, byte[] bytes) {
     memory.put(at, bytes);
   }

@@ -1,4 +1,4 @@
-package io.supervised.tck.faults.witness;
+package io.supervised.tck.faults.overlap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two mappings of one file, as two processes have them. */
-class WitnessTest {
+class OverlapDetectorTest {
 
   private static final int CHILDREN = 3;
 
@@ -22,17 +22,17 @@ class WitnessTest {
   @TempDir
   Path folder;
 
-  private Witness one;
-  private Witness other;
+  private OverlapDetector one;
+  private OverlapDetector other;
   private ProcessId neighbour;
 
   @BeforeEach
   void open() throws IOException {
-    Path file = folder.resolve("witness");
+    Path file = folder.resolve(OverlapDetector.FILE_NAME);
     long parent = ProcessHandle.current().parent().orElseThrow().pid();
     neighbour = new ProcessId(parent, ProcessId.started(parent));
-    one = Witness.open(file, CHILDREN);
-    other = Witness.open(file, CHILDREN, neighbour);
+    one = OverlapDetector.open(file, CHILDREN);
+    other = OverlapDetector.open(file, CHILDREN, neighbour);
   }
 
   private static Token token(int grant) {
@@ -72,7 +72,8 @@ class WitnessTest {
   @Test
   void a_process_whose_number_was_given_to_another_is_dead() throws IOException {
     ProcessId before = new ProcessId(neighbour.pid(), neighbour.started() - 1);
-    Witness dead = Witness.open(folder.resolve("witness"), CHILDREN, before);
+    OverlapDetector dead =
+        OverlapDetector.open(folder.resolve(OverlapDetector.FILE_NAME), CHILDREN, before);
     dead.activate(0, token(1), seen::add);
     one.activate(0, token(2), seen::add);
     assertThat(seen).isEmpty();
