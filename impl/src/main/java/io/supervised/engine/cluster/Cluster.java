@@ -234,6 +234,11 @@ public final class Cluster {
     }
   }
 
+  /** The number of entries that this node holds, also while {@link #startData} receives them. */
+  public int localEntries() {
+    return grid().localEntries();
+  }
+
   /** Describes the registry mode, on which all nodes of a cluster must agree. */
   public String registry() {
     return grid().registry();

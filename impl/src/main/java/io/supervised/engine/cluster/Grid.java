@@ -20,6 +20,9 @@ public interface Grid {
   /** Starts the cache of the children's states. */
   Cache<String, byte[]> start();
 
+  /** The number of entries that this node holds, also while {@link #start} receives them. Thread-safe. */
+  int localEntries();
+
   /** Stops whatever was started. */
   void stop();
 

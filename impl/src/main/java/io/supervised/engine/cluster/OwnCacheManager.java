@@ -118,6 +118,10 @@ final class OwnCacheManager {
             .collect(Collectors.toSet());
   }
 
+  int localEntries() {
+    return InitialTransfer.localEntries(manager, CHILDREN);
+  }
+
   void stop() {
     manager.stop();
   }

@@ -51,6 +51,11 @@ final class OwnGrid implements Grid {
   }
 
   @Override
+  public int localEntries() {
+    return caches.localEntries();
+  }
+
+  @Override
   public void stop() {
     caches.stop();
   }

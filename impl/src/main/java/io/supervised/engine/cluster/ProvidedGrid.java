@@ -83,6 +83,11 @@ final class ProvidedGrid implements Grid {
     return InitialTransfer.complete(manager.getCache(cacheName));
   }
 
+  @Override
+  public int localEntries() {
+    return InitialTransfer.localEntries(manager, cacheName);
+  }
+
   /** Stops the cache, unless the application has already stopped the manager. */
   @Override
   public void stop() {

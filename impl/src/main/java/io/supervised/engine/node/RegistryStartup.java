@@ -65,7 +65,7 @@ final class RegistryStartup {
 
   private void restore(Store store) throws InterruptedException {
     Cluster cluster = parts.connections.cluster();
-    progress.begin("reading its store", store::progress);
+    progress.begin("loading its store, and has read %d entries", store::progress);
     Restored restored = new StoreRecovery(
             store,
             parts.name,
@@ -75,7 +75,7 @@ final class RegistryStartup {
             cluster.replicas().map(ReplicaManager::journal))
         .restore(() -> {
           ReplicatedMap data = start();
-          progress.begin("importing stored entries into the registry");
+          progress.begin("importing its stored entries into the registry, and holds %d entries", cluster::localEntries);
           return data;
         });
     // nodes of release 95a146de write rows without the indexed columns
@@ -103,7 +103,7 @@ final class RegistryStartup {
 
   private ReplicatedMap start() {
     Cluster cluster = parts.connections.cluster();
-    progress.begin("receiving the registry from the other nodes");
+    progress.begin("receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
       ReplicatedMap data = cluster.startData(events);
       parts.events.release(); // before a child can start, so that node events come first

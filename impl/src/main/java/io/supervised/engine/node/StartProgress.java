@@ -1,6 +1,7 @@
 package io.supervised.engine.node;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -27,9 +28,9 @@ final class StartProgress implements AutoCloseable {
     step = () -> description;
   }
 
-  /** Begins a step that handles entries of the registry. Their count must be thread-safe and must not block. */
-  void begin(String description, LongSupplier entries) {
-    step = () -> description + " (" + entries.getAsLong() + " entries so far)";
+  /** Begins a step whose description has a {@code %d} for a count. The supplier must be thread-safe and must not block. */
+  void begin(String description, LongSupplier count) {
+    step = () -> String.format(Locale.ROOT, description, count.getAsLong());
   }
 
   @Override

@@ -6,6 +6,8 @@ import org.infinispan.commons.CacheException;
 import org.infinispan.commons.TimeoutException;
 import org.infinispan.configuration.cache.StateTransferConfiguration;
 import org.infinispan.factories.ComponentRegistry;
+import org.infinispan.factories.GlobalComponentRegistry;
+import org.infinispan.manager.EmbeddedCacheManager;
 import org.infinispan.statetransfer.StateTransferManager;
 
 /**
@@ -26,6 +28,15 @@ public record InitialTransfer(Cache<String, byte[]> cache) {
       EvictingContainer.of(cache).ifPresent(cache::addListener);
     }
     return cache;
+  }
+
+  /** The number of entries that a cache holds on this node. Unlike the cache itself, it is available during the transfer. */
+  public static int localEntries(EmbeddedCacheManager manager, String name) {
+    ComponentRegistry components = GlobalComponentRegistry.of(manager).getNamedComponentRegistry(name);
+    if (components == null || components.getInternalDataContainer() == null) {
+      return 0; // the cache is not wired yet
+    }
+    return components.getInternalDataContainer().wired().sizeIncludingExpired();
   }
 
   private void await() {
