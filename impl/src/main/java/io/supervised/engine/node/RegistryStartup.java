@@ -75,7 +75,9 @@ final class RegistryStartup {
             cluster.replicas().map(ReplicaManager::journal))
         .restore(() -> {
           ReplicatedMap data = start();
-          progress.begin("importing its stored entries into the registry, and holds %d entries", cluster::localEntries);
+          progress.begin(
+              "importing its stored entries into the registry, and holds %d entries",
+              cluster::localEntries);
           return data;
         });
     // nodes of release 95a146de write rows without the indexed columns
@@ -103,7 +105,8 @@ final class RegistryStartup {
 
   private ReplicatedMap start() {
     Cluster cluster = parts.connections.cluster();
-    progress.begin("receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
+    progress.begin(
+        "receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
       ReplicatedMap data = cluster.startData(events);
       parts.events.release(); // before a child can start, so that node events come first

@@ -29,16 +29,27 @@ class TransferProgressTest {
   @Test
   void the_received_entries_can_be_counted_at_any_time_of_a_join() throws Exception {
     try (TestNodes nodes = new TestNodes("transfer-progress-test")) {
-      nodes.start("a", LAMP).startChildren(IntStream.range(0, CHILDREN).mapToObj(n -> ChildSpec.of(Lamp.class).named("light" + n).build()).toList());
+      nodes
+          .start("a", LAMP)
+          .startChildren(IntStream.range(0, CHILDREN)
+              .mapToObj(n -> ChildSpec.of(Lamp.class).named("light" + n).build())
+              .toList());
       Node joiner = Node.connect(new NodePlan(
-          nodes.configuration().named("b"), List.of(LAMP), SupervisorListener.NONE, getClass().getClassLoader(), References.NONE));
+          nodes.configuration().named("b"),
+          List.of(LAMP),
+          SupervisorListener.NONE,
+          getClass().getClassLoader(),
+          References.NONE));
       try {
         Cluster cluster = joiner.parts.connections.cluster();
         assertThat(cluster.localEntries()).isZero();
 
         FutureTask<Void> join = new FutureTask<>(joiner::join, null);
         new Thread(join, "joiner").start();
-        await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(() -> cluster.localEntries() >= CHILDREN);
+        await()
+            .atMost(SOON)
+            .pollInterval(Duration.ofMillis(1))
+            .until(() -> cluster.localEntries() >= CHILDREN);
         join.get();
       } finally {
         joiner.leave();

@@ -32,7 +32,8 @@ public record InitialTransfer(Cache<String, byte[]> cache) {
 
   /** The number of entries that a cache holds on this node. Unlike the cache itself, it is available during the transfer. */
   public static int localEntries(EmbeddedCacheManager manager, String name) {
-    ComponentRegistry components = GlobalComponentRegistry.of(manager).getNamedComponentRegistry(name);
+    ComponentRegistry components =
+        GlobalComponentRegistry.of(manager).getNamedComponentRegistry(name);
     if (components == null || components.getInternalDataContainer() == null) {
       return 0; // the cache is not wired yet
     }
