@@ -13,7 +13,35 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Subscribes an observer to the child events of all nodes, as in
+ * Makes a CDI event reach the observers of all nodes.
+ *
+ * <h2>Events of the application</h2>
+ *
+ * <pre>{@code
+ * public record OrderPaid(String id) {}
+ *
+ * @Inject @ClusterWide Event<OrderPaid> paid;            // in any bean: paid.fire(new OrderPaid(id))
+ *
+ * void push(@Observes @ClusterWide OrderPaid event) { }  // in a bean that is not supervised
+ * }</pre>
+ *
+ * <ul>
+ *   <li>Each matching observer on each member, including the sender's node, receives a copy at
+ *       most once, and in order for each sender. Events are not stored or repeated.
+ *   <li>{@code fire} copies the event and waits for no observer. It throws
+ *       {@link io.supervised.SerializationException} if the event violates the rules for values,
+ *       and {@link io.supervised.NotExecutedException} if the node is not running.
+ *   <li>An event that a child fires leaves after the state of its call is replicated, and never
+ *       after a rollback, a crash or a failed write.
+ *   <li>Each other node and each observing bean class has a queue of 100,000 events and 32 MiB. A
+ *       full queue drops further events, which the node counts and reports as a problem.
+ *   <li>{@code fireAsync} fails. An observer must not be asynchronous or transactional, or have an
+ *       {@code EventMetadata} parameter.
+ * </ul>
+ *
+ * <h2>Child events</h2>
+ *
+ * <p>The qualifier also subscribes an observer to the child events of all nodes, as in
  * {@code @Observes @ClusterWide @ChildStarted ChildEvent}. It applies to {@link ChildStarted},
  * {@link ChildStopped}, {@link ChildCrashed}, {@link ChildGivenUp} and {@link ChildMoved}. Without
  * it, an observer receives only the events of local children.

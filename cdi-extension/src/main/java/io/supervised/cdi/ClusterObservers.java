@@ -1,6 +1,8 @@
 package io.supervised.cdi;
 
 import io.supervised.ClusterNode;
+import io.supervised.cdi.broadcast.ApplicationEvents;
+import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.event.ChildCrashed;
@@ -27,15 +29,18 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Wraps the application's observers of cluster events. The container still notifies them, with the full event metadata. The wrapper keeps
@@ -68,10 +73,63 @@ public final class ClusterObservers {
 
   private ClusterObservers() {}
 
+  /**
+   * Subscribes an observer to the application's cluster-wide events, if it asks for them.
+   *
+   * @param usesMetadata whether it has an {@code EventMetadata} parameter
+   * @param errors receives the reason why it cannot observe them, unless it can observe child events instead
+   * @return whether the container must be kept from notifying it of these events
+   */
+  public static boolean subscribe(
+      ObserverMethod<?> observer,
+      boolean usesMetadata,
+      ApplicationEvents events,
+      Consumer<String> errors) {
+    if (!isClusterWide(observer) || hasKind(observer.getObservedQualifiers())) {
+      return false;
+    }
+    Optional<String> objection = usesMetadata
+        ? Optional.of(ExtensionLog.LOG.clusterObserverWithMetadata(
+            observer.getObservedType().getTypeName(), observer.getBeanClass().getName()))
+        : ApplicationEvents.objection(observer);
+    if (objection.isEmpty()) {
+      events.subscribe(observer);
+    } else if (!mayHear(observer)) {
+      errors.accept(objection.get());
+    }
+    return true;
+  }
+
+  /** Whether these are the qualifiers of an event that the supervisor fires. */
+  public static boolean hasKind(Set<Annotation> qualifiers) {
+    for (Annotation qualifier : qualifiers) {
+      if (KINDS.contains(qualifier.annotationType())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the class of that name is, or is a superclass of, an event that the supervisor fires. */
+  public static boolean isTypeOfClusterEvents(String name) {
+    return Stream.concat(EVENTS.stream(), Stream.of(Object.class, Record.class, Serializable.class))
+        .anyMatch(type -> type.getName().equals(name));
+  }
+
+  /** Lets the container notify the observer only of the events that the supervisor fires. */
+  static <T> void restrict(ProcessObserverMethod<T, ?> event) {
+    ObserverMethod<T> observer = event.getObserverMethod();
+    event.configureObserverMethod().notifyWith(context -> {
+      if (hasKind(context.getMetadata().getQualifiers())) {
+        tell(observer, context, observer::notify);
+      }
+    });
+  }
+
   /** Wraps the observer if it can receive cluster events. */
   static <T> void guard(ProcessObserverMethod<T, ?> event) {
     ObserverMethod<T> observer = event.getObserverMethod();
-    if (mayHear(observer)) {
+    if (mayHear(observer) && !isForwarder(observer)) {
       event
           .configureObserverMethod()
           .notifyWith(context -> tell(observer, context, observer::notify));
@@ -109,7 +167,12 @@ public final class ClusterObservers {
 
   /** Whether an observer asks for the events of the whole cluster. */
   static boolean isClusterWide(ObserverMethod<?> observer) {
-    return observer.getObservedQualifiers().contains(ClusterWide.Literal.INSTANCE);
+    return observer.getObservedQualifiers().contains(ClusterWide.Literal.INSTANCE)
+        && !isForwarder(observer);
+  }
+
+  private static boolean isForwarder(ObserverMethod<?> observer) {
+    return ApplicationEvents.Forwarder.class.isAssignableFrom(observer.getBeanClass());
   }
 
   /** CDI resolves a cluster-wide event also to the observers of the local node, which must not receive it. */
@@ -127,6 +190,7 @@ public final class ClusterObservers {
             .map(Annotation::annotationType)
             .allMatch(qualifier -> qualifier == Any.class
                 || qualifier == ClusterWide.class
+                || qualifier == Received.class
                 || KINDS.contains(qualifier));
   }
 
@@ -136,8 +200,7 @@ public final class ClusterObservers {
     if (!isAddressed(observer, qualifiers)) {
       return;
     }
-    boolean ours = qualifiers.stream().map(Annotation::annotationType).anyMatch(KINDS::contains);
-    if (!ours || observer.isAsync()) { // asynchronous observers are already isolated
+    if (!hasKind(qualifiers) || observer.isAsync()) { // asynchronous observers are already isolated
       hearing.accept(context);
       return;
     }

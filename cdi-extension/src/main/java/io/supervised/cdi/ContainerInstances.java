@@ -1,6 +1,7 @@
 package io.supervised.cdi;
 
 import io.supervised.ChildContext;
+import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
 import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
@@ -10,8 +11,10 @@ import io.supervised.engine.child.bean.InstanceFactory;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,7 @@ final class ContainerInstances<T> implements InstanceFactory {
   private final ApplicationContexts contexts;
   private final RequestContexts requests;
   private final CallContexts calls;
+  private final List<Field> eventFields;
 
   ContainerInstances(
       BeanManager container,
@@ -43,6 +47,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     this.frames = frames;
     this.contexts = contexts;
     this.calls = calls;
+    this.eventFields = ChildBoundEvent.fieldsOf(type);
     this.requests = new RequestContexts(container);
   }
 
@@ -51,6 +56,7 @@ final class ContainerInstances<T> implements InstanceFactory {
     CreationalContext<T> context = container.createCreationalContext(bean);
     T made = frames.creating(type, child, () -> inContexts(() -> bean.create(context)));
     Object real = RealInstance.of(made, type);
+    ChildBoundEvent.bind(eventFields, real, child, frames);
     return new Instance() {
       @Override
       public @Nullable Object invoke(Method method, @Nullable Object[] arguments)

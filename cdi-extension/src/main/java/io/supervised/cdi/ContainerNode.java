@@ -4,6 +4,7 @@ import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.ApplicationDataGrid;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorListener;
 import io.supervised.engine.node.options.Configuration;
@@ -28,6 +29,7 @@ final class ContainerNode {
   ContainerNode(
       Configuration configuration,
       List<SupervisedBean> beans,
+      Subscriptions subscriptions,
       BeanManager container,
       ContainerAdapter adapter,
       Executor contexts,
@@ -45,6 +47,7 @@ final class ContainerNode {
     this.supervisor = new ClusterSupervisor(
         configuration.in(configuration.cluster().withDataGrid(dataGrid)),
         beans,
+        subscriptions,
         SupervisorListener.all(
             telemetry, new EventPublisher(container, adapter, asynchronous, contexts)),
         loader);

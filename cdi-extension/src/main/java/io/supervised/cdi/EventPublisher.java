@@ -2,6 +2,7 @@ package io.supervised.cdi;
 
 import io.supervised.ClusterNode;
 import io.supervised.Token;
+import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorListener;
@@ -159,7 +160,10 @@ final class EventPublisher implements SupervisorListener {
   }
 
   private boolean isObservedAnywhere(Object event, Annotation kind) {
-    return container.resolveObserverMethods(event, kind, ClusterWide.Literal.INSTANCE).stream()
+    return container
+        .resolveObserverMethods(
+            event, kind, ClusterWide.Literal.INSTANCE, Received.Literal.INSTANCE)
+        .stream()
         .anyMatch(ClusterObservers::isClusterWide);
   }
 }

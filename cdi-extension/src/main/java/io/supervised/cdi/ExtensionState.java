@@ -14,13 +14,16 @@ import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.child.bean.SupervisedBean;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.InjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Set;
@@ -76,7 +79,14 @@ final class ExtensionState {
   <T> void guard(ProcessObserverMethod<T, ?> event) {
     startupAndShutdown.see(event, this::stop);
     Class<?> bean = event.getObserverMethod().getBeanClass();
-    if (deployment.isSupervised(bean)) {
+    AnnotatedMethod<?> method =
+        event instanceof ProcessSyntheticObserverMethod ? null : event.getAnnotatedMethod();
+    boolean usesMetadata = method != null
+        && List.of(method.getJavaMember().getParameterTypes()).contains(EventMetadata.class);
+    boolean ofChildren = deployment.isSupervised(bean) && method != null && !method.isStatic();
+    if (!ofChildren && runtime.subscribe(event.getObserverMethod(), usesMetadata)) {
+      ClusterObservers.restrict(event);
+    } else if (deployment.isSupervised(bean)) {
       ClusterObservers.handOn(event, bean, this::supervisor);
     } else {
       ClusterObservers.guard(event);
@@ -99,6 +109,8 @@ final class ExtensionState {
         event, runtime.supervisorNames(), name -> supervisor().named(name));
     startupAndShutdown.publish(event, runtime::start);
     publishHealth(event, runtime.beans());
+    event.addObserverMethod(new ForwardingObserver(runtime, false));
+    event.addObserverMethod(new ForwardingObserver(runtime, true));
   }
 
   /** Adds the health probes if the runtime has MicroProfile Health. */

@@ -5,6 +5,7 @@ import io.supervised.ChildContext;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
+import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.definition.SupervisedAnnotations;
 import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.transaction.TransactionInterceptor;
@@ -28,7 +29,7 @@ import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 
 /** Observes the lifecycle events of the container, and delegates each step. */
-public class SupervisedExtension implements Extension {
+public class SupervisedExtension implements Extension, ApplicationEvents.Forwarder {
 
   private final ExtensionState state = new ExtensionState();
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.supervised.CallerIdentity;
 import io.supervised.ChildContext;
+import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.cdi.config.ConfigReader;
 import io.supervised.cdi.config.Settings;
 import io.supervised.cdi.context.CallContexts;
@@ -26,12 +27,15 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.DefinitionException;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,8 @@ public final class SupervisedRuntime {
   private final SupervisorPoints supervisorPoints = new SupervisorPoints();
   private final StubUsers stubUsers = new StubUsers();
   private final CreationContext frames = new CreationContext();
+  private final ApplicationEvents events = new ApplicationEvents(this::supervisor, frames);
+  private final List<String> observerProblems = new CopyOnWriteArrayList<>();
   private final ApplicationContexts contexts = new ApplicationContexts();
   private final Map<Class<?>, SupervisedBean> beans = new ConcurrentHashMap<>();
   private final Map<Class<?>, Object> stubs = new ConcurrentHashMap<>();
@@ -85,6 +91,22 @@ public final class SupervisedRuntime {
     childPoints.see(point);
     supervisorPoints.see(point);
     stubUsers.see(point);
+    events.see(point);
+  }
+
+  /** As {@link ClusterObservers#subscribe}. */
+  public boolean subscribe(ObserverMethod<?> observer, boolean usesMetadata) {
+    return ClusterObservers.subscribe(observer, usesMetadata, events, observerProblems::add);
+  }
+
+  /** Sends an event with the qualifier {@code ClusterWide} to the cluster, unless the supervisor has fired it. */
+  public void forward(Object event, EventMetadata metadata, boolean async) {
+    if (ClusterObservers.hasKind(metadata.getQualifiers())) {
+      return;
+    } else if (async) {
+      ApplicationEvents.refuseAsync(event);
+    }
+    events.forward(event, metadata);
   }
 
   /**
@@ -110,6 +132,7 @@ public final class SupervisedRuntime {
     problems.addAll(childPoints.problems(configured));
     problems.addAll(childPoints.checkUnnamed(configured, container));
     problems.addAll(supervisorPoints.problems(configuration.supervisors().keySet()));
+    problems.addAll(observerProblems);
     problems.addAll(config.problems());
     // In a test without the database, transactional state is replicated like any other.
     if (configuration.cluster().store().filter(Store::isShared).isEmpty()
@@ -141,6 +164,7 @@ public final class SupervisedRuntime {
         requireNonNull(calls)
             .addTo(telemetry == null ? configuration : telemetry.traced(configuration)),
         telemetry == null ? configured : telemetry.observed(configured),
+        events.subscriptions(container, contexts),
         container,
         adapter,
         contexts,

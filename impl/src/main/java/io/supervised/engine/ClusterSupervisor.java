@@ -1,6 +1,7 @@
 package io.supervised.engine;
 
 import io.supervised.Child;
+import io.supervised.ChildContext;
 import io.supervised.StartupException;
 import io.supervised.Supervisor;
 import io.supervised.engine.admin.AdminEndpoint;
@@ -12,6 +13,8 @@ import io.supervised.engine.base.problem.ProblemList;
 import io.supervised.engine.call.CallRouter;
 import io.supervised.engine.call.CallRules;
 import io.supervised.engine.call.ChildReferences;
+import io.supervised.engine.call.broadcast.Broadcaster;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.LateDataException;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The supervisor in plain Java: a node that joins the cluster by {@link #start} and leaves it by {@link #close}.
@@ -62,12 +66,23 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
       List<SupervisedBean> beans,
       SupervisorListener listener,
       ClassLoader loader) {
-    this(configuration, beans, listener, loader, new NodeSlot(beans));
+    this(configuration, beans, Subscriptions.NONE, listener, loader);
+  }
+
+  /** Creates a supervisor that also has observers of cluster-wide events. */
+  public ClusterSupervisor(
+      Configuration configuration,
+      List<SupervisedBean> beans,
+      Subscriptions subscriptions,
+      SupervisorListener listener,
+      ClassLoader loader) {
+    this(configuration, beans, subscriptions, listener, loader, new NodeSlot(beans));
   }
 
   private ClusterSupervisor(
       Configuration configuration,
       List<SupervisedBean> beans,
+      Subscriptions subscriptions,
       SupervisorListener listener,
       ClassLoader loader,
       NodeSlot slot) {
@@ -84,7 +99,12 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
         FlightRecorder.listener(),
         listener);
     this.plan = new NodePlan(
-        configuration, beans, listeners, loader, new ChildReferences(types, this::anyChild));
+        configuration,
+        beans,
+        listeners,
+        loader,
+        new ChildReferences(types, this::anyChild),
+        subscriptions);
   }
 
   /**
@@ -223,6 +243,24 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
   /** Calls a method of all children of a bean that are running or starting on this node, each in its turn among their calls. */
   public void deliverEvent(Class<?> bean, Method method, Object event) {
     slot.current().ifPresent(running -> running.deliverEvent(bean, method, event));
+  }
+
+  /**
+   * Sends a copy of an event to the matching observers of all members. In a child, the event leaves after the commit.
+   *
+   * @param sender the child that fires; if null, the one whose code runs on this thread, if any
+   * @throws io.supervised.SerializationException if the event violates the rules for values
+   * @throws io.supervised.NotExecutedException if this node has not started, or has ended
+   */
+  public void broadcast(Object event, Set<String> tags, @Nullable ChildContext sender) {
+    slot.node()
+        .orElseThrow(() -> EngineLog.LOG.commandWithoutNode("Firing a cluster-wide event"))
+        .broadcast(event, tags, sender);
+  }
+
+  /** The cluster-wide events of this node; empty if it is not running. */
+  public Optional<Broadcaster.Counts> eventCounts() {
+    return slot.current().map(Node::eventCounts);
   }
 
   /** Whether all members have their shares, as this node sees it, so that nothing is about to move. */

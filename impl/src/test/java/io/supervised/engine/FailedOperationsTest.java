@@ -15,6 +15,7 @@ import io.supervised.Responsibility;
 import io.supervised.StartResult;
 import io.supervised.Supervisor;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.cluster.ClusterOptions;
 import io.supervised.engine.cluster.peer.FreeEndpoints;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
@@ -242,7 +243,8 @@ class FailedOperationsTest {
         List.of(Desk.BEAN),
         SupervisorListener.NONE,
         FailedOperationsTest.class.getClassLoader(),
-        References.NONE));
+        References.NONE,
+        Subscriptions.NONE));
     pair.add(node);
     node.join();
   }

@@ -12,6 +12,7 @@ import io.supervised.Durability;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.Stateful;
 import io.supervised.Supervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.state.StateRules;
@@ -144,7 +145,8 @@ class IsolatedNodeStateTest {
         List.of(bean),
         SupervisorListener.NONE,
         IsolatedNodeStateTest.class.getClassLoader(),
-        References.NONE));
+        References.NONE,
+        Subscriptions.NONE));
     nodes.put(number, node);
     node.join();
   }

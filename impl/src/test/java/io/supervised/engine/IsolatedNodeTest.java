@@ -11,6 +11,7 @@ import io.supervised.ChildState;
 import io.supervised.QuorumLostException;
 import io.supervised.Responsibility;
 import io.supervised.Supervisor;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -134,7 +135,8 @@ class IsolatedNodeTest {
         List.of(SupervisedBean.of("lamp", Named.class, factory).withInstances(NAMES.size())),
         SupervisorListener.NONE,
         IsolatedNodeTest.class.getClassLoader(),
-        References.NONE));
+        References.NONE,
+        Subscriptions.NONE));
     NodeSlot slot = new NodeSlot(List.of());
     slot.set(node);
     sites.add(new Site(

@@ -64,6 +64,44 @@ public interface ExtensionLog extends BasicLogger {
           + " below, or catch it in the observer")
   void observerFailed(Object observer, Object event, @Cause Throwable cause);
 
+  @Message(
+      id = 6710,
+      value = "The @ClusterWide observer of %s in %s uses @ObservesAsync, and would never be"
+          + " notified. Use @Observes, which already runs on a thread of its own")
+  String asyncClusterObserver(String type, String bean);
+
+  @Message(
+      id = 6711,
+      value = "The @ClusterWide observer of %s in %s names a transaction phase, but it does not run"
+          + " in the sender's transaction. Remove 'during', and fire the event after the commit")
+  String transactionalClusterObserver(String type, String bean);
+
+  @Message(
+      id = 6712,
+      value = "The @ClusterWide observer of %s in %s has a type variable or a wildcard. Name all"
+          + " type arguments exactly, or use a plain ? for each of them")
+  String inexactClusterObserver(String type, String bean);
+
+  @Message(
+      id = 6713,
+      value = "The @ClusterWide observer of %s in %s has an EventMetadata parameter, but metadata"
+          + " is not sent between nodes. Remove it, and put what the observer needs into the event")
+  String clusterObserverWithMetadata(String type, String bean);
+
+  @Message(
+      id = 6714,
+      value =
+          "The @ClusterWide event %s was not sent, because fireAsync preserves neither the order"
+              + " nor the call that fires. Use fire, which does not wait for any observer either")
+  UnsupportedOperationException firedAsync(String type);
+
+  @Message(
+      id = 6715,
+      value =
+          "This release of Quarkus does not list its observers, so @ClusterWide events cannot be"
+              + " delivered. Use a release that the manual names as supported")
+  IllegalStateException noObserverList(@Cause Throwable cause);
+
   @LogMessage(level = Logger.Level.WARN)
   @Message(
       id = 108,

@@ -6,6 +6,7 @@ import io.supervised.ChildName;
 import io.supervised.Entities;
 import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.event.ClusterWide;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.build.compatible.spi.AnnotationBuilder;
@@ -81,7 +82,9 @@ final class InjectionPointScanner {
       }
     }
     String[] locations = points.stream()
-        .filter(point -> point.namesChild() || isRelevant(point.type()))
+        .filter(point -> point.namesChild()
+            || isRelevant(point.type())
+            || point.declaration().hasAnnotation(ClusterWide.class))
         .map(point -> location(point.declaration()))
         .distinct()
         .toArray(String[]::new);

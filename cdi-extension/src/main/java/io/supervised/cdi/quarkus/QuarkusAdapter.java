@@ -2,6 +2,8 @@ package io.supervised.cdi.quarkus;
 
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.ContainerAdapter;
+import io.supervised.cdi.broadcast.Notification;
+import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.definition.ScheduleMapper;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.cdi.server.RequestContexts;
@@ -10,8 +12,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.EventContext;
-import jakarta.enterprise.inject.spi.EventMetadata;
-import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -30,8 +30,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.jspecify.annotations.Nullable;
 
 /** Adapts the runtime to Quarkus. CDI Lite cannot wrap observers, so this class resolves and notifies them itself. */
 final class QuarkusAdapter implements ContainerAdapter {
@@ -57,9 +57,9 @@ final class QuarkusAdapter implements ContainerAdapter {
 
   @Override
   public void fire(BeanManager container, Object event, Annotation... qualifiers) {
-    Notification notification = Notification.of(event, qualifiers);
+    Notification notification = notification(event, qualifiers);
     Set<Map.Entry<Class<?>, Method>> told = new HashSet<>();
-    for (ObserverMethod<Object> observer : notification.observers(container, false)) {
+    for (ObserverMethod<Object> observer : observers(container, notification, false)) {
       List<Method> methods = childMethods.computeIfAbsent(observer, QuarkusAdapter::childMethodsOf);
       if (methods.isEmpty()) {
         deliver(
@@ -78,8 +78,8 @@ final class QuarkusAdapter implements ContainerAdapter {
   @Override
   public CompletionStage<?> fireAsync(
       BeanManager container, Executor executor, Object event, Annotation... qualifiers) {
-    Notification notification = Notification.of(event, qualifiers);
-    List<ObserverMethod<Object>> observers = notification.observers(container, true);
+    Notification notification = notification(event, qualifiers);
+    List<ObserverMethod<Object>> observers = observers(container, notification, true);
     return observers.isEmpty()
         ? CompletableFuture.completedStage(event)
         : CompletableFuture.runAsync(
@@ -120,39 +120,25 @@ final class QuarkusAdapter implements ContainerAdapter {
     return methods;
   }
 
-  private record Notification(Object getEvent, Set<Annotation> getQualifiers)
-      implements EventContext<Object>, EventMetadata {
+  private static Notification notification(Object event, Annotation... qualifiers) {
+    Set<Annotation> all = new HashSet<>(List.of(qualifiers));
+    all.add(Any.Literal.INSTANCE);
+    return new Notification(event, Set.copyOf(all));
+  }
 
-    static Notification of(Object event, Annotation... qualifiers) {
-      Set<Annotation> all = new HashSet<>(List.of(qualifiers));
-      all.add(Any.Literal.INSTANCE);
-      return new Notification(event, Set.copyOf(all));
-    }
-
-    List<ObserverMethod<Object>> observers(BeanManager container, boolean async) {
-      List<ObserverMethod<Object>> observers = new ArrayList<>();
-      for (ObserverMethod<Object> observer :
-          container.resolveObserverMethods(getEvent, getQualifiers.toArray(Annotation[]::new))) {
-        if (observer.isAsync() == async && ClusterObservers.isAddressed(observer, getQualifiers)) {
-          observers.add(observer);
-        }
+  private static List<ObserverMethod<Object>> observers(
+      BeanManager container, Notification notification, boolean async) {
+    Annotation[] qualifiers = Stream.concat(
+            notification.getQualifiers().stream(), Stream.of(Received.Literal.INSTANCE))
+        .toArray(Annotation[]::new);
+    List<ObserverMethod<Object>> observers = new ArrayList<>();
+    for (ObserverMethod<Object> observer :
+        container.resolveObserverMethods(notification.getEvent(), qualifiers)) {
+      if (observer.isAsync() == async
+          && ClusterObservers.isAddressed(observer, notification.getQualifiers())) {
+        observers.add(observer);
       }
-      return observers;
     }
-
-    @Override
-    public EventMetadata getMetadata() {
-      return this;
-    }
-
-    @Override
-    public @Nullable InjectionPoint getInjectionPoint() {
-      return null;
-    }
-
-    @Override
-    public Type getType() {
-      return getEvent.getClass();
-    }
+    return observers;
   }
 }

@@ -6,6 +6,7 @@ import io.supervised.SupervisedEntity;
 import io.supervised.SupervisorName;
 import io.supervised.cdi.ClusterObservers;
 import io.supervised.cdi.SupervisedExtension;
+import io.supervised.cdi.broadcast.Received;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionTracked;
 import io.supervised.event.ClusterWide;
@@ -46,6 +47,7 @@ public class QuarkusExtension implements BuildCompatibleExtension {
             SupervisedEntity.class,
             ChildName.class,
             ClusterWide.class,
+            Received.class,
             DataGrid.class,
             TransactionTracked.class,
             TransactionInterceptor.class,
@@ -71,6 +73,7 @@ public class QuarkusExtension implements BuildCompatibleExtension {
   @Enhancement(types = Object.class, withSubtypes = true)
   public void enhance(ClassConfig type) {
     BeanEnhancer.enhance(type);
+    ClusterWideObservers.enhance(type);
     if (type.info().name().equals(SecurityBridge.Users.class.getName())) {
       // Yields to an IdentitySource of the application.
       type.addAnnotation(
@@ -91,9 +94,10 @@ public class QuarkusExtension implements BuildCompatibleExtension {
   }
 
   @Registration(types = Object.class)
-  public void registerObserver(ObserverInfo observer) {
+  public void registerObserver(ObserverInfo observer, Messages messages) {
     if (!observer.isSynthetic()) {
       points.scan(observer);
+      ClusterWideObservers.check(observer, messages);
     }
   }
 

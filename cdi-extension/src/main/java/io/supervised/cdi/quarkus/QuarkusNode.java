@@ -2,7 +2,9 @@ package io.supervised.cdi.quarkus;
 
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedRuntime;
+import io.supervised.cdi.broadcast.ApplicationEvents;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.event.ClusterWide;
 import io.supervised.spi.CallContextPropagator;
 import io.supervised.spi.DataGrid;
 import io.supervised.spi.IdentitySource;
@@ -10,6 +12,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
@@ -17,6 +20,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The run-time half of the Quarkus support: configures, starts and stops the node. Thread-safe. */
 @Singleton
-public class QuarkusNode {
+public class QuarkusNode implements ApplicationEvents.Forwarder {
 
   private final BeanManager container;
   private final ScannedPoints points;
@@ -70,6 +74,7 @@ public class QuarkusNode {
         .sorted(Comparator.comparing(bean -> bean.getBeanClass().getName()))
         .forEach(bean -> created.see(bean, new ReflectedType<>(bean.getBeanClass())));
     points.all().forEach(created::see);
+    ClusterWideObservers.all().forEach(observer -> created.subscribe(observer, false));
     created.configure(container, loader, problems -> {
       throw problems;
     });
@@ -99,6 +104,15 @@ public class QuarkusNode {
 
   void start(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
     runtime().start();
+  }
+
+  void forward(
+      @Observes @Priority(Integer.MIN_VALUE) @ClusterWide Object event, EventMetadata metadata) {
+    runtime().forward(event, metadata, false);
+  }
+
+  void forwardAsync(@ObservesAsync @ClusterWide Object event, EventMetadata metadata) {
+    runtime().forward(event, metadata, true);
   }
 
   void shutDown(@Observes @Priority(Integer.MIN_VALUE) Shutdown event) {

@@ -37,6 +37,18 @@ public interface CallLog extends BasicLogger {
   QuorumLostException quorumLost(String child);
 
   @Message(
+      id = 6700,
+      value = "This node has dropped %d cluster-wide events, most recently because %s. Fire fewer"
+          + " events, or find out why that receiver is slow")
+  String eventsDropped(long count, String reason);
+
+  @Message(
+      id = 6701,
+      value = "This node has dropped %d cluster-wide events that it cannot read, most recently: %s."
+          + " Deploy and allow their classes on all nodes that observe them")
+  String eventsUnreadable(long count, String cause);
+
+  @Message(
       id = 174,
       value = "The call to child '%s' did not run: no node accepted it within %s. The child may be"
           + " starting, moving or stopped. Retry, or use a longer deadline")

@@ -72,6 +72,11 @@ final class ActivationEnd {
     return selfInitiated && exit.isCrash();
   }
 
+  /** Whether the running calls can no longer be answered. */
+  boolean hasFailed() {
+    return timedOut || hasCrashed() || !host.runPermit().isValid();
+  }
+
   // ---- start
 
   /** Registers this thread as the one that creates the instance; false if the start is not permitted, which ends the activation. */
@@ -261,7 +266,7 @@ final class ActivationEnd {
         running.awaitEnd();
       }
       awaitingCalls = true;
-      calls.awaitEnd(() -> !timedOut && !hasCrashed() && host.runPermit().isValid());
+      calls.awaitEnd(() -> !hasFailed());
       stopAwaitingCalls();
       if (ending != null && !host.deferDestroy(ending)) {
         child.lifecycle().saveAndDestroy(ending, child.keeper());

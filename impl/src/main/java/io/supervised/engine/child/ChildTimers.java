@@ -101,6 +101,10 @@ final class ChildTimers {
     return eventQueue;
   }
 
+  void runInTurn(Runnable task) {
+    new TimerEntry(instance -> task.run(), null, Source.ENGINE).scheduleAfter(Duration.ZERO);
+  }
+
   /** Saves the state periodically. */
   void saveEvery(Duration period, StateKeeper keeper) {
     new TimerEntry(

@@ -10,6 +10,7 @@ import io.supervised.engine.child.commit.CallMode;
 import io.supervised.engine.child.commit.CallModes;
 import io.supervised.engine.child.commit.CallReceipt;
 import io.supervised.engine.child.commit.CommitContext;
+import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.ReceiptRecorder;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Ledger;
@@ -25,6 +26,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   private final LiveChild child;
   private final ChildHost host;
   private final CallModes modes;
+  private final HeldEvents events = new HeldEvents(this);
   private volatile @Nullable Instance instance;
   private volatile boolean initializing = true;
 
@@ -156,6 +158,21 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   @Override
   public boolean isStopping() {
     return !child.end().isStartingOrActive();
+  }
+
+  @Override
+  public boolean hasFailed() {
+    return child.end().hasFailed();
+  }
+
+  @Override
+  public HeldEvents events() {
+    return events;
+  }
+
+  @Override
+  public void runInTurn(Runnable task) {
+    child.timers().runInTurn(task);
   }
 
   @Override

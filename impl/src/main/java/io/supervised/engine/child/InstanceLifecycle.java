@@ -43,21 +43,25 @@ record InstanceLifecycle(LiveChild child, CallChains chains, LogContext log) {
   /** Saves the state, if there is a keeper, and destroys the instance. */
   void saveAndDestroy(Instance ending, @Nullable StateKeeper keeper) throws Exception {
     runInChildContext(() -> {
-      if (keeper != null) {
-        saveLast(keeper);
-      }
+      boolean saved = keeper == null || saveLast(keeper);
       child.closeRecord();
       ending.destroy();
+      if (saved && !child.end().hasFailed()) {
+        child.heldEvents().commitLast();
+      }
       return ending;
     });
   }
 
-  private void saveLast(StateKeeper keeper) {
+  private boolean saveLast(StateKeeper keeper) {
     try {
+      boolean trusted = !keeper.isFrozen();
       keeper.saveLast();
+      return trusted;
     } catch (Exception | Error failed) {
       ChildLog.LOG.stateNotSaved(
           child.plan().name(), child.node(), child.token(), Thrown.printable(failed));
+      return false;
     }
   }
 

@@ -13,6 +13,7 @@ import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.child.bean.RebalanceRule;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.commit.CallTransactions;
+import io.supervised.engine.child.commit.HeldEvents;
 import io.supervised.engine.child.commit.StateKeeper;
 import io.supervised.engine.child.ledger.Ledger;
 import java.lang.reflect.Method;
@@ -216,6 +217,10 @@ public final class LiveChild implements ChildContext, Callee, Movable {
 
   ChildTimers timers() {
     return timers;
+  }
+
+  public HeldEvents heldEvents() {
+    return committing.events();
   }
 
   CommittingInstance committing() {

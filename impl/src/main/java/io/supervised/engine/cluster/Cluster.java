@@ -150,10 +150,12 @@ public final class Cluster {
   /**
    * Opens the frame channel between nodes, and starts delivering frames.
    *
+   * @param fork distinguishes the channels of a node; empty for calls
    * @param receiverFactory creates the receiver of the frames
    */
-  public <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiverFactory) {
-    return grid().channel().openFrames(receiverFactory);
+  public <R extends FrameChannel.Receiver> R openFrames(
+      String fork, Function<FrameChannel, R> receiverFactory) {
+    return grid().channel().openFrames(fork, receiverFactory);
   }
 
   /** Starts tracking the replicas of the registry. Must be called before {@link #startData}. */

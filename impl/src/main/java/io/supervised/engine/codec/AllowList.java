@@ -2,6 +2,7 @@ package io.supervised.engine.codec;
 
 import io.supervised.SupervisedException;
 import java.io.ObjectInputFilter;
+import java.lang.reflect.Type;
 import java.security.CodeSource;
 import java.util.Collection;
 import java.util.HashSet;
@@ -75,12 +76,17 @@ public final class AllowList {
    * Their subclasses are allowed too, except those of a named JDK exception.
    */
   public AllowList withExceptions(Collection<? extends Class<? extends Throwable>> named) {
-    Set<Class<?>> more = new HashSet<>(reached);
-    more.addAll(SignatureClosure.ofNamed(named));
     Set<Class<?>> extended = named.stream()
         .filter(type -> !JdkTypes.isJdkClass(type))
         .collect(Collectors.toUnmodifiableSet());
-    return new AllowList(Set.copyOf(more), patterns, archives, extended);
+    return new AllowList(withTypes(named).reached, patterns, archives, extended);
+  }
+
+  /** Returns a copy that also allows the classes reachable from these types, as if a method declared them. */
+  public AllowList withTypes(Collection<? extends Type> named) {
+    Set<Class<?>> more = new HashSet<>(reached);
+    more.addAll(SignatureClosure.ofNamed(named));
+    return new AllowList(Set.copyOf(more), patterns, archives, exceptions);
   }
 
   private static @Nullable String archive(Class<?> type) {

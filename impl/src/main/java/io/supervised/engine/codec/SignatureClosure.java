@@ -39,7 +39,7 @@ final class SignatureClosure {
   }
 
   /** Computes the closure of types that are named outside a method signature. */
-  static Set<Class<?>> ofNamed(Collection<? extends Class<?>> types) {
+  static Set<Class<?>> ofNamed(Collection<? extends Type> types) {
     SignatureClosure closure = new SignatureClosure();
     types.forEach(closure::addAll);
     return closure.complete();

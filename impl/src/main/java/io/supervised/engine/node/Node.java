@@ -1,11 +1,14 @@
 package io.supervised.engine.node;
 
 import io.supervised.Child;
+import io.supervised.ChildContext;
 import io.supervised.ChildSpec;
 import io.supervised.ClusterNode;
 import io.supervised.PlannedMove;
 import io.supervised.StartupException;
 import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.broadcast.Broadcaster;
+import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.cluster.peer.NodePorts;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Input.Rebalance;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Owns all resources of a node from its join until it leaves.
@@ -107,6 +111,18 @@ public final class Node {
   /** As {@link io.supervised.engine.child.ChildHost#dispatchEvent}. */
   public void deliverEvent(Class<?> bean, Method method, Object event) {
     parts.host.dispatchEvent(bean, method, event);
+  }
+
+  /** Fires a cluster-wide event as the given child, or else as the one whose code runs on this thread, if any. */
+  public void broadcast(Object event, Set<String> tags, @Nullable ChildContext sender) {
+    LiveChild running = parts.currentChild.get().orElse(null);
+    LiveChild child = sender == null ? running : (LiveChild) sender;
+    parts.broadcaster.fire(
+        event, tags, child == null ? null : child.heldEvents(), child == running);
+  }
+
+  public Broadcaster.Counts eventCounts() {
+    return parts.broadcaster.counts();
   }
 
   public NodeMonitor monitor() {
@@ -243,6 +259,7 @@ public final class Node {
     console.restore();
     leaving.handOff();
     leaving.stopChildren();
+    parts.broadcaster.flush(); // the members acknowledge the end of the calls after these events
     leaving.endCalls();
     leaving.depart();
     close();

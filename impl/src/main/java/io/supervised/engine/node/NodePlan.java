@@ -2,6 +2,7 @@ package io.supervised.engine.node;
 
 import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.call.CallOptions;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.codec.AllowList;
 import io.supervised.engine.codec.Codec;
@@ -13,6 +14,7 @@ import io.supervised.engine.operator.NodeOperator;
 import io.supervised.engine.segment.Registrar;
 import io.supervised.engine.segment.placement.ClusterRollout;
 import io.supervised.engine.segment.placement.PlacementOptions;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +33,8 @@ public record NodePlan(
     List<SupervisedBean> beans,
     SupervisorListener listener,
     ClassLoader loader,
-    References references) {
+    References references,
+    Subscriptions subscriptions) {
 
   public NodePlan {
     beans = List.copyOf(beans);
@@ -59,6 +62,15 @@ public record NodePlan(
 
   /** The same codec with another size limit. */
   Codec codec(int maxBytes, FormatGate formats) {
+    return codec(maxBytes, formats, Set.of());
+  }
+
+  /** The codec for cluster-wide events, which also allows their types. */
+  Codec eventCodec(FormatGate formats) {
+    return codec(configuration.calls().maxBytes(), formats, subscriptions.types());
+  }
+
+  private Codec codec(int maxBytes, FormatGate formats, Set<Type> further) {
     CallOptions options = configuration.calls();
     List<Class<?>> types = beans.stream().<Class<?>>map(SupervisedBean::type).toList();
     List<Class<?>> called = new ArrayList<>(types);
@@ -69,7 +81,8 @@ public record NodePlan(
     return new Codec(
             AllowList.of(called, options.allowed())
                 .withExceptionsInArchivesOf(types)
-                .withExceptions(kept),
+                .withExceptions(kept)
+                .withTypes(further),
             loader,
             maxBytes,
             references)

@@ -9,6 +9,7 @@ import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.call.CallExchange;
 import io.supervised.engine.call.CallRouter;
+import io.supervised.engine.call.broadcast.Broadcaster;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.ChildHost;
 import io.supervised.engine.child.StuckCallLimits;
@@ -95,6 +96,7 @@ public final class NodeWiring {
   public final NodePlan plan;
   public final Configuration configuration;
   public final Lifecycle lifecycle;
+  public final Broadcaster broadcaster;
   public final EventLoop loop;
   public final FormatGate formats;
   public final Codec stateCodec;
@@ -239,13 +241,26 @@ public final class NodeWiring {
     // calls, which read the protocol's state as soon as their channel is open
     loop.initialize(new State(ProtocolSetup.of(plan), connections.self(), clock.get()));
     this.callTimer = new TaskTimer(prefix + "calls");
-    this.calls = connections.cluster().openFrames(channel -> exchange(channel));
+    this.calls = connections.cluster().openFrames("", channel -> exchange(channel));
     this.historySync = configuration.admin().isEnabled()
         ? Optional.of(
             new EventHistorySync(events, connections.departures(), calls, loop::state, timer))
         : Optional.empty(); // no event history is kept
     lifecycle.onStop(Stage.CALLS, calls::close);
     lifecycle.onStop(Stage.CALLS, callTimer::close);
+    this.broadcaster = connections
+        .cluster()
+        .openFrames(
+            "/events",
+            channel -> new Broadcaster(
+                plan.subscriptions(),
+                plan.eventCodec(formats),
+                channel,
+                loop::state,
+                prefix + "broadcast",
+                plan.loader()));
+    lifecycle.reports(broadcaster::problems);
+    lifecycle.onStop(Stage.CALLS, broadcaster::close);
 
     // commands
     CallRouter commandRouter = calls.router().completingOn(threads.internalCallbacks());

@@ -92,6 +92,7 @@ final class ProtocolSetup {
     if (hasElasticList(plan.configuration())) {
       labels.add(HostListTracker.ELASTIC);
     }
+    labels.addAll(plan.subscriptions().labels());
     labels.add(StoreComparison.label(plan.configuration().cluster().store()));
     return FormatLevels.announce(labels, plan.configuration().ownership().formatLevel());
   }

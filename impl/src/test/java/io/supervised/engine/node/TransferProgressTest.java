@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.supervised.ChildSpec;
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.Cluster;
@@ -39,7 +40,8 @@ class TransferProgressTest {
           List.of(LAMP),
           SupervisorListener.NONE,
           getClass().getClassLoader(),
-          References.NONE));
+          References.NONE,
+          Subscriptions.NONE));
       try {
         Cluster cluster = joiner.parts.connections.cluster();
         assertThat(cluster.localEntries()).isZero();

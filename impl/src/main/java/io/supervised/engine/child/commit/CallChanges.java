@@ -14,6 +14,7 @@ final class CallChanges {
   private final @Nullable ReceiptRecorder receipt;
   private final int ledgerChanges;
   private final CallMode mode;
+  private final HeldEvents.Batch events;
 
   /** Null if the call is read-only. */
   private final @Nullable CallTransactions transactions;
@@ -28,6 +29,7 @@ final class CallChanges {
     this.child = child;
     StateKeeper keeper = child.keeper();
     this.mode = mode;
+    this.events = child.events().open(!mode.concurrent());
     this.receipt = receipt;
     this.ledgerChanges = keeper == null ? 0 : keeper.ledger().changes();
     this.transactions = mode.readOnly() ? null : new CallTransactions(child, this, mode.atomic());
@@ -36,6 +38,10 @@ final class CallChanges {
   @Nullable
   CallTransactions transactions() {
     return transactions;
+  }
+
+  HeldEvents.Batch events() {
+    return events;
   }
 
   /** Whether the call may still be undone or lacks its receipt, so that no other call may take a checkpoint. */
@@ -62,6 +68,7 @@ final class CallChanges {
     return state != null
         && (state.rules().replicatesEachCall()
             || receipt != null
+            || !events.isEmpty()
             || state.ledger().changes() != ledgerChanges);
   }
 
@@ -77,7 +84,9 @@ final class CallChanges {
     }
   }
 
-  void releaseSnapshots() {
+  /** Releases the snapshots, and discards the events that the call has not committed. */
+  void end() {
+    events.close();
     if (receipt != null) {
       child.requireKeeper().snapshotLock().release();
     }
@@ -138,13 +147,17 @@ final class CallChanges {
   }
 
   void apply(@Nullable Object result, @Nullable Throwable thrown) {
+    events.adopt();
     StateKeeper state = child.keeper();
+    if (thrown != null && mode.atomic() && (state == null || transactions == null)) {
+      events.rollBack(); // there is no state to undo
+    }
     if (state == null) {
       return;
     }
     state.markUsed();
     if (transactions == null) {
-      if (!mode.concurrent() && state.ledger().changes() != ledgerChanges) {
+      if (!mode.concurrent() && (state.ledger().changes() != ledgerChanges || !events.isEmpty())) {
         checkpoint(state);
       }
       return;
@@ -166,6 +179,7 @@ final class CallChanges {
   }
 
   private void undo(StateKeeper state) {
+    events.rollBack();
     if (isExemptFromRollback()) {
       return;
     }

@@ -37,6 +37,7 @@ public final class CallCommit {
       throws IllegalAccessException, InvocationTargetException {
     // A local caller can be another child on the same thread.
     CallTransactions outer = CallTransactions.bind(null);
+    HeldEvents.Batch outerEvents = HeldEvents.bind(null);
     boolean pending = false;
     try {
       changes.begin();
@@ -59,8 +60,9 @@ public final class CallCommit {
       return reply(result);
     } finally {
       CallTransactions.bind(outer);
+      HeldEvents.bind(outerEvents);
       if (!pending) {
-        changes.releaseSnapshots();
+        changes.end();
       }
     }
   }
@@ -68,11 +70,13 @@ public final class CallCommit {
   private @Nullable Object tracked(Invocation invocation)
       throws IllegalAccessException, InvocationTargetException {
     CallTransactions.bind(changes.transactions());
+    HeldEvents.bind(changes.events());
     try {
       return invocation.invoke();
     } finally {
 
       CallTransactions.bind(null);
+      HeldEvents.bind(null);
     }
   }
 
@@ -92,8 +96,12 @@ public final class CallCommit {
   private <T> CompletionStage<T> finishAfter(CompletionStage<T> stage) {
     CallTransactions transactions = changes.transactions();
     if (transactions == null) {
-      finish(null, null);
-      if (!mode.atomic()) {
+      changes.apply(null, null);
+      if (awaitWrite()) {
+        child.terminateIfFinished();
+      }
+      if (!mode.atomic() && changes.events().isEmpty()) {
+        changes.end();
         return stage;
       }
     } else {
@@ -144,11 +152,11 @@ public final class CallCommit {
     try {
       finish(value, thrown);
     } catch (RuntimeException | Error unsaved) {
-      changes.releaseSnapshots();
+      changes.end();
       result.completeExceptionally(unsaved);
       return;
     }
-    changes.releaseSnapshots();
+    changes.end();
     if (thrown == null) {
       result.complete(value);
     } else {
@@ -158,19 +166,31 @@ public final class CallCommit {
 
   private void finish(@Nullable Object result, @Nullable Throwable thrown) {
     changes.apply(result, thrown);
-    if (changes.isDurable()) {
-      child.requireKeeper().replication().writeAndAwait();
+    boolean durable = awaitWrite();
+    changes.events().commit();
+    if (durable) {
       child.terminateIfFinished();
     }
+  }
+
+  /** Replicates the checkpoint; false if the call does not need that. */
+  private boolean awaitWrite() {
+    boolean durable = changes.isDurable();
+    if (durable) {
+      child.requireKeeper().replication().writeAndAwait();
+    }
+    return durable;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // the caller has said that it accepts one
   private @Nullable Object reply(@Nullable Object result) {
     if (!changes.isDurable()) {
+      changes.events().commit();
       return result;
     }
     StateKeeper keeper = child.requireKeeper();
     CompletableFuture<WriteOutcome> write = keeper.replication().write();
+    changes.events().commitAfter(write);
     if (write.isDone()
         || mode.concurrent()
         || !child.mayHoldReply()

@@ -90,6 +90,7 @@ public final class CallTransactions {
    */
   public void begin(Transaction transaction, boolean midCall) {
     settle();
+    call.events().beginTransaction(midCall);
     if (!call.isExemptFromRollback()) {
       withoutTracking(() -> savepoint = midCall ? presentState() : keeper().savepoint());
     }
@@ -178,10 +179,15 @@ public final class CallTransactions {
    */
   @Nullable
   Snapshot rollbackTarget(@Nullable Throwable thrown, boolean mayFail) {
+    Transaction.Outcome outcome = outcome(thrown);
+    if (outcome == Transaction.Outcome.COMMITTED) {
+      call.events().keep();
+    } else if (outcome == Transaction.Outcome.ROLLED_BACK) {
+      call.events().rollBackTransaction();
+    }
     if (call.isExemptFromRollback()) {
       return null;
     }
-    Transaction.Outcome outcome = outcome(thrown);
     if (outcome == Transaction.Outcome.COMMITTED) {
       open = null;
       if (mayFail) {

@@ -98,6 +98,11 @@ public final class CheckpointReplication {
     }
   }
 
+  /** The latest write; a safe one if there was none. */
+  public synchronized CompletableFuture<WriteOutcome> lastWrite() {
+    return lastWrite == null ? WriteOutcome.NOT_NEEDED.completed() : lastWrite;
+  }
+
   /** Blocks until a write has ended, and throws unless it is safe. */
   public void await(CompletableFuture<WriteOutcome> write) {
     WriteOutcome outcome;

@@ -31,6 +31,14 @@ public interface CommitContext {
   /** Whether the activation is stopping or has stopped. */
   boolean isStopping();
 
+  /** Whether the activation has crashed, exceeded its stop timeout or lost its lease. */
+  boolean hasFailed();
+
+  HeldEvents events();
+
+  /** Runs a task as soon as the child is active and idle, unless it stops before. Does not block. */
+  void runInTurn(Runnable task);
+
   /** Whether a work loop or a pending stage may change the state between calls. */
   boolean hasBackgroundWork();
 

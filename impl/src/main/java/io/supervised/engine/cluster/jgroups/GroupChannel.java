@@ -107,11 +107,6 @@ public final class GroupChannel {
     }
   }
 
-  /** Opens a frame channel alongside the data grid. */
-  public <R extends FrameChannel.Receiver> R openFrames(Function<FrameChannel, R> receiverFactory) {
-    return openFrames("", receiverFactory);
-  }
-
   /** Opens a frame channel in a separate fork. */
   public <R extends FrameChannel.Receiver> R openFrames(
       String suffix, Function<FrameChannel, R> receiverFactory) {

@@ -4,6 +4,7 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.call.broadcast.Subscriptions;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
@@ -128,7 +129,8 @@ class EvenSplitTest {
         List.of(CARTS),
         SupervisorListener.NONE,
         EvenSplitTest.class.getClassLoader(),
-        References.NONE));
+        References.NONE,
+        Subscriptions.NONE));
     nodes.add(node);
     node.join();
   }

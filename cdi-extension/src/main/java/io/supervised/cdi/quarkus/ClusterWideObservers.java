@@ -1,0 +1,66 @@
+package io.supervised.cdi.quarkus;
+
+import io.supervised.cdi.ClusterObservers;
+import io.supervised.cdi.broadcast.Received;
+import io.supervised.cdi.log.ExtensionLog;
+import io.supervised.event.ClusterWide;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
+import jakarta.enterprise.inject.build.compatible.spi.Messages;
+import jakarta.enterprise.inject.build.compatible.spi.ObserverInfo;
+import jakarta.enterprise.inject.spi.EventMetadata;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.lang.model.declarations.ParameterInfo;
+import jakarta.enterprise.lang.model.types.Type;
+import java.util.List;
+
+/** Takes the observers of the application's cluster-wide events out of Quarkus' notification, and finds them at run time. */
+final class ClusterWideObservers {
+
+  private ClusterWideObservers() {}
+
+  static void enhance(ClassConfig type) {
+    if (!type.info().name().equals(QuarkusNode.class.getName())) {
+      type.methods().stream()
+          .flatMap(method -> method.parameters().stream())
+          .filter(parameter -> isEventParameter(parameter.info()))
+          .forEach(parameter -> parameter.addAnnotation(Received.class));
+    }
+  }
+
+  private static boolean isEventParameter(ParameterInfo parameter) {
+    return parameter.hasAnnotation(Observes.class)
+        && parameter.hasAnnotation(ClusterWide.class)
+        && ClusterObservers.KINDS.stream().noneMatch(parameter::hasAnnotation);
+  }
+
+  /** Only the build sees the other parameters of an observer. */
+  static void check(ObserverInfo observer, Messages messages) {
+    if (isEventParameter(observer.eventParameter())
+        && observer.observerMethod().parameters().stream()
+            .anyMatch(parameter -> name(parameter.type()).equals(EventMetadata.class.getName()))
+        && !ClusterObservers.isTypeOfClusterEvents(name(observer.eventType()))) {
+      messages.error(
+          ExtensionLog.LOG.clusterObserverWithMetadata(
+              observer.eventType().toString(), observer.declaringClass().name()),
+          observer);
+    }
+  }
+
+  private static String name(Type type) {
+    return type.isClass() ? type.asClass().declaration().name() : "";
+  }
+
+  /** All observers of the application. CDI has no method that lists them. */
+  @SuppressWarnings("unchecked") // as that method is declared
+  static List<ObserverMethod<?>> all() {
+    try {
+      Object container =
+          ApplicationClasses.load("io.quarkus.arc.Arc").getMethod("container").invoke(null);
+      return (List<ObserverMethod<?>>)
+          container.getClass().getMethod("getObservers").invoke(container);
+    } catch (ReflectiveOperationException otherRelease) {
+      throw ExtensionLog.LOG.noObserverList(otherRelease);
+    }
+  }
+}

@@ -1,0 +1,257 @@
+package io.supervised.engine.call.broadcast;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.engine.base.thread.DaemonThreads;
+import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.call.CallLog;
+import io.supervised.engine.call.broadcast.EventQueue.Entry;
+import io.supervised.engine.call.broadcast.Subscriptions.Observer;
+import io.supervised.engine.child.commit.HeldEvents;
+import io.supervised.engine.child.ledger.LossReport;
+import io.supervised.engine.codec.Codec;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.core.State;
+import io.supervised.engine.problem.Problem;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and receives the cluster-wide events of a node. Each peer and each group of observers has its own bounded queue and, while that is
+ * not empty, its own thread, so that none delays another or a sender. Thread-safe.
+ */
+public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
+
+  private static final Duration PROBLEM_RETENTION = Duration.ofMinutes(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+  /** Qualifiers with members can make the number of distinct tags unbounded. */
+  private static final int MAX_CACHED_ROUTES = 1_000;
+
+  private final Subscriptions subscriptions;
+  private final Codec codec;
+  private final FrameChannel channel;
+  private final Supplier<State> state;
+  private final ExecutorService threads;
+  private final Map<String, EventQueue> inboxes = new ConcurrentHashMap<>();
+  private final Map<UUID, EventQueue> outboxes = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, List<Observer>>> observersByKeys =
+      new ConcurrentHashMap<>();
+  private final Map<UUID, Position> positions = new ConcurrentHashMap<>();
+  private final Map<Set<String>, List<Consumer<byte[]>>> routes = new HashMap<>();
+  private List<Member> members = List.of();
+  private final LongAdder sent = new LongAdder();
+  private final LongAdder delivered = new LongAdder();
+  private final LongAdder dropped = new LongAdder();
+  private final LossReport drops = new LossReport(
+      "events-dropped", CallLog.LOG::eventsDropped, PROBLEM_RETENTION, Clock.systemUTC());
+  private final LossReport unreadable = new LossReport(
+      "events-unreadable", CallLog.LOG::eventsUnreadable, PROBLEM_RETENTION, Clock.systemUTC());
+
+  /** The number of the next event that is expected in a stream. */
+  private record Position(long stream, long next) {}
+
+  /**
+   * The events of a node since its start.
+   *
+   * @param sent those that it has fired and, in a child, committed
+   * @param delivered one for each event and group of observers
+   * @param dropped one for each event and node or group that has missed it
+   */
+  public record Counts(long sent, long delivered, long dropped) {}
+
+  /** The loader is the context class loader of observers. */
+  public Broadcaster(
+      Subscriptions subscriptions,
+      Codec codec,
+      FrameChannel channel,
+      Supplier<State> state,
+      String threadName,
+      ClassLoader loader) {
+    this.subscriptions = subscriptions;
+    this.codec = codec;
+    this.channel = channel;
+    this.state = state;
+    this.threads = Executors.newCachedThreadPool(DaemonThreads.factory(threadName, loader));
+  }
+
+  /**
+   * Copies an event and sends it, without blocking.
+   *
+   * @param held the events of the child that fires it, if one does
+   * @param ownThread as in {@link HeldEvents#add}
+   * @throws io.supervised.SerializationException if the event violates the rules for values
+   */
+  public void fire(Object event, Set<String> tags, @Nullable HeldEvents held, boolean ownThread) {
+    byte[] payload = codec.encode(new Object[] {event}, "event");
+    if (held == null) {
+      send(tags, payload);
+    } else if (!held.add(payload.length, () -> send(tags, payload), ownThread)) {
+      drop(1, "child '" + held.childName() + "' has stopped or has too many uncommitted events");
+    }
+  }
+
+  private synchronized void send(Set<String> tags, byte[] payload) {
+    State now = state.get();
+    if (!now.members().equals(members) || routes.size() > MAX_CACHED_ROUTES) {
+      members = now.members();
+      routes.clear();
+      outboxes.keySet().retainAll(members.stream().map(Member::data).toList());
+    }
+    sent.increment();
+    routes.computeIfAbsent(tags, key -> route(key, now.self())).forEach(to -> to.accept(payload));
+  }
+
+  private List<Consumer<byte[]>> route(Set<String> tags, Member self) {
+    List<Consumer<byte[]>> receivers = new ArrayList<>();
+    for (Member member : members) {
+      String keys = Subscriptions.matching(member, tags);
+      if (!keys.isEmpty() && !member.data().equals(self.data())) {
+        EventQueue outbox = outboxes.computeIfAbsent(member.data(), address -> outbox(member));
+        receivers.add(payload -> {
+          if (!outbox.offer(new Entry(keys, payload))) {
+            drop(1, "the queue to node '" + member.name() + "' is full");
+          }
+        });
+      }
+    }
+    String own = Subscriptions.matching(self, tags);
+    receivers.add(payload -> dispatch(new Entry(own, payload)));
+    return receivers;
+  }
+
+  private EventQueue outbox(Member peer) {
+    long stream = ThreadLocalRandom.current().nextLong();
+    AtomicLong number = new AtomicLong();
+    return new EventQueue(threads, batch -> {
+      if (channel.send(peer.data(), new EventFrame(stream, number.get(), batch).encode())) {
+        number.addAndGet(batch.size());
+      } else {
+        drop(batch.size(), "node '" + peer.name() + "' is unreachable");
+      }
+    });
+  }
+
+  /** A channel that was reset can repeat or skip frames. */
+  @Override
+  public void receive(UUID from, byte[] bytes, int offset, int length) {
+    EventFrame frame;
+    try {
+      frame = EventFrame.decode(ByteBuffer.wrap(bytes, offset, length));
+    } catch (BufferUnderflowException truncated) {
+      dropUnreadable(truncated);
+      return;
+    }
+    Position last = positions.get(from);
+    long missed =
+        last == null || last.stream() != frame.stream() ? 0 : frame.number() - last.next();
+    if (missed > 0) {
+      drop(missed, "a connection to this node was reset");
+    } else if (missed < 0) {
+      return;
+    }
+    if (last == null && positions.size() > MAX_CACHED_ROUTES) {
+      positions
+          .keySet()
+          .retainAll(state.get().members().stream().map(Member::data).toList());
+    }
+    positions.put(
+        from, new Position(frame.stream(), frame.number() + frame.events().size()));
+    frame.events().forEach(this::dispatch);
+  }
+
+  private void dispatch(Entry event) {
+    for (String group : observers(event).keySet()) {
+      EventQueue inbox = inboxes.computeIfAbsent(
+          group, name -> new EventQueue(threads, batch -> batch.forEach(e -> deliver(name, e))));
+      if (!inbox.offer(event)) {
+        drop(1, "the queue of the observers in " + group + " is full");
+      }
+    }
+  }
+
+  private Map<String, List<Observer>> observers(Entry event) {
+    return observersByKeys.computeIfAbsent(
+        event.keys(),
+        keys -> subscriptions.observers().stream()
+            .filter(observer -> keys.lines().anyMatch(observer.key()::equals))
+            .collect(Collectors.groupingBy(Observer::group)));
+  }
+
+  private void deliver(String group, Entry entry) {
+    Object event;
+    try {
+      event = requireNonNull(codec.decode(entry.payload(), 0, entry.payload().length, "event")[0]);
+    } catch (RuntimeException | LinkageError failed) {
+      dropUnreadable(failed);
+      return;
+    }
+    for (Observer observer : requireNonNull(observers(entry).get(group))) {
+      if (threads.isShutdown()) {
+        drop(1, "the node has stopped");
+        return;
+      }
+      Thread.interrupted(); // an observer must not pass its interrupt on to the next
+      observer.action().accept(event);
+    }
+    delivered.increment();
+  }
+
+  private void drop(long count, String reason) {
+    dropped.add(count);
+    drops.add(reason, count);
+  }
+
+  private void dropUnreadable(Throwable cause) {
+    dropped.increment();
+    unreadable.add(cause.toString(), 1);
+  }
+
+  public Counts counts() {
+    return new Counts(sent.sum(), delivered.sum(), dropped.sum());
+  }
+
+  public List<Problem> problems() {
+    return Stream.concat(drops.problem().stream(), unreadable.problem().stream())
+        .toList();
+  }
+
+  /** Waits up to a second for the queued events to be sent. */
+  public void flush() {
+    finish(outboxes);
+  }
+
+  /** Waits up to a second for the observers, and then interrupts them. */
+  @Override
+  public void close() {
+    finish(inboxes);
+    threads.shutdownNow();
+  }
+
+  private void finish(Map<?, EventQueue> queues) {
+    long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+    int remaining =
+        queues.values().stream().mapToInt(queue -> queue.finish(deadline)).sum();
+    if (remaining > 0) {
+      drop(remaining, "the node has stopped");
+    }
+  }
+}

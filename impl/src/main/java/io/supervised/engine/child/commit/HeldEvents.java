@@ -1,0 +1,238 @@
+package io.supervised.engine.child.commit;
+
+import io.supervised.engine.child.state.WriteOutcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the cluster-wide events of one activation until they are committed, and releases them in the order in which they were fired.
+ *
+ * <p>An event belongs to the call on whose thread it is fired. Any other event shares the fate of the state: it joins the call that has the
+ * turn, or is committed in a turn of its own. Thread-safe.
+ */
+public final class HeldEvents {
+
+  /** The number of events that an activation holds at most; the queues of a node have the same limits. */
+  public static final int MAX_EVENTS = 100_000;
+
+  public static final int MAX_BYTES = 32 << 20;
+
+  private static final ThreadLocal<@Nullable Batch> CURRENT = new ThreadLocal<>();
+
+  private final CommitContext child;
+  private final Deque<Held> queue = new ArrayDeque<>(0);
+  private final List<Held> unowned = new ArrayList<>();
+  private long bytes;
+  private int openBatches;
+  private boolean flushScheduled;
+  private boolean ended;
+
+  private static final class Held {
+    final int size;
+    /** Null once the event is discarded. */
+    @Nullable
+    Runnable send;
+
+    boolean settled;
+
+    Held(int size, Runnable send) {
+      this.size = size;
+      this.send = send;
+    }
+  }
+
+  public HeldEvents(CommitContext child) {
+    this.child = child;
+  }
+
+  public String childName() {
+    return child.childName();
+  }
+
+  /** Binds the events of a call to this thread, and returns those that were bound. */
+  static @Nullable Batch bind(@Nullable Batch call) {
+    Batch previous = CURRENT.get();
+    CURRENT.set(call);
+    return previous;
+  }
+
+  /**
+   * Holds an event; false if the limits leave no room for it, or the activation has stopped.
+   *
+   * @param send releases the event; must not block
+   * @param ownThread false if the thread may be completing the stage of a call, whose commit must then be awaited
+   */
+  public synchronized boolean add(int size, Runnable send, boolean ownThread) {
+    if (ended || queue.size() >= MAX_EVENTS || (!queue.isEmpty() && bytes + size > MAX_BYTES)) {
+      return false;
+    }
+    Held event = new Held(size, send);
+    queue.add(event);
+    bytes += size;
+    Batch call = CURRENT.get();
+    if (call != null && call.owner() == this) {
+      call.events.add(event);
+    } else {
+      unowned.add(event);
+      scheduleFlush(ownThread || openBatches == 0);
+    }
+    return true;
+  }
+
+  private void scheduleFlush(boolean due) {
+    if (due && !flushScheduled && !unowned.isEmpty()) {
+      flushScheduled = true;
+      child.runInTurn(this::flush);
+    }
+  }
+
+  private void flush() {
+    synchronized (this) {
+      flushScheduled = false;
+    }
+    Batch batch = open(true);
+    StateKeeper keeper = child.keeper();
+    if (keeper == null || batch.isEmpty()) {
+      batch.commit();
+    } else if (keeper.tryCheckpoint()) {
+      batch.commitAfter(keeper.replication().write());
+    } else {
+      batch.postpone();
+    }
+    batch.close();
+  }
+
+  /** Commits the events that the child has fired outside calls while it stopped, once its last state is replicated. */
+  public void commitLast() {
+    synchronized (this) {
+      ended = true;
+    }
+    StateKeeper keeper = child.keeper();
+    open(true)
+        .commitAfter(
+            keeper == null
+                ? WriteOutcome.NOT_NEEDED.completed()
+                : keeper.replication().lastWrite());
+  }
+
+  /** Begins the events of a call, which is {@code exclusive} if it has the turn. */
+  synchronized Batch open(boolean exclusive) {
+    openBatches++;
+    Batch batch = new Batch(exclusive);
+    batch.keep();
+    return batch;
+  }
+
+  private synchronized void settle(List<Held> events, boolean committed) {
+    for (Held event : events) {
+      event.settled = true;
+      if (!committed) {
+        event.send = null;
+      }
+    }
+    events.clear();
+    while (!queue.isEmpty() && queue.element().settled) {
+      Held first = queue.remove();
+      bytes -= first.size;
+      if (first.send != null) {
+        first.send.run();
+      }
+    }
+  }
+
+  /** The events of one call. Used by one thread at a time. */
+  final class Batch {
+
+    private final boolean exclusive;
+    private List<Held> events = new ArrayList<>();
+    /** The number of events that no rollback of this call undoes. */
+    private int kept;
+
+    private int beforeTransaction;
+    private boolean closed;
+
+    private Batch(boolean exclusive) {
+      this.exclusive = exclusive;
+    }
+
+    private HeldEvents owner() {
+      return HeldEvents.this;
+    }
+
+    boolean isEmpty() {
+      return events.isEmpty();
+    }
+
+    /** Takes over the events that other threads have fired; called before the checkpoint that covers them. */
+    void adopt() {
+      synchronized (owner()) {
+        if (exclusive && !unowned.isEmpty()) {
+          events.addAll(unowned);
+          unowned.clear();
+        }
+      }
+    }
+
+    /** Exempts the events so far from later rollbacks. */
+    void keep() {
+      adopt();
+      kept = events.size();
+    }
+
+    void beginTransaction(boolean midCall) {
+      adopt();
+      beforeTransaction = midCall ? events.size() : kept;
+    }
+
+    void rollBackTransaction() {
+      discardFrom(beforeTransaction);
+    }
+
+    void rollBack() {
+      discardFrom(kept);
+    }
+
+    private void discardFrom(int index) {
+      adopt();
+      settle(events.subList(Math.min(index, events.size()), events.size()), false);
+    }
+
+    void commit() {
+      if (!events.isEmpty()) {
+        settle(events, !child.hasFailed());
+      }
+    }
+
+    void commitAfter(CompletionStage<WriteOutcome> write) {
+      if (!events.isEmpty()) {
+        List<Held> written = events;
+        events = new ArrayList<>();
+        var unused = write.thenAccept(outcome -> settle(written, outcome.isSafe()));
+      }
+    }
+
+    /** Leaves the events to the next commit, without asking for one. */
+    private void postpone() {
+      synchronized (owner()) {
+        unowned.addAll(0, events);
+        closed = true;
+        openBatches--;
+      }
+    }
+
+    /** Discards the events that have not been committed. */
+    void close() {
+      synchronized (owner()) {
+        if (!closed) {
+          closed = true;
+          settle(events, false);
+          scheduleFlush(--openBatches == 0);
+        }
+      }
+    }
+  }
+}
