@@ -11,7 +11,7 @@ import javax.net.ssl.SSLContext;
 /** Provides the TLS context for new connections. Rereads the credentials at most once a second, and keeps the last usable ones. Thread-safe. */
 public final class ReloadingContext {
 
-  private static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final long RELOAD_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Credentials credentials;
   private final String node;

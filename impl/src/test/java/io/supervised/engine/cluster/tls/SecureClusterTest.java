@@ -10,19 +10,22 @@ import io.supervised.engine.FaultInjection;
 import io.supervised.engine.child.bean.InstanceFactory;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.cluster.ClusterOptions;
-import io.supervised.engine.node.event.SupervisorListener;
+import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.testing.LogCapture;
 import io.supervised.engine.testing.TestNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,10 @@ class SecureClusterTest {
 
   private static final String SECRET = "what-only-our-nodes-know";
   private static final String NEXT = "what-they-will-know-tomorrow";
+
+  /** A call fails while its node has no lease, and other tests can stall this JVM for longer than the default lease. */
+  private static final OwnershipOptions LONG_LEASE = new OwnershipOptions(
+      Duration.ofSeconds(10), OptionalInt.empty(), true, false, Optional.empty());
 
   static class Door {
 
@@ -75,7 +82,18 @@ class SecureClusterTest {
     ClusterOptions options = nodes.options().with(credentials);
     SupervisedBean door = SupervisedBean.of(
         "door", Door.class, self -> InstanceFactory.of(() -> new Door(self)).create(self));
-    return nodes.start(name, options, SupervisorListener.NONE, door);
+    return nodes.start(nodes.configuration().in(options).with(LONG_LEASE).named(name), door);
+  }
+
+  /** The child may still be moving to a node that has just joined. */
+  private static ClusterSupervisor finalHost(List<ClusterSupervisor> all) {
+    await()
+        .atMost(SOON)
+        .until(() -> TestNodes.areBalanced(all) && TestNodes.areSettled(all, List.of("door")));
+    return all.stream()
+        .filter(node -> node.localChildren().contains("door"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -86,10 +104,7 @@ class SecureClusterTest {
     for (ClusterSupervisor node : List.of(a, b, c)) {
       assertThat(node.child(Door.class, "door").call(Door::knock)).isEqualTo("hello");
     }
-    ClusterSupervisor host = List.of(a, b, c).stream()
-        .filter(node -> node.localChildren().contains("door"))
-        .findFirst()
-        .orElseThrow();
+    ClusterSupervisor host = finalHost(List.of(a, b, c));
     FaultInjection.crash(host);
     ClusterSupervisor left = host == a ? b : a;
     await().atMost(SOON).until(() -> left.nodes().size() == 2);
@@ -110,7 +125,7 @@ class SecureClusterTest {
   void a_child_knows_its_caller() {
     ClusterSupervisor a = start("a", SECRET);
     ClusterSupervisor b = start("b", SECRET);
-    ClusterSupervisor host = a.localChildren().contains("door") ? a : b;
+    ClusterSupervisor host = finalHost(List.of(a, b));
     ClusterSupervisor other = host == a ? b : a;
     String name = other.localNode().name();
     assertThat(other.child(Door.class, "door").call(Door::describeCaller))
@@ -173,24 +188,29 @@ class SecureClusterTest {
     ClusterSupervisor a = start("a", credentials);
     ClusterSupervisor b = start("b", credentials);
     AtomicBoolean ending = new AtomicBoolean();
-    Future<Integer> calls = caller.submit(() -> {
-      int made = 0;
-      for (; !ending.get(); made += 2) {
+    AtomicInteger rounds = new AtomicInteger();
+    Future<?> calls = caller.submit(() -> {
+      for (; !ending.get(); rounds.incrementAndGet()) {
         a.child(Door.class, "door").call(Door::knock);
         b.child(Door.class, "door").call(Door::knock);
       }
-      return made;
     });
     int members = 2;
     for (Step step : steps) {
       step.take();
+      long taken = System.nanoTime();
       start("joins-" + members, credentials);
-      members++;
-      int expected = members;
+      int expected = ++members;
+      int before = rounds.get();
       await().atMost(SOON).until(() -> a.nodes().size() == expected);
+      await().atMost(SOON).until(() -> rounds.get() > before + 20 || calls.isDone());
+      // the next step relies on this one, which a node may ignore for one reload interval
+      await()
+          .atMost(SOON)
+          .until(() -> System.nanoTime() - taken > ReloadingContext.RELOAD_INTERVAL_NANOS);
     }
     ending.set(true);
-    assertThat(calls.get(SOON.toMillis(), TimeUnit.MILLISECONDS)).isGreaterThan(100);
+    assertThat(calls).succeedsWithin(SOON);
   }
 
   @Test
