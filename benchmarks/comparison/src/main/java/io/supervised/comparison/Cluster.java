@@ -38,6 +38,10 @@ final class Cluster implements AutoCloseable {
     return nodes.get(0);
   }
 
+  NodeProcess node(int number) {
+    return nodes.get(number);
+  }
+
   NodeProcess last() {
     return nodes.get(nodes.size() - 1);
   }

@@ -21,6 +21,7 @@ public final class Comparison {
           "stored-order", new Workload(Workload.Work.ORDER, true, DATABASE), Product.JDBC),
       new WorkloadCalls(
           "blocking", new Workload(Workload.Work.BLOCKING, false, ""), Product.THREAD_POOL),
+      new Events(),
       new Starts(),
       new Idleness(),
       new Crashes(),

@@ -3,6 +3,7 @@ package io.supervised.comparison;
 import java.util.BitSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A product as one node of a cluster has it: counters with numbers, each of which is on one node. Thread-safe. */
 interface Contender {
@@ -19,6 +20,11 @@ interface Contender {
   /** The same for a caller that waits for the answer. */
   default long addNow(int counter, int amount) throws Exception {
     return add(counter, amount).toCompletableFuture().get(10, TimeUnit.SECONDS);
+  }
+
+  /** Subscribes this node to the ticks of all nodes, and returns the way to publish one without waiting for a subscriber. */
+  default Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
+    throw new UnsupportedOperationException("no topic");
   }
 
   /** Which counters are on this node. */

@@ -9,11 +9,13 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.topic.ITopic;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** An entry of a map for each counter, as an object with one synchronous backup, or two if the workload is durable; a call is an entry processor where the entry is. */
 final class HazelcastContender implements Contender {
@@ -82,6 +84,15 @@ final class HazelcastContender implements Contender {
   @Override
   public CompletionStage<Long> add(int counter, int amount) {
     return map.submitToKey(counter, new Add(amount));
+  }
+
+  @Override
+  public Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
+    ITopic<Tick> topic = node.getTopic("ticks");
+    topic.addMessageListener(message -> subscriber.accept(message.getMessageObject()));
+    return tick -> {
+      var unused = topic.publishAsync(tick);
+    };
   }
 
   @Override

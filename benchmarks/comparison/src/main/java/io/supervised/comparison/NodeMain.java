@@ -1,5 +1,7 @@
 package io.supervised.comparison;
 
+import static java.util.Objects.requireNonNull;
+
 import com.sun.management.OperatingSystemMXBean;
 import io.supervised.benchmarks.Latency;
 import java.io.BufferedReader;
@@ -23,6 +25,7 @@ final class NodeMain {
 
   private final Contender contender;
   private @Nullable Watch watch;
+  private @Nullable Ticks ticks;
 
   private NodeMain(Contender contender) {
     this.contender = contender;
@@ -59,6 +62,7 @@ final class NodeMain {
   private Object obey(String[] order) throws Exception {
     switch (order[0]) {
       case "create" -> contender.create(Integer.parseInt(order[1]), Integer.parseInt(order[2]));
+      case "subscribe" -> ticks = new Ticks(Integer.parseInt(order[1]), contender);
       case "leave" -> contender.leave();
       case "watch" -> watch = new Watch(contender, counters(order[1]));
       default -> {
@@ -78,6 +82,8 @@ final class NodeMain {
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
       case "recovery" -> Recovery.millis(contender, counters(question[1]));
+      case "throughput-of-ticks" -> requireNonNull(ticks).throughput();
+      case "latency-of-ticks" -> requireNonNull(ticks).latency();
       case "watched" -> watch == null ? "nothing" : watch.seen();
       default -> throw new IllegalArgumentException(question[0]);
     };

@@ -9,9 +9,12 @@ import io.supervised.StartResult;
 import io.supervised.Supervised;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
+import io.supervised.event.ClusterWide;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -22,6 +25,7 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /** A child for each counter, in Weld SE, with the defaults except for what the workload asks. */
@@ -91,6 +95,26 @@ final class SupervisedContender implements Contender {
   @Supervised(autoStart = false)
   public static class HotOrder extends OrderChild {}
 
+  /** Fires and observes ticks. */
+  @ApplicationScoped
+  public static class TickTopic {
+
+    @Inject
+    @ClusterWide
+    Event<Tick> ticks;
+
+    private volatile Consumer<Tick> subscriber = tick -> {};
+
+    Consumer<Tick> subscribe(Consumer<Tick> next) {
+      subscriber = next;
+      return ticks::fire;
+    }
+
+    void observe(@Observes @ClusterWide Tick tick) {
+      subscriber.accept(tick);
+    }
+  }
+
   /** The data source of the store. */
   public static class Database {
     @Produces
@@ -122,7 +146,7 @@ final class SupervisedContender implements Contender {
     return SeContainerInitializer.newInstance()
         .disableDiscovery()
         .addExtensions(new SupervisedExtension())
-        .addBeanClasses(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class)
+        .addBeanClasses(bean(0), bean(WorkloadCalls.FIRST_HOT), Database.class, TickTopic.class)
         .initialize();
   }
 
@@ -162,6 +186,11 @@ final class SupervisedContender implements Contender {
   @Override
   public long addNow(int counter, int amount) {
     return child(counter).call(child -> child.add(amount));
+  }
+
+  @Override
+  public Consumer<Tick> subscribe(Consumer<Tick> subscriber) {
+    return container.select(TickTopic.class).get().subscribe(subscriber);
   }
 
   @Override

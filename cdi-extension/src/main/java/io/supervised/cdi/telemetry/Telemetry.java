@@ -11,6 +11,7 @@ import io.supervised.Supervisor;
 import io.supervised.cdi.log.ExtensionLog;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.base.problem.ProblemList;
+import io.supervised.engine.call.broadcast.Broadcaster.Counts;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.event.SupervisorEvent;
 import io.supervised.engine.node.event.SupervisorEvent.ChildCrashed;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +113,9 @@ public final class Telemetry {
         .build();
     observed = List.of(
         observeProblems(meter, supervisor),
+        countEvents(meter, supervisor, "sent", Counts::sent),
+        countEvents(meter, supervisor, "delivered", Counts::delivered),
+        countEvents(meter, supervisor, "dropped", Counts::dropped),
         meter
             .upDownCounterBuilder("supervised.child.count")
             .setUnit("{child}")
@@ -124,6 +129,17 @@ public final class Telemetry {
             .buildWithCallback(onceJoined(
                 supervisor,
                 (measurement, node) -> measurement.record(node.nodes().size()))));
+  }
+
+  private static AutoCloseable countEvents(
+      Meter meter, ClusterSupervisor supervisor, String fate, ToLongFunction<Counts> count) {
+    return meter
+        .counterBuilder("supervised.event." + fate)
+        .setUnit("{event}")
+        .setDescription("Cluster-wide events that this node has " + fate)
+        .buildWithCallback(measurement -> supervisor
+            .eventCounts()
+            .ifPresent(counts -> measurement.record(count.applyAsLong(counts))));
   }
 
   private static AutoCloseable observeProblems(Meter meter, ClusterSupervisor supervisor) {

@@ -146,6 +146,7 @@ class TelemetryTest {
           .untilAsserted(() -> assertThat(told())
               .contains(
                   "supervised.child.count {supervised.bean=\"clerk\", supervised.child.state=\"active\"} 3",
+                  "supervised.event.dropped {} 0",
                   "supervised.node.count {} 1",
                   "supervised.problem.count {} 1",
                   "supervised.problem.affected {supervised.problem.kind=\"node-missing\"} 1"));
