@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server with default settings on loopback, which can be replaced by an earlier copy. Not thread-safe. */
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
 
   private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
@@ -22,7 +22,7 @@ final class PostgresServer implements AutoCloseable {
   private int generation;
 
   /** Creates and starts the server. Its data is in a temporary folder, which the server's system user can reach. */
-  PostgresServer(int port, Path log) throws IOException, InterruptedException {
+  public PostgresServer(int port, Path log) throws IOException, InterruptedException {
     this.port = port;
     this.log = log;
     this.folder = Files.createTempDirectory("supervised-postgresql");
@@ -49,7 +49,7 @@ final class PostgresServer implements AutoCloseable {
             "initdb and pg_basebackup were not found. Install the PostgreSQL server"));
   }
 
-  String url() {
+  public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=shop";
   }
 
