@@ -90,6 +90,14 @@ public final class CacheMap implements ReplicatedMap {
   }
 
   @Override
+  public Set<String> writeStoredBatch(Map<String, byte[]> entries) {
+    return replicated
+        ? new BatchedWrites(cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_STORE))
+            .write(entries)
+        : Set.of();
+  }
+
+  @Override
   public void confirm(String key, byte[] entry, Runnable confirmed, Runnable overdue) {
     store.ifPresentOrElse(present -> present.confirm(key, entry, confirmed, overdue), confirmed);
   }

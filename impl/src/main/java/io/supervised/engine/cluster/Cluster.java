@@ -14,6 +14,7 @@ import io.supervised.engine.core.Member;
 import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.CatchUpGuard;
+import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import java.time.Duration;
@@ -51,6 +52,7 @@ public final class Cluster {
   private final Set<ClassLoader> application;
   private final HashFunctionPartitioner partitioner;
   private @Nullable Object providedManager;
+  private @Nullable ImportTurns importTurns;
   private volatile @Nullable GridConnection connection;
   private volatile Optional<ReplicaManager> replicas = Optional.empty();
   private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
@@ -164,12 +166,19 @@ public final class Cluster {
       CatchUpGuard guard =
           grid().channel().openFrames("/replicas", frames -> new CatchUpGuard(context, frames));
       catchUp = Optional.of(guard);
+      importTurns = guard.importTurns(context);
       return guard;
     }
     ReplicaManager opened =
         grid().channel().openFrames("/replicas", frames -> new ReplicaManager(context, frames));
     replicas = Optional.of(opened);
+    importTurns = opened.importTurns();
     return opened.guard();
+  }
+
+  /** Available after {@link #trackReplicas}. */
+  public ImportTurns importTurns() {
+    return Objects.requireNonNull(importTurns, "replicas not tracked");
   }
 
   /** Empty unless the registry is partitioned. */

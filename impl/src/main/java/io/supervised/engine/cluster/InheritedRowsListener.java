@@ -4,16 +4,19 @@ import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.store.Store;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.infinispan.Cache;
 import org.infinispan.distribution.LocalizedCacheTopology;
 import org.infinispan.notifications.Listener;
 import org.infinispan.notifications.cachelistener.annotation.TopologyChanged;
 import org.infinispan.notifications.cachelistener.event.TopologyChangedEvent;
+import org.infinispan.remoting.transport.Address;
 
 /**
  * Has the store check this node's rows after a topology change. Only the primary owner of a key writes its row, and the previous owner may have
- * left with a backlog.
+ * left with a backlog. While the members are the same as when this node joined, each of them still writes its own backlog.
  */
 @Listener(observation = Listener.Observation.POST)
 public final class InheritedRowsListener implements Store.Entries {
@@ -21,31 +24,48 @@ public final class InheritedRowsListener implements Store.Entries {
   private final Cache<String, byte[]> cache;
   private final ReplicatedMap map;
   private final Store store;
+  private final Set<Address> initialMembers;
+
+  /** Includes the segments that have moved on to a node that joined before the check was complete. */
+  private final Set<Integer> everPrimary = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean membersChanged;
 
   InheritedRowsListener(Cache<String, byte[]> cache, ReplicatedMap map, Store store) {
     this.cache = cache;
     this.map = map;
     this.store = store;
+    this.initialMembers = Set.copyOf(topology().getActualMembers());
+  }
+
+  private LocalizedCacheTopology topology() {
+    return cache.getAdvancedCache().getDistributionManager().getCacheTopology();
   }
 
   @TopologyChanged
   public void changed(TopologyChangedEvent<String, byte[]> event) {
-    store.inherit(this);
+    LocalizedCacheTopology topology = topology();
+    membersChanged =
+        membersChanged || !initialMembers.equals(Set.copyOf(topology.getActualMembers()));
+    if (membersChanged) {
+      everPrimary.addAll(topology.getLocalPrimarySegments());
+      store.inherit(this);
+    }
   }
 
   @Override
   public void forEach(BiConsumer<String, byte[]> action) {
-    LocalizedCacheTopology topology =
-        cache.getAdvancedCache().getDistributionManager().getCacheTopology();
+    Set<Integer> segments = Set.copyOf(everPrimary);
     Optional<EvictingContainer> evicting = EvictingContainer.of(cache);
     if (evicting.isPresent()) { // reads no evicted entry of another primary owner
-      for (int segment : topology.getLocalPrimarySegments()) {
+      for (int segment : segments) {
         evicting.get().segment(segment).ifPresent(entries -> entries.forEach(action));
       }
       return;
     }
+    LocalizedCacheTopology topology = topology();
     map.forEachLocal((key, entry) -> {
-      if (topology.getDistribution(key).isPrimary()) {
+      if (segments.contains(topology.getSegment(key))) {
         action.accept(key, entry);
       }
     });

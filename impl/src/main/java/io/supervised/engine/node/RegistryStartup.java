@@ -72,6 +72,7 @@ final class RegistryStartup {
             parts.configuration.cluster().startTimeout(),
             cluster::segmentOf,
             cluster::segmentOfKey,
+            cluster.importTurns(),
             cluster.replicas().map(ReplicaManager::journal))
         .restore(() -> {
           ReplicatedMap data = start();

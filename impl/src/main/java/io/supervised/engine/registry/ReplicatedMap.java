@@ -30,6 +30,11 @@ public interface ReplicatedMap {
    */
   Set<String> writeBatch(Map<String, byte[]> entries);
 
+  /** As {@link #writeBatch}, for entries that the members need not pass to their stores. */
+  default Set<String> writeStoredBatch(Map<String, byte[]> entries) {
+    return writeBatch(entries);
+  }
+
   /**
    * Asks whether the store allows an entry that the members have to be acknowledged. Returns at once; the callbacks must not block.
    *

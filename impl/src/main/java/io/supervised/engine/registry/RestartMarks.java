@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class RestartMarks {
 
   /** Stored as the state of a child that cannot exist, like a {@link TombstoneHorizon}, so that earlier versions carry it along. */
-  private static final String KEY = RegistryKey.stateOf("\u0005restarts");
+  public static final String KEY = RegistryKey.stateOf("\u0005restarts");
 
   private static final int FORMAT = 1;
   private static final int MAX_RESTARTS = 8;
@@ -50,7 +50,7 @@ public final class RestartMarks {
 
   /** Whether a stored state has lost against one that was changed without knowing it. Must be asked before {@link #include}. */
   public boolean isLost(String key, byte[] stored) {
-    Version changed = changed(key, stored);
+    Version changed = changed(stored);
     Map.Entry<Long, Map<Integer, Version>> restart =
         marks.higherEntry(changed.grant().round());
     if (!RegistryKey.isState(key)
@@ -61,7 +61,7 @@ public final class RestartMarks {
     }
     byte[] present = map.get(key);
     return present != null
-        && changed(key, present).grant().round() >= restart.getKey()
+        && changed(present).grant().round() >= restart.getKey()
         && EntryCodec.isNewer(present, stored)
         && state(key, stored).isPresent()
         && state(key, present).isPresent();
@@ -69,7 +69,7 @@ public final class RestartMarks {
 
   /** Notes that the cluster has seen an entry. */
   public void include(String key, byte[] entry) {
-    Version changed = changed(key, entry);
+    Version changed = changed(entry);
     if (!changed.equals(Version.NONE)) {
       int segment = segment(key);
       marks
@@ -109,9 +109,9 @@ public final class RestartMarks {
   }
 
   /** Grant 0 is that of a node's own children, which no other host changes. */
-  private static Version changed(String key, byte[] entry) {
-    return EntryCodec.read(key, entry)
-        .map(ChildEntry::decided)
+  private static Version changed(byte[] entry) {
+    return EntryVersions.of(entry)
+        .map(EntryVersions::decided)
         .filter(version -> version.grant().grant() > 0)
         .orElse(Version.NONE);
   }

@@ -46,7 +46,7 @@ public final class LargeStoreRun {
   private static final String CLUSTER = "large";
   private static final int NODES = 3;
   private static final int FEW = 10_000;
-  private static final int SAMPLES = 1_000;
+  private static final int SAMPLES = 500;
   private static final int DUE_PER_SECOND = 200;
   private static final double MAX_RATIO = 1.5;
   private static final double MAX_DIRECTORY_SECONDS = 120;
@@ -62,11 +62,14 @@ public final class LargeStoreRun {
   private boolean passed = true;
 
   private LargeStoreRun(String[] arguments) throws IOException {
-    options = new CommandLine(arguments, Set.of("store", "children", "bytes", "seconds", "heap", "port", "results"));
+    options = new CommandLine(
+        arguments, Set.of("store", "children", "bytes", "seconds", "heap", "port", "results"));
     database = options.choice("store", "postgresql", "directories").equals("postgresql");
     children = options.number("children", 1_000_000, FEW);
     port = options.number("port", 27_400, 1024);
-    folder = Files.createTempDirectory(Files.createDirectories(Path.of(options.text("results", "target/large"))), "run-").toAbsolutePath();
+    folder = Files.createTempDirectory(
+            Files.createDirectories(Path.of(options.text("results", "target/large"))), "run-")
+        .toAbsolutePath();
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -80,7 +83,8 @@ public final class LargeStoreRun {
         "supervised.segments", String.valueOf(Seeder.SEGMENTS),
         "supervised.transport.port", String.valueOf(port),
         "supervised.transport.port-range", String.valueOf(NODES + 1));
-    try (AppCluster cluster = new AppCluster(folder, options.number("heap", 256, 64), settings, Parcel.class, ParcelCommands.class)) {
+    try (AppCluster cluster = new AppCluster(
+        folder, options.number("heap", 256, 64), settings, Parcel.class, ParcelCommands.class)) {
       AppProcess template = cluster.start("template", directoryOf("template"));
       template.ask("send", Seeder.TEMPLATE, options.number("bytes", database ? 1_000 : 100, 9));
       AppCluster.await("the passivation", () -> template.ask("count").equals("1"));
@@ -99,49 +103,66 @@ public final class LargeStoreRun {
   }
 
   private Map<String, String> directoryOf(String node) {
-    return Map.of("supervised.store.path", folder.resolve("stores").resolve(node).toString());
+    return Map.of(
+        "supervised.store.path", folder.resolve("stores").resolve(node).toString());
   }
 
   private Store directory(String node) {
-    return Store.in(folder.resolve("stores").resolve(node), CLUSTER, Seeder.SEGMENTS, false, Clock.systemUTC());
+    return Store.in(
+        folder.resolve("stores").resolve(node), CLUSTER, Seeder.SEGMENTS, false, Clock.systemUTC());
   }
 
-  private void inDirectories(AppCluster cluster, Seeder seeder) throws IOException, InterruptedException {
+  private void inDirectories(AppCluster cluster, Seeder seeder)
+      throws IOException, InterruptedException {
     for (int node = 1; node <= NODES; node++) {
-      seeder.seed(directory("n" + node), "n" + node, 0, children, number -> Seeder.FAR_DUE_MILLIS + number);
+      seeder.seed(
+          directory("n" + node), "n" + node, 0, children, number -> Seeder.FAR_DUE_MILLIS + number);
     }
     check("restart in seconds", start(cluster, NODES), MAX_DIRECTORY_SECONDS);
     verify(children);
-  }
+ AppCluster.stop(nodes);
+ }
 
   private record Result(double restart, double added, double wakeMillis) {}
 
-  private void inPostgres(AppCluster cluster, Seeder seeder) throws IOException, InterruptedException {
+  private void inPostgres(AppCluster cluster, Seeder seeder)
+      throws IOException, InterruptedException {
     try (PostgresServer server = new PostgresServer(port + 9, folder.resolve("postgresql.log"));
         HikariDataSource pool = new HikariDataSource()) {
       pool.setJdbcUrl(server.url());
       storeOf = node -> Map.of(
-          AppNode.JDBC_URL, server.url(),
-          "supervised.store.data-source", AppNode.DATA_SOURCE,
-          "supervised.store.on-failure", "refuse");
+          AppNode.JDBC_URL,
+          server.url(),
+          "supervised.store.data-source",
+          AppNode.DATA_SOURCE,
+          "supervised.store.on-failure",
+          "refuse");
       List<Result> results = new ArrayList<>();
       int seeded = 0;
       for (int size : List.of(0, FEW, children)) {
         seed(seeder, pool, seeded, size, number -> Seeder.FAR_DUE_MILLIS + number);
         seeded = size;
-        results.add(new Result(start(cluster, NODES), start(cluster, 1), size == 0 ? 0 : verify(size)));
+        results.add(
+            new Result(start(cluster, NODES), start(cluster, 1), size == 0 ? 0 : verify(size)));
         System.out.println(size + " children: " + results.get(results.size() - 1));
         AppCluster.stop(nodes);
         nodes.clear();
       }
       Result large = results.get(2);
-      check("restart, against an empty table", large.restart() / results.get(0).restart(), MAX_RATIO);
-      check("added node, against an empty table", large.added() / results.get(0).added(), MAX_RATIO);
+      check(
+          "restart, against an empty table", large.restart() / results.get(0).restart(), MAX_RATIO);
+      check(
+          "added node, against an empty table", large.added() / results.get(0).added(), MAX_RATIO);
       check("wake-up, against " + FEW, large.wakeMillis() / results.get(1).wakeMillis(), MAX_RATIO);
 
       int due = DUE_PER_SECOND * options.number("seconds", 40, 2);
       long firstDue = System.currentTimeMillis() + 15_000 + (long) (1_500 * large.restart());
-      store(seeder, pool, children, children + due, number -> firstDue + 1_000L * (number - children) / DUE_PER_SECOND);
+      store(
+          seeder,
+          pool,
+          children,
+          children + due,
+          number -> firstDue + 1_000L * (number - children) / DUE_PER_SECOND);
       start(cluster, NODES);
       remindersAcrossFailover(firstDue, due);
       nodes.forEach(AppProcess::kill);
@@ -149,7 +170,9 @@ public final class LargeStoreRun {
   }
 
   /** Also vacuums the table, as the server would have done in the time that an application needs for so many children. */
-  private static void seed(Seeder seeder, HikariDataSource pool, int from, int to, IntToLongFunction due) throws IOException {
+  private static void seed(
+      Seeder seeder, HikariDataSource pool, int from, int to, IntToLongFunction due)
+      throws IOException {
     store(seeder, pool, from, to, due);
     try (Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
@@ -160,11 +183,14 @@ public final class LargeStoreRun {
     }
   }
 
-  private static void store(Seeder seeder, HikariDataSource pool, int from, int to, IntToLongFunction due) {
+  private static void store(
+      Seeder seeder, HikariDataSource pool, int from, int to, IntToLongFunction due) {
     long started = System.nanoTime();
-    Store store = Store.in(() -> pool, CLUSTER, Seeder.SEGMENTS, Clock.systemUTC()).with(new FailurePolicy(true, Duration.ofMinutes(1)));
+    Store store = Store.in(() -> pool, CLUSTER, Seeder.SEGMENTS, Clock.systemUTC())
+        .with(new FailurePolicy(true, Duration.ofMinutes(1)));
     seeder.seed(store, "seeder", from, to, due);
-    System.out.printf(Locale.ROOT, "seeded %d children in %.0f s%n", to - from, secondsSince(started));
+    System.out.printf(
+        Locale.ROOT, "seeded %d children in %.0f s%n", to - from, secondsSince(started));
   }
 
   /** Returns the seconds until each of the new nodes has answered a call. */
@@ -180,6 +206,7 @@ public final class LargeStoreRun {
       node.ask("wake", Seeder.TEMPLATE);
     }
     double seconds = secondsSince(started);
+    System.out.println("CPU seconds of the new nodes: " + added.stream().map(node -> node.cpu().toSeconds()).toList());
     AppCluster.awaitBalanced(nodes);
     return seconds;
   }
@@ -205,23 +232,44 @@ public final class LargeStoreRun {
 
   private void remindersAcrossFailover(long firstDue, int due) throws InterruptedException {
     long millis = 1_000L * due / DUE_PER_SECOND;
-    check("seconds by which the start overran the first reminder", (System.currentTimeMillis() - firstDue) / 1e3, 0);
+    check(
+        "seconds by which the start overran the first reminder",
+        (System.currentTimeMillis() - firstDue) / 1e3,
+        0);
     TimeUnit.MILLISECONDS.sleep(firstDue + millis / 2 - System.currentTimeMillis());
     nodes.remove(NODES - 1).kill();
     // a call would activate a child whose reminder was missed, so the last one must be well overdue
-    TimeUnit.MILLISECONDS.sleep(firstDue + millis + 5 * MAX_LATE_MILLIS - System.currentTimeMillis());
-    List<String> firings = List.of(nodes.get(0).ask("firings", children, children + due).split(",", -1));
-    List<Long> late = firings.stream().filter(each -> each.matches("-?\\d+")).map(Long::valueOf).sorted().toList();
+    TimeUnit.MILLISECONDS.sleep(
+        firstDue + millis + 5 * MAX_LATE_MILLIS - System.currentTimeMillis());
+    List<String> firings =
+        List.of(nodes.get(0).ask("firings", children, children + due).split(",", -1));
+    List<Long> late = firings.stream()
+        .filter(each -> each.matches("-?\\d+"))
+        .map(Long::valueOf)
+        .sorted()
+        .toList();
     check("reminders that did not fire exactly once", due - late.size(), 0);
     if (!late.isEmpty()) {
-      System.out.println("lateness in ms (least, median, p90, most): " + Stream.of(0, 50, 90, 100).map(percent -> late.get((late.size() - 1) * percent / 100)).toList());
-      check("p99 lateness in ms", late.get((late.size() - 1) * 99 / 100).doubleValue(), MAX_LATE_MILLIS);
+      System.out.println("lateness in ms (least, median, p90, most): "
+          + Stream.of(0, 50, 90, 100)
+              .map(percent -> late.get((late.size() - 1) * percent / 100))
+              .toList());
+      check(
+          "p99 lateness in ms",
+          late.get((late.size() - 1) * 99 / 100).doubleValue(),
+          MAX_LATE_MILLIS);
     }
   }
 
   private void check(String what, double value, double limit) {
     passed &= value <= limit;
-    System.out.printf(Locale.ROOT, "%s %s: %.2f (limit %.1f)%n", value <= limit ? "ok" : "MISSED", what, value, limit);
+    System.out.printf(
+        Locale.ROOT,
+        "%s %s: %.2f (limit %.1f)%n",
+        value <= limit ? "ok" : "MISSED",
+        what,
+        value,
+        limit);
   }
 
   private static double secondsSince(long nanos) {

@@ -10,7 +10,11 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 
 /** A child with a label and one reminder. It keeps the lateness of the reminder in its state, which survives the death of its node. */
-@Supervised(onDemand = true, names = "parcel-[0-9]+", passivateAfter = "1s", durability = Durability.EACH_CALL)
+@Supervised(
+    onDemand = true,
+    names = "parcel-[0-9]+",
+    passivateAfter = "1s",
+    durability = Durability.EACH_CALL)
 public class Parcel {
 
   /** The message of the reminder. */

@@ -56,11 +56,16 @@ final class Seeder {
           action.accept(name(number), entry.replace(farDue, due).getBytes(ISO_8859_1));
           action.accept(
               RegistryKey.stateOf(name(number)),
-              state.replace(farDue, due).replace(templateLabel, label(number, 0)).getBytes(ISO_8859_1));
+              state
+                  .replace(farDue, due)
+                  .replace(templateLabel, label(number, 0))
+                  .getBytes(ISO_8859_1));
         }
       });
       store.migrateWhile(() -> true);
-      store.archive().ifPresent(archive -> AppCluster.await("an indexed table", archive::isIndexed));
+      store
+          .archive()
+          .ifPresent(archive -> AppCluster.await("an indexed table", archive::isIndexed));
     } finally {
       store.close();
     }

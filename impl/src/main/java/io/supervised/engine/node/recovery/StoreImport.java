@@ -1,18 +1,16 @@
 package io.supervised.engine.node.recovery;
 
-import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.ReplicatedMap;
-import io.supervised.engine.registry.SharedSignal;
+import io.supervised.engine.registry.replica.ImportTurns;
+import io.supervised.engine.registry.spill.EntryBatches;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** Replicates the stored entries of a starting node, batch by batch. The time limit applies to each batch. Not thread-safe. */
@@ -20,40 +18,105 @@ final class StoreImport {
 
   private static final long RETRY_MILLIS = 100;
 
-  /** A larger import coordinates with those of other nodes. */
-  private static final int MANY_ENTRIES = 10_000;
+  /** A larger import writes in bulk, and waits for the imports of the other nodes. */
+  private static final int MANY_ENTRIES = 2_000;
+
+  /** A batch of which the data grid lacks fewer entries is not worth a turn. */
+  private static final int MANY_ABSENT = 64;
 
   /** How many times its own duration a node waits for the imports of others. */
   private static final int WAIT_FACTOR = 3;
 
-  private final ReplicatedMap map;
   private final String node;
   private final Duration timeout;
-  private final long startNanos;
-  private final EntryRestorer restorer;
-  private final SharedSignal importing;
-  private long entries;
+  private final ImportTurns turns;
+  private final long startNanos = System.nanoTime();
+  private boolean large;
+  private boolean hasTurn;
   private boolean yields = true;
 
-  StoreImport(ReplicatedMap map, String node, Duration timeout, long startNanos) {
-    this.map = map;
+  StoreImport(String node, Duration timeout, ImportTurns turns) {
     this.node = node;
     this.timeout = timeout;
-    this.startNanos = startNanos;
-    this.restorer = new EntryRestorer(map);
-    this.importing = new SharedSignal(map, "importing", System::nanoTime);
+    this.turns = turns;
   }
 
-  void replicate(Map<String, byte[]> batch) throws InterruptedException {
-    entries += batch.size();
-    Map<String, byte[]> missing = new HashMap<>(batch);
-    if (entries > MANY_ENTRIES) {
-      // a node that receives state holds the key of every concurrent write in its heap
-      yields = yields && awaitWhile(map::isTransferring);
-      missing.keySet().removeAll(writeAbsentAsBatch(batch));
-    }
+  /** Returns the states without which the cluster has continued. This node must have the turn. */
+  Map<String, byte[]> fromDatabase(Map<String, byte[]> entries, ReplicatedMap map)
+      throws InterruptedException {
+    large = entries.size() > MANY_ENTRIES;
+    EntryRestorer restorer = new EntryRestorer(map);
+    EntryBatches.forEach(entries::forEach, batch -> {
+      Comparison compared = compare(batch, map);
+      if (large) {
+        compared.different().keySet().removeAll(map.writeStoredBatch(compared.absent()));
+      }
+      restore(compared.different(), restorer);
+    });
+    return restorer.discarded();
+  }
+
+  /**
+   * Returns the states without which the cluster has continued.
+   *
+   * @param replicated whether all nodes have the same entries, so that they take turns
+   * @param imported receives each entry once the data grid has it, or a newer one
+   */
+  Map<String, byte[]> fromDirectory(
+      Map<String, byte[]> entries,
+      ReplicatedMap map,
+      boolean replicated,
+      BiConsumer<String, byte[]> imported)
+      throws InterruptedException {
+    large = entries.size() > MANY_ENTRIES;
+    EntryRestorer restorer = new EntryRestorer(map);
+    EntryBatches.forEach(entries::forEach, batch -> {
+      Comparison compared = compare(batch, map);
+      if (large && replicated && !hasTurn && compared.absent().size() >= MANY_ABSENT) {
+        hasTurn = turns.acquireWhile(() ->
+            batch.keySet().stream().filter(key -> map.getLocal(key) == null).count()
+                >= MANY_ABSENT);
+        compared = compare(batch, map);
+      }
+      if (hasTurn) {
+        compared
+            .different()
+            .keySet()
+            .removeAll(
+                turns.othersSaveLater()
+                    ? map.writeStoredBatch(compared.absent())
+                    : map.writeBatch(compared.absent()));
+      }
+      restore(compared.different(), restorer);
+      batch.forEach(imported);
+    });
+    return restorer.discarded();
+  }
+
+  /** The entries of a batch that this node's replica lacks, and those together with the ones of which it has another version. */
+  private record Comparison(Map<String, byte[]> absent, Map<String, byte[]> different) {}
+
+  private Comparison compare(Map<String, byte[]> batch, ReplicatedMap map)
+      throws InterruptedException {
+    // a node that receives state holds the key of every concurrent write in its heap
+    yields = yields && (!large || awaitWhile(map::isTransferring));
+    Comparison compared = new Comparison(new HashMap<>(), new HashMap<>());
+    batch.forEach((key, entry) -> {
+      byte[] present = map.getLocal(key);
+      if (present == null) {
+        compared.absent().put(key, entry);
+      }
+      if (!Arrays.equals(present, entry)) {
+        compared.different().put(key, entry);
+      }
+    });
+    return compared;
+  }
+
+  /** Writes entries one by one, except where the data grid has newer ones. */
+  void restore(Map<String, byte[]> entries, EntryRestorer restorer) throws InterruptedException {
     long start = System.nanoTime();
-    missing = restorer.restore(missing);
+    Map<String, byte[]> missing = restorer.restore(entries);
     while (!missing.isEmpty()) {
       if (System.nanoTime() - start > timeout.toNanos()) {
         throw EngineLog.LOG.notRestored(node, missing.size(), timeout);
@@ -63,48 +126,19 @@ final class StoreImport {
     }
   }
 
-  /** Only while this node is alone: the multi-key writes of two importing nodes would wait for each other's locks. */
-  private Set<String> writeAbsentAsBatch(Map<String, byte[]> batch) {
-    if (map.view().members().size() != 1) {
-      return Set.of();
+  /** Logs the import, and frees its entries. */
+  void finish(Map<String, byte[]> entries) {
+    if (!entries.isEmpty()) {
+      EngineLog.LOG.restored(
+          node, entries.size(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
     }
-    Map<String, byte[]> absent = new HashMap<>(batch);
-    absent.keySet().removeIf(key -> map.getLocal(key) != null);
-    return map.writeBatch(absent);
-  }
-
-  Map<String, byte[]> discarded() {
-    return restorer.discarded();
-  }
-
-  /** Signals to the other nodes that this one is importing, until the returned executor is shut down. */
-  ExecutorService announce(int size) {
-    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-        DaemonThreads.factory("supervised-" + node + "-import"));
-    if (size > MANY_ENTRIES) {
-      var unused =
-          timer.scheduleWithFixedDelay(() -> signal(true), 0, RETRY_MILLIS, TimeUnit.MILLISECONDS);
-    }
-    return timer;
-  }
-
-  /** Returns whether any node has announced an import recently. */
-  private synchronized boolean signal(boolean raise) {
-    try {
-      if (raise) {
-        importing.raise(node);
-      }
-      return importing.poll().isPresent();
-    } catch (RuntimeException gridBusy) {
-      return true;
-    }
+    entries.clear();
   }
 
   /** Long imports end at different times. The first node must neither bootstrap without the others, nor give up on them. */
-  void awaitOthers() throws InterruptedException {
-    if (entries > MANY_ENTRIES
-        && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
-      awaitWhile(() -> signal(false) || map.isTransferring());
+  void awaitOthers(ReplicatedMap map) throws InterruptedException {
+    if (large && System.nanoTime() - startNanos > timeout.toNanos() / WAIT_FACTOR) {
+      awaitWhile(() -> turns.isAnyImporting() || map.isTransferring());
     }
   }
 

@@ -1,21 +1,22 @@
 package io.supervised.engine.node.recovery;
 
-import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.EntryRestorer;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.RestartMarks;
 import io.supervised.engine.registry.TombstoneHorizon;
+import io.supervised.engine.registry.replica.ImportTurns;
 import io.supervised.engine.registry.replica.ReplicaJournal;
-import io.supervised.engine.registry.spill.EntryBatches;
 import io.supervised.engine.registry.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -28,6 +29,7 @@ public record StoreRecovery(
     Duration timeout,
     ToIntFunction<String> segmentOf,
     ToIntFunction<String> segmentOfKey,
+    ImportTurns turns,
     Optional<ReplicaJournal> replicas) {
 
   /**
@@ -46,61 +48,76 @@ public record StoreRecovery(
    * @param data opens the data grid
    */
   public Restored restore(Supplier<ReplicatedMap> data) throws InterruptedException {
-    long startNanos = System.nanoTime();
+    StoreImport stored = new StoreImport(node, timeout, turns);
     store.open(node, segmentOfKey);
-    Map<String, byte[]> storedEntries = store.load();
-    Map<String, byte[]> replicaStates = new HashMap<>();
-    long lastRound = store.lastArchivedRound();
-    for (Map.Entry<String, byte[]> entry : storedEntries.entrySet()) {
-      if (ReplicaJournal.isKey(entry.getKey())) {
-        replicaStates.put(entry.getKey(), entry.getValue());
-      }
-      lastRound = Math.max(lastRound, EntryCodec.round(entry.getValue()));
+    if (!store.isShared()) {
+      return fromDirectory(stored, data);
     }
-    replicaStates.keySet().forEach(storedEntries::remove);
-    replicas.ifPresent(journal -> journal.restore(replicaStates, storedEntries));
-    ReplicatedMap present = data.get();
-    // this node may already be the primary owner of keys that the members write
-    store.start(new LocalEntries(present, replicas, segmentOf), present::get);
-
-    StoreImport stored = new StoreImport(present, node, timeout, startNanos);
-    ExecutorService announcing = stored.announce(storedEntries.size());
-    Restored restored;
-    try {
-      EntryBatches.forEach(storedEntries::forEach, stored::replicate);
-      store.catchUp();
-      Map<String, byte[]> discarded = new HashMap<>(stored.discarded());
-      restored = new Restored(
-          lastRound,
-          discarded,
-          store.isShared()
-              ? Optional.empty()
-              : Optional.of(mark(present, storedEntries, discarded)));
-    } finally {
-      announcing.shutdown();
-    }
-    if (!storedEntries.isEmpty()) {
-      EngineLog.LOG.restored(
-          node,
-          storedEntries.size(),
-          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-    }
-    storedEntries.clear();
-    stored.awaitOthers();
+    Restored restored = fromDatabase(stored, data);
+    turns.end(true, restored.lastRound());
     return restored;
   }
 
-  private RestartMarks mark(
-      ReplicatedMap present, Map<String, byte[]> storedEntries, Map<String, byte[]> discarded) {
+  /** One node reads the table for all. A node that joins later reads nothing. */
+  private Restored fromDatabase(StoreImport stored, Supplier<ReplicatedMap> data)
+      throws InterruptedException {
+    ReplicatedMap present = start(data);
+    if (!turns.acquireWhile(
+        () -> store.hasArchivedEntries() || turns.completeUntil().isEmpty())) {
+      store.follow();
+      return new Restored(turns.completeUntil().orElseThrow(), Map.of(), Optional.empty());
+    }
+    AtomicLong lastRound = new AtomicLong(store.lastArchivedRound());
+    Map<String, byte[]> entries =
+        store.load((key, entry) -> lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max));
+    Map<String, byte[]> discarded = stored.fromDatabase(entries, present);
+    store.catchUp();
+    stored.finish(entries);
+    return new Restored(lastRound.get(), discarded, Optional.empty());
+  }
+
+  private Restored fromDirectory(StoreImport stored, Supplier<ReplicatedMap> data)
+      throws InterruptedException {
+    AtomicLong lastRound = new AtomicLong();
+    Set<String> replicaKeys = new HashSet<>();
+    Map<String, byte[]> entries = store.load((key, entry) -> {
+      lastRound.accumulateAndGet(EntryCodec.round(entry), Math::max);
+      if (ReplicaJournal.isKey(key)) {
+        replicaKeys.add(key);
+      }
+    });
+    Map<String, byte[]> replicaStates = new HashMap<>();
+    replicaKeys.forEach(key -> replicaStates.put(key, entries.remove(key)));
+    replicas.ifPresent(journal -> journal.restore(replicaStates, entries));
+    ReplicatedMap present = start(data);
+
+    byte[] storedMarks = entries.get(RestartMarks.KEY);
+    if (storedMarks != null) {
+      stored.restore(Map.of(RestartMarks.KEY, storedMarks), new EntryRestorer(present));
+    }
     RestartMarks before = new RestartMarks(present, segmentOf);
     RestartMarks marks = new RestartMarks(present, segmentOf);
-    storedEntries.forEach((key, entry) -> {
+    Map<String, byte[]> discarded = new HashMap<>();
+    discarded.putAll(stored.fromDirectory(entries, present, replicas.isEmpty(), (key, entry) -> {
       if (before.isLost(key, entry)) {
         discarded.put(key, entry);
       }
       marks.include(key, entry);
-    });
-    return marks;
+    }));
+    turns.beginSaving();
+    store.catchUp();
+    turns.end(false, lastRound.get());
+    stored.finish(entries);
+    stored.awaitOthers(present);
+    return new Restored(lastRound.get(), discarded, Optional.of(marks));
+  }
+
+  private ReplicatedMap start(Supplier<ReplicatedMap> data) {
+    ReplicatedMap present = data.get();
+    // this node may already be the primary owner of keys that the members write
+    store.start(new LocalEntries(present, replicas, segmentOf), present::get);
+    turns.begin(() -> present.view().members());
+    return present;
   }
 
   private record LocalEntries(

@@ -70,6 +70,11 @@ public final class CatchUpGuard implements ReplicaGuard, FrameChannel.Receiver {
     readable = view;
   }
 
+  /** To be called once. */
+  public ImportTurns importTurns(ReplicaContext context) {
+    return new ImportTurns(context, channel);
+  }
+
   private Copy copy() {
     Membership now = membership.get();
     return new Copy(now.isInSync() && now.incarnation().equals(current), readable.get());

@@ -37,6 +37,11 @@ public final class ReplicaManager implements FrameChannel.Receiver {
     answerLeavers();
   }
 
+  /** To be called once. */
+  public ImportTurns importTurns() {
+    return new ImportTurns(context, channel);
+  }
+
   private void answerRounds() {
     SegmentRepair repair = new SegmentRepair(context, local);
     channel.handle(ReplicaRequest.PREPARE, (from, ballot) -> local.prepare(ballot));

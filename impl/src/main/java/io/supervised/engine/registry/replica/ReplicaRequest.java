@@ -83,4 +83,8 @@ record ReplicaRequest<Q, R>(int code, WireCodec<Q> payload, WireCodec<R> reply, 
           },
           in -> new Copy(in.readBoolean(), VIEW.read(in))),
       CONTROL);
+
+  /** The payload is ignored. A node of release 95a146de replies with a failure. */
+  static final ReplicaRequest<Boolean, ImportTurns.Status> IMPORT =
+      new ReplicaRequest<>(10, FLAG, ImportTurns.Status.CODEC, Duration.ofSeconds(1));
 }

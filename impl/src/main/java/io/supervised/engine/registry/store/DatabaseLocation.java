@@ -73,7 +73,7 @@ final class DatabaseLocation implements StoreLocation {
         return true;
       });
       rows.stamp(READ_TIMEOUT);
-      return new Opened(progress -> starting(() -> rows.load(spill, progress)), rows);
+      return new Opened(observer -> starting(() -> rows.load(spill, observer)), rows);
     });
   }
 
@@ -136,10 +136,11 @@ final class DatabaseLocation implements StoreLocation {
       return refuses && migration.isComplete();
     }
 
-    private Map<String, byte[]> load(SpillFile spill, Runnable progress) throws Exception {
+    private Map<String, byte[]> load(SpillFile spill, BiConsumer<String, byte[]> observer)
+        throws Exception {
       Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
       reload((key, entry) -> {
-        progress.run();
+        observer.accept(key, entry);
         entries.put(key, entry);
       });
       known = entries;

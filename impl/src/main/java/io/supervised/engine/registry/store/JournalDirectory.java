@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * A store in a directory. Each node writes its own journal, and reads all others when it starts. The newer of two entries wins, so it does
@@ -34,15 +35,16 @@ record JournalDirectory(
       throw StoreLog.LOG.unusable(directory, FailureText.of(unusable), unusable);
     }
     return new Opened(
-        progress -> read(previousJournals, spill, progress),
+        observer -> read(previousJournals, spill, observer),
         new JournalBackend(this, names, previousJournals, spill));
   }
 
-  private Map<String, byte[]> read(PreviousJournals journals, SpillFile spill, Runnable progress) {
+  private Map<String, byte[]> read(
+      PreviousJournals journals, SpillFile spill, BiConsumer<String, byte[]> observer) {
     Map<String, byte[]> entries = new SpillMap(spill, RESIDENT_BYTES);
     try {
       journals.read((key, entry) -> {
-        progress.run();
+        observer.accept(key, entry);
         if (EntryCodec.isNewer(entry, entries.get(key))) {
           entries.put(key, entry);
         }

@@ -117,7 +117,7 @@ public final class Store {
   /** Opens the store and returns the result of {@link #load}. The rows that it then writes are not indexed. */
   public Map<String, byte[]> open(String node) {
     connect(node);
-    return load();
+    return load((key, entry) -> {});
   }
 
   private void connect(String node) {
@@ -133,10 +133,13 @@ public final class Store {
    * Returns the newest entry of each key that previous runs of the cluster have stored, except for those that an indexed {@link #archive} holds.
    * The map may exceed the heap; clear it after use.
    *
+   * @param observer receives each entry as it is read, including those that a newer one supersedes
    * @throws StartupException if the store has unreadable data that must not be lost
    */
-  public Map<String, byte[]> load() {
-    return requireNonNull(opened, "not open").loader().apply(progress::incrementAndGet);
+  public Map<String, byte[]> load(BiConsumer<String, byte[]> observer) {
+    return requireNonNull(opened, "not open")
+        .loader()
+        .apply(observer.andThen((key, entry) -> progress.incrementAndGet()));
   }
 
   /** The last round in which one of the entries that {@link #load} omits was written; 0 if there is none. */
@@ -205,6 +208,11 @@ public final class Store {
    */
   public void catchUp() {
     requireNonNull(writer, "not started").catchUp();
+  }
+
+  /** Replaces {@link #catchUp} if the other members keep the shared store up to date. */
+  public void follow() {
+    requireNonNull(writer, "not started").follow();
   }
 
   /** Calls {@link #start} and {@link #catchUp}, for the only writer of a store. */

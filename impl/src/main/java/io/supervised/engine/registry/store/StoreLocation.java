@@ -4,6 +4,7 @@ import io.supervised.StartupException;
 import io.supervised.engine.registry.spill.SpillFile;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** A location that stores entries: a directory or a database. */
@@ -15,12 +16,13 @@ interface StoreLocation {
   /**
    * An open location.
    *
-   * @param loader reads the newest entry of each key that the data grid must hold, and runs its argument for each entry that it reads
+   * @param loader reads the newest entry of each key that the data grid must hold, and passes every entry that it reads to its argument
    */
-  record Opened(Function<Runnable, Map<String, byte[]>> loader, StoreBackend backend) {
+  record Opened(
+      Function<BiConsumer<String, byte[]>, Map<String, byte[]>> loader, StoreBackend backend) {
 
     Map<String, byte[]> entries() {
-      return loader.apply(() -> {});
+      return loader.apply((key, entry) -> {});
     }
   }
 

@@ -94,8 +94,13 @@ final class StoreWriter {
     synchronizer.runNow(all, backlog::awaitCatchUp).ifPresent(reason -> {
       throw StoreLog.LOG.firstWriteFailed(backend, reason);
     });
-    everyTick(synchronizer::runIfDue);
+    follow();
     backlog.awaitCatchUp();
+  }
+
+  /** Keeps the backend synchronized from now on. */
+  void follow() {
+    everyTick(synchronizer::runIfDue);
   }
 
   /** Runs a task periodically, until the store closes. The task may block. */

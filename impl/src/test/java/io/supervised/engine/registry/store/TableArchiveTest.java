@@ -94,7 +94,8 @@ class TableArchiveTest {
     await().atMost(SOON).until(() -> steps.get() > 3);
     assertThat(archive(interrupted).isIndexed()).isFalse();
     interrupted.close();
-    assertThat(start(source, REFUSE).load()).containsExactlyInAnyOrderEntriesOf(all);
+    assertThat(start(source, REFUSE).load((key, entry) -> {}))
+        .containsExactlyInAnyOrderEntriesOf(all);
 
     for (int number = 0; number < CHILDREN; number++) { // also the rows that are indexed by now
       all.put("cart-" + number, passivated(2, 1_000 + number / 2));
@@ -116,11 +117,11 @@ class TableArchiveTest {
     assertThat(dueTimes(archive, 0, 1_001)).containsExactly(1_000L, 1_000L, 1_001L);
 
     Store restarted = start(source, REFUSE);
-    assertThat(restarted.load()).containsExactlyInAnyOrderEntriesOf(resident);
+    assertThat(restarted.load((key, entry) -> {})).containsExactlyInAnyOrderEntriesOf(resident);
     assertThat(restarted.lastArchivedRound()).isEqualTo(9);
     Store lenient = start(source, FailurePolicy.DEFAULT);
     assertThat(lenient.hasArchivedEntries()).isTrue();
-    assertThat(lenient.load()).containsExactlyInAnyOrderEntriesOf(all);
+    assertThat(lenient.load((key, entry) -> {})).containsExactlyInAnyOrderEntriesOf(all);
 
     write(lenient, "cart-0", EntryCodec.of(TestEntries.started(3, 1)));
     write(restarted, "new", passivated(3, 5));

@@ -1,0 +1,155 @@
+package io.supervised.engine.registry.replica;
+
+import io.supervised.engine.base.wire.WireCodec;
+import io.supervised.engine.core.EpochRecord;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Coordinates the nodes of a data grid while they import their stores, so that each entry is sent once, and not at all if a member has done so
+ * already. A node publishes its phase before it asks for the others', so of two nodes at least one sees the other. A node of release 95a146de
+ * has no phase, and imports concurrently. Only the starting thread calls the methods.
+ */
+public final class ImportTurns {
+
+  private static final long POLL_MILLIS = 50;
+
+  /** The names are wire format. */
+  enum Phase {
+    /** The node has not opened a store. */
+    NONE,
+    /** It reads its store, or compares it with the data grid. */
+    READING,
+    /** It has the turn to write in bulk, or claims it. */
+    WRITING,
+    /** It writes the data grid's entries to its own store. */
+    SAVING,
+    /** It has imported a directory. */
+    DONE,
+    /** The data grid has the entries of the shared store. */
+    COMPLETE
+  }
+
+  /** A node's phase, and the last round that it knows of. */
+  record Status(Phase phase, long round) {
+
+    static final WireCodec<Status> CODEC = new WireCodec<>(
+        (out, status) -> {
+          WireCodec.TEXT.write(out, status.phase().name());
+          out.writeLong(status.round());
+        },
+        in -> new Status(Phase.valueOf(WireCodec.TEXT.read(in)), in.readLong()));
+  }
+
+  private final ReplicaContext context;
+  private final ReplicaChannel channel;
+
+  /** The last reply of each other member. A busy member that does not reply in time keeps its phase. */
+  private final Map<UUID, Status> others = new HashMap<>();
+
+  private Supplier<Set<UUID>> members = Set::of;
+  private volatile Status own = new Status(Phase.NONE, 0);
+
+  ImportTurns(ReplicaContext context, ReplicaChannel channel) {
+    this.context = context;
+    this.channel = channel;
+    channel.handle(ReplicaRequest.IMPORT, (from, unused) -> {
+      Status status = own;
+      EpochRecord epoch = context.state().get().epoch();
+      return new Status(
+          status.phase(),
+          Math.max(status.round(), epoch == null ? 0 : epoch.epoch().round()));
+    });
+  }
+
+  /** Begins the import, among the members of the data grid. */
+  public void begin(Supplier<Set<UUID>> grid) {
+    members = grid;
+    enter(Phase.READING);
+  }
+
+  /** Ends the import. The round is the last one in which a stored entry was written. */
+  public void end(boolean sharedStore, long lastRound) {
+    own = new Status(sharedStore ? Phase.COMPLETE : Phase.DONE, lastRound);
+  }
+
+  private void enter(Phase phase) {
+    own = new Status(phase, 0);
+  }
+
+  /** Waits until this node has the turn, and returns true; or returns false as soon as it no longer needs one. */
+  public boolean acquireWhile(BooleanSupplier needed) throws InterruptedException {
+    while (true) {
+      askWhile(() -> anyIn(Phase.WRITING));
+      if (!needed.getAsBoolean()) {
+        return false;
+      }
+      enter(Phase.WRITING);
+      // of two nodes that claim the turn together, the one with the greater address withdraws
+      askWhile(() -> anyIn(Phase.WRITING) && !mustWithdraw());
+      if (!anyIn(Phase.WRITING) && needed.getAsBoolean()) {
+        return true;
+      }
+      enter(Phase.READING);
+    }
+  }
+
+  private boolean mustWithdraw() {
+    UUID self = context.self().data();
+    return others.entrySet().stream()
+        .anyMatch(other ->
+            other.getValue().phase() == Phase.WRITING && other.getKey().compareTo(self) < 0);
+  }
+
+  /** The last round, if a member that was asked for the turn has reported that the data grid has the entries of the shared store. */
+  public OptionalLong completeUntil() {
+    return others.values().stream()
+        .filter(status -> status.phase() == Phase.COMPLETE)
+        .mapToLong(Status::round)
+        .max();
+  }
+
+  /** Whether every other member saves the data grid's entries after this node's turn, so that the writes of the turn need not be stored. */
+  public boolean othersSaveLater() {
+    return members.get().stream()
+        .filter(member -> !member.equals(context.self().data()))
+        .allMatch(
+            member -> others.containsKey(member) && others.get(member).phase() == Phase.READING);
+  }
+
+  /** Gives up the turn, and waits for the end of one whose writes may bypass this node's store. */
+  public void beginSaving() throws InterruptedException {
+    enter(Phase.SAVING);
+    askWhile(() -> anyIn(Phase.WRITING));
+  }
+
+  /** Whether another member is still importing. */
+  public boolean isAnyImporting() {
+    ask();
+    return anyIn(Phase.READING) || anyIn(Phase.WRITING) || anyIn(Phase.SAVING);
+  }
+
+  private void ask() {
+    Set<UUID> asked = new HashSet<>(members.get());
+    asked.remove(context.self().data());
+    others.putAll(
+        channel.ask(ReplicaRequest.IMPORT, ReplicaChannel.toAll(asked, true), context.connected()));
+    others.keySet().retainAll(members.get());
+  }
+
+  private boolean anyIn(Phase phase) {
+    return others.values().stream().anyMatch(status -> status.phase() == phase);
+  }
+
+  private void askWhile(BooleanSupplier busy) throws InterruptedException {
+    for (ask(); busy.getAsBoolean(); ask()) {
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+}
