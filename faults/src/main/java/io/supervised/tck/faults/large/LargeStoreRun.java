@@ -120,8 +120,8 @@ public final class LargeStoreRun {
     }
     check("restart in seconds", start(cluster, NODES), MAX_DIRECTORY_SECONDS);
     verify(children);
- AppCluster.stop(nodes);
- }
+    AppCluster.stop(nodes);
+  }
 
   private record Result(double restart, double added, double wakeMillis) {}
 
@@ -206,7 +206,8 @@ public final class LargeStoreRun {
       node.ask("wake", Seeder.TEMPLATE);
     }
     double seconds = secondsSince(started);
-    System.out.println("CPU seconds of the new nodes: " + added.stream().map(node -> node.cpu().toSeconds()).toList());
+    System.out.println("CPU seconds of the new nodes: "
+        + added.stream().map(node -> node.cpu().toSeconds()).toList());
     AppCluster.awaitBalanced(nodes);
     return seconds;
   }

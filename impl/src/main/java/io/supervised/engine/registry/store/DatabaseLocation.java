@@ -98,8 +98,8 @@ final class DatabaseLocation implements StoreLocation {
     private final Duration limit;
     private final AtomicBoolean stale = new AtomicBoolean();
     private final boolean refuses;
-    private final TableMigration migration =
-        new TableMigration(table, new TransactionRunner(dataSource, EntryTable.DEFINITION));
+    private final TableMigration migration = new TableMigration(
+        table, new TransactionRunner(dataSource, EntryTable.DEFINITION), TableMigration.SETTLING);
     private final RollbackDetector timeline =
         new RollbackDetector(table, () -> stale.set(true), migration::observe);
     private final RowWriter writer = new RowWriter(table, timeline);

@@ -28,10 +28,11 @@ final class TableMigration {
   private static final Duration INDEX_LIMIT = Duration.ofHours(6);
 
   /** Each node looks for the columns once a second. By this time, all of them write the columns. */
-  private static final Duration SETTLING = Duration.ofSeconds(3);
+  static final Duration SETTLING = Duration.ofSeconds(3);
 
   private final EntryTable table;
   private final TransactionRunner transactions;
+  private final Duration settling;
   private final StoreBackoff retries = new StoreBackoff(Duration.ofSeconds(30));
   private volatile boolean complete;
   private volatile boolean marked;
@@ -41,7 +42,8 @@ final class TableMigration {
   private long indexedRows;
   private boolean reported;
 
-  TableMigration(EntryTable table, TransactionRunner transactions) {
+  TableMigration(EntryTable table, TransactionRunner transactions, Duration settling) {
+    this.settling = settling;
     this.table = table;
     this.transactions = transactions;
   }
@@ -86,7 +88,7 @@ final class TableMigration {
       table.detectColumns(connection);
       return true;
     });
-    Thread.sleep(SETTLING.toMillis());
+    Thread.sleep(settling.toMillis());
     while (step(STEP_LIMIT, this::indexPage)) {
       if (!responsible.getAsBoolean()) {
         return;

@@ -4,7 +4,11 @@ import static io.supervised.engine.testing.TestTimeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.jdbc.TransactionRunner;
 import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.registry.EntryArchive;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.TestEntries;
 import io.supervised.engine.registry.TestFrames;
 import io.supervised.engine.registry.spill.SpillFile;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
@@ -13,6 +17,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,7 +57,7 @@ class StoreFaultsTest {
 
   /** JDBC methods that do no I/O. */
   private static final Pattern LOCAL = Pattern.compile(
-      "[sg]et(String|Bytes|FetchSize)|addBatch|get(MetaData|DatabaseProductName|AutoCommit)");
+      "[sg]et(String|Bytes|Int|Long|Null|FetchSize)|getColumn.*|addBatch|get(MetaData|DatabaseProductName|AutoCommit)");
 
   enum Fault {
     /** The operation fails without effect. */
@@ -90,6 +95,56 @@ class StoreFaultsTest {
             new DatabaseLocation(() -> faulty, ORIGIN));
       }
     });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ERROR", "SHORT_WRITE"})
+  void an_archive_returns_what_was_released_or_fails(Fault fault) throws Exception {
+    forEachOperation(fault, run -> {
+      try (TestDatabase database = new TestDatabase()) {
+        new ReleasedTable(database.source()).write(Map.of("cart-0", passivated(1)));
+        migrate(database.source(), database.source());
+        run.archive(
+            new DatabaseLocation(database::source, ORIGIN),
+            Intercepted.of(DataSource.class, database.source(), run));
+      }
+    });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ERROR", "SHORT_WRITE"})
+  void a_migration_resumes_and_changes_no_entry(Fault fault) throws Exception {
+    Map<String, byte[]> entries = Map.of("cart-0", passivated(1), "active", TestFrames.running(1));
+    forEachOperation(fault, run -> {
+      try (TestDatabase database = new TestDatabase()) {
+        new ReleasedTable(database.source()).write(entries);
+        migrate(Intercepted.of(DataSource.class, database.source(), run), database.source());
+        DatabaseLocation healthy = new DatabaseLocation(database::source, ORIGIN);
+        assertThat(Run.read(healthy)).containsOnlyKeys("active");
+        assertThat(healthy
+                .open("reader", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")))
+                .entries())
+            .containsExactlyInAnyOrderEntriesOf(entries);
+      }
+    });
+  }
+
+  /** Lets one node try the migration, and then another finish it. */
+  private static void migrate(DataSource first, DataSource second) throws SQLException {
+    for (DataSource source : List.of(first, second)) {
+      EntryTable table = new EntryTable(ORIGIN);
+      table.indexBy(key -> 0);
+      TableMigration migration = new TableMigration(
+          table, new TransactionRunner(() -> source, EntryTable.DEFINITION), Duration.ZERO);
+      try (Connection connection = second.getConnection()) {
+        migration.observe(table.contents(connection, List.of(table.markerId())));
+      }
+      migration.runIfDue(() -> true);
+    }
+  }
+
+  private static byte[] passivated(long grant) {
+    return EntryCodec.of(TestEntries.passivated(grant, grant));
   }
 
   private static StoreLocation directory(Path directory, FileOperations disk) {
@@ -178,10 +233,52 @@ class StoreFaultsTest {
       assertThat(after.backend().problems()).isEmpty();
     }
 
+    /** Passivates children, and drops from memory what the archive releases. */
+    void archive(StoreLocation healthy, DataSource faulty) throws Exception {
+      Map<String, byte[]> confirmed = new HashMap<>(Map.of("cart-0", passivated(1)));
+      Store store;
+      try {
+        store = start(new DatabaseLocation(() -> faulty, ORIGIN));
+      } catch (StartupException refused) {
+        store = start(new DatabaseLocation(() -> faulty, ORIGIN));
+      }
+      try {
+        EntryArchive archive = store.archive().orElseThrow();
+        Random random = new Random(SEED);
+        for (int write = 0; write < WRITES / 2; write++) {
+          String key = "cart-" + random.nextInt(3);
+          confirm(store, key, passivated(2 + write));
+          confirmed.put(key, passivated(2 + write));
+          try {
+            memory.keySet().removeAll(archive.release(memory, Duration.ZERO));
+            assertThat(archive.read(confirmed.keySet()))
+                .containsExactlyInAnyOrderEntriesOf(confirmed);
+          } catch (RuntimeException unavailable) {
+            assertThat(unavailable).hasMessageContaining("SUPV04611");
+          }
+        }
+      } finally {
+        store.close();
+      }
+      Store restarted = start(healthy);
+      try {
+        Map<String, byte[]> due = new HashMap<>();
+        restarted
+            .archive()
+            .orElseThrow()
+            .forEachDue(0, 0, (key, entry) -> due.put(key, entry) == null);
+        assertThat(due).containsExactlyInAnyOrderEntriesOf(confirmed);
+        assertThat(restarted.progress()).isZero();
+      } finally {
+        restarted.close();
+      }
+    }
+
     private Store start(StoreLocation location) {
       Store store = new Store(location, POLICY, Clock.systemUTC());
       try {
-        store.open("a");
+        store.open("a", key -> 0);
+        store.load((key, entry) -> {});
         store.start(memory::forEach, memory::get);
         store.catchUp();
         return store;

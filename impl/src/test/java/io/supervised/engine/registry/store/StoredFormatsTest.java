@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.spill.SpillFile;
@@ -14,11 +16,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Journals of earlier versions must stay readable. Files are added here, and never changed or removed. */
+/** Journals and tables of earlier versions must stay readable. Files are added here, and never changed or removed. */
 class StoredFormatsTest {
 
   @TempDir
@@ -54,6 +59,29 @@ class StoredFormatsTest {
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
     assertThat(opened.entries()).hasSize(6);
     assertThat(opened.backend().problems()).isEmpty();
+  }
+
+  /** The table has an active, a placed and two archived children, a page of receipts, the marker, the timeline and the floor. */
+  @Test
+  void an_indexed_table_is_loaded_and_queried_through_its_columns() throws Exception {
+    try (TestDatabase database = new TestDatabase();
+        InputStream script =
+            StoredFormatsTest.class.getResourceAsStream("/store/indexed-table.sql")) {
+      database.execute(new String(script.readAllBytes(), UTF_8));
+      Store store = Store.in(database::source, "shop", 64, Clock.systemUTC())
+          .with(new FailurePolicy(true, Duration.ofSeconds(10)));
+      String placed = RegistryKey.placed(3, "placed");
+
+      assertThat(store.open("a"))
+          .containsOnlyKeys(
+              "active", RegistryKey.stateOf("active"), placed, RegistryKey.stateOf(placed));
+      assertThat(store.lastArchivedRound()).isEqualTo(9);
+      EntryArchive archive = store.archive().orElseThrow();
+      assertThat(archive.read(List.of("idle", RegistryKey.stateOf("idle")))).hasSize(2);
+      List<String> due = new ArrayList<>();
+      archive.forEachDue(7, 0, (key, entry) -> due.add(key));
+      assertThat(due).containsExactly("due");
+    }
   }
 
   private static ChildEntry entry(Map<String, byte[]> entries, String key) {
