@@ -6,30 +6,58 @@ import static org.awaitility.Awaitility.await;
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import io.supervised.Supervisor;
 import io.supervised.cdi.Application;
+import io.supervised.engine.ArchiveProbe;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
 import io.supervised.engine.testing.TestPorts;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Named;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.sql.DataSource;
 
-/** The containers of one run of the model test, with a store in a directory. */
+/** The containers of one run of the model test, with a store in a directory, or in a database that has the only copy of passivated children. */
 final class ModelCluster implements AutoCloseable {
   static final int BEANS = 3;
   static final int DURABLE_BEAN = 1;
   private static final int PORT = TestPorts.draw();
 
   private final Path store;
+  private final boolean inDatabase;
   private final List<Application> nodes = new ArrayList<>();
   private int started;
   private boolean nextRelease;
   private Duration ahead = Duration.ZERO;
 
-  ModelCluster(Path store) {
+  /** The database of the current run; runs do not overlap. */
+  @Dependent
+  public static class Database {
+    private static volatile String url = "";
+
+    @Produces
+    @Named("model")
+    DataSource source() {
+      String current = url;
+      return TestDatabase.sourceOf(() -> DriverManager.getConnection(current));
+    }
+
+    static void create(Path run) {
+      url = "jdbc:h2:mem:" + run.getFileName() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=20000";
+    }
+  }
+
+  ModelCluster(Path store, boolean inDatabase) {
     this.store = store;
+    this.inDatabase = inDatabase;
+    Database.create(store);
     join();
   }
 
@@ -46,7 +74,7 @@ final class ModelCluster implements AutoCloseable {
   }
 
   void join() {
-    Map<String, String> settings = Map.of(
+    Map<String, String> settings = new HashMap<>(Map.of(
         "supervised.node.name",
         "n" + started++,
         "supervised.restart.backoff-min",
@@ -56,11 +84,20 @@ final class ModelCluster implements AutoCloseable {
         "supervised.segments",
         "16",
         "supervised.registry",
-        System.getProperty("model.registry", "replicated"),
-        "supervised.store.path",
-        store.toString());
+        System.getProperty("model.registry", "replicated")));
+    settings.putAll(
+        inDatabase
+            ? Map.of(
+                "supervised.store.data-source", "model", "supervised.store.on-failure", "refuse")
+            : Map.of("supervised.store.path", store.toString()));
     nodes.add(Application.start(
-        PORT, settings, List.of(new TransactionExtension()), type(0), type(1), type(2)));
+        PORT,
+        settings,
+        List.of(new TransactionExtension()),
+        type(0),
+        type(1),
+        type(2),
+        Database.class));
     advanceDeliveryClock(Duration.ZERO);
     awaitMembers();
   }
@@ -123,6 +160,19 @@ final class ModelCluster implements AutoCloseable {
         .until(() -> nodes.stream()
             .allMatch(node -> node.supervisor().countChildren() == 0
                 && node.supervisor().localChildren().isEmpty()));
+  }
+
+  /** Drops what is passivated at the moment from the data grid, concurrently with whatever the children do. */
+  void sweep() {
+    if (inDatabase) {
+      nodes.forEach(node -> new ArchiveProbe(node.supervisor()).sweep());
+    }
+  }
+
+  void awaitArchived() {
+    if (inDatabase) {
+      ArchiveProbe.archiveAll(nodes.stream().map(Application::supervisor).toList());
+    }
   }
 
   private void awaitMembers() {

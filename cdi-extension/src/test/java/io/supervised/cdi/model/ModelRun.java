@@ -54,6 +54,7 @@ final class ModelRun {
   void apply(Step step) {
     long dropped = cluster.droppedMessages();
     perform(step);
+    cluster.sweep();
     if (step.operation() != Step.Operation.PARK_AND_TERMINATE) {
       assertThat(cluster.droppedMessages()).as("dropped messages").isLessThanOrEqualTo(dropped);
     }
@@ -391,6 +392,7 @@ final class ModelRun {
 
   private void passivate(Supervisor node) {
     cluster.awaitPassivation();
+    cluster.awaitArchived();
     assertThat(node.passivatedChildren(null, Integer.MAX_VALUE).children())
         .extracting(PassivatedChild::name)
         .containsExactlyInAnyOrderElementsOf(model.keySet());

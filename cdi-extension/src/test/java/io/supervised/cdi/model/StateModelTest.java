@@ -26,6 +26,8 @@ class StateModelTest {
   @TempDir
   Path stores;
 
+  private boolean inDatabase;
+
   /** The steps up to the one that failed. */
   private record Failure(List<Step> steps, Throwable cause) {}
 
@@ -46,6 +48,14 @@ class StateModelTest {
     System.out.println("State model: seeds " + FIRST_SEED + " to " + (seed - 1) + " passed");
   }
 
+  @Test
+  @Tag("nodes")
+  void the_cluster_behaves_like_a_map_while_only_a_database_has_its_passivated_children()
+      throws IOException {
+    inDatabase = true;
+    the_cluster_behaves_like_a_map();
+  }
+
   private void check(long seed, List<Step> steps) throws IOException {
     Optional<Failure> failure = run(steps);
     if (failure.isPresent()) {
@@ -56,7 +66,8 @@ class StateModelTest {
   }
 
   private Optional<Failure> run(List<Step> steps) throws IOException {
-    try (ModelCluster cluster = new ModelCluster(Files.createTempDirectory(stores, "run"))) {
+    try (ModelCluster cluster =
+        new ModelCluster(Files.createTempDirectory(stores, "run"), inDatabase)) {
       ModelRun run = new ModelRun(cluster);
       for (int at = 0; at < steps.size(); at++) {
         try {

@@ -15,10 +15,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Remembers the failed starts and scheduled runs of this node's children, for callers and for the problem list. Thread-safe. */
 public final class ChildProblems {
   private static final int CAPACITY = 10_000;
+  private static final String STORE = "(unknown)"; // the bean of a child whose entry was not read
 
   /** Lets the callers that wait see a failure before their retries cause the next attempt. */
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
@@ -70,6 +72,15 @@ public final class ChildProblems {
 
   synchronized void started(String child) {
     starts.remove(child);
+  }
+
+  /** Records why the stored entry of a child cannot be read, for the callers that keep waiting; null once it was read. */
+  public synchronized void lookedUp(String child, @Nullable Throwable failure) {
+    if (failure != null) {
+      add(starts, child, child, STORE, false, Thrown.text(failure));
+    } else {
+      starts.computeIfPresent(child, (name, last) -> last.source().equals(STORE) ? null : last);
+    }
   }
 
   void runFailed(ChildPlan child, String method, Throwable cause) {

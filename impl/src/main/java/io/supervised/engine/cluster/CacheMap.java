@@ -4,6 +4,7 @@ import io.supervised.engine.cluster.patch.EvictingContainer;
 import io.supervised.engine.cluster.patch.EvictingSegment;
 import io.supervised.engine.cluster.patch.RemoteReader;
 import io.supervised.engine.core.GridView;
+import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
 import io.supervised.engine.registry.store.Store;
@@ -108,6 +109,16 @@ public final class CacheMap implements ReplicatedMap {
   }
 
   @Override
+  public Optional<EntryArchive> archive() {
+    return store.flatMap(Store::archive);
+  }
+
+  @Override
+  public CompletionStage<Boolean> forget(String key, byte[] expected) {
+    return cache.getAdvancedCache().withFlags(Flag.SKIP_CACHE_STORE).removeAsync(key, expected);
+  }
+
+  @Override
   public byte @Nullable [] get(String key) {
     return replicated ? cache.get(key) : remote.read(() -> cache.getAsync(key));
   }
@@ -156,8 +167,13 @@ public final class CacheMap implements ReplicatedMap {
     }
   }
 
+  @Override
+  public int segmentCount() {
+    return cache.getCacheConfiguration().clustering().hash().numSegments();
+  }
+
   private IntStream segments() {
-    return IntStream.range(0, cache.getCacheConfiguration().clustering().hash().numSegments());
+    return IntStream.range(0, segmentCount());
   }
 
   @Override

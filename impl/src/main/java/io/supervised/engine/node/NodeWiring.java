@@ -89,6 +89,9 @@ public final class NodeWiring {
   private static final Duration CHILD_GROUP_INTERVAL = Duration.ofSeconds(1);
   private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(1);
   private static final Duration EVICTION_INTERVAL = Duration.ofMillis(500);
+
+  private static final Duration GRID_EVICTION_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration GRID_RETENTION = Duration.ofMinutes(2);
   private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
   private static final Duration OBSERVER_CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final Set<String> PREVENT_EVICTION = Set.of("store-failing", "spill-failing");
@@ -397,6 +400,10 @@ public final class NodeWiring {
     lifecycle.onJoin(() -> {
       if (registry.evicts()) {
         lifecycle.timer.every(EVICTION_INTERVAL, segments.maintenance()::evict);
+      }
+      if (registry.archive().isPresent()) {
+        lifecycle.blocking.every(
+            GRID_EVICTION_INTERVAL, () -> segments.maintenance().evictFromGrid(GRID_RETENTION));
       }
     });
     return due;

@@ -20,9 +20,11 @@ import io.supervised.engine.node.options.Configuration;
 import io.supervised.engine.node.options.OwnershipOptions;
 import io.supervised.engine.node.options.RebalanceOptions;
 import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.segment.hosting.SegmentMaintenance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -93,7 +95,11 @@ final class ProtocolSetup {
       labels.add(HostListTracker.ELASTIC);
     }
     labels.addAll(plan.subscriptions().labels());
-    labels.add(StoreComparison.label(plan.configuration().cluster().store()));
+    Optional<Store> store = plan.configuration().cluster().store();
+    labels.add(StoreComparison.label(store));
+    if (store.filter(used -> used.isShared() && used.policy().refuses()).isPresent()) {
+      labels.add(SegmentMaintenance.ARCHIVE_LABEL);
+    }
     return FormatLevels.announce(labels, plan.configuration().ownership().formatLevel());
   }
 

@@ -16,7 +16,7 @@ record ChildLocator(ChildRegistry registry, String child) {
 
   /** Returns the location; empty if the name has no entry. */
   Optional<Location> locate() {
-    return registry.entry(child).map(entry -> from(OptionalInt.empty(), entry));
+    return registry.gridEntry(child).map(entry -> from(OptionalInt.empty(), entry));
   }
 
   private Location from(OptionalInt segment, ChildEntry entry) {
@@ -37,6 +37,6 @@ record ChildLocator(ChildRegistry registry, String child) {
   }
 
   private Optional<ChildEntry> in(int segment) {
-    return registry.entry(RegistryKey.placed(segment, child));
+    return registry.gridEntry(RegistryKey.placed(segment, child));
   }
 }

@@ -6,21 +6,31 @@ import io.supervised.engine.codec.NewerStateException;
 import io.supervised.engine.core.GridView;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the entries of children in the data grid, and answers queries from them. Thread-safe. */
+/**
+ * Stores the entries of children in the data grid, and answers queries from them. Thread-safe.
+ *
+ * <p>With an {@link #archive}, the data grid may lack a passivated child or, after a merge, have an outdated copy of it. A query then reads the row
+ * if the data grid has no entry, and a read for a decision takes the newer of the two. Both read the data grid first, because it drops an entry
+ * only after the row is committed. They throw {@link io.supervised.StateUnavailableException} if the database cannot answer.
+ */
 public final class ChildRegistry implements AutoCloseable {
 
   private static final long ENTRY_OVERHEAD = 150;
 
   private final RegistryWriter writer;
   private volatile @Nullable ReplicatedMap map;
+  private volatile Optional<ArchiveReader> archive = Optional.empty();
   private volatile ReplicaGuard guard = ReplicaGuard.NONE;
 
   public ChildRegistry(String threadName) {
@@ -33,6 +43,7 @@ public final class ChildRegistry implements AutoCloseable {
    * @param listener receives the outcome of each write
    */
   public void open(ReplicatedMap replicated, WriteListener listener) {
+    archive = replicated.archive().map(ArchiveReader::new);
     map = replicated;
     writer.open(replicated, guard.guarding(listener));
   }
@@ -50,6 +61,21 @@ public final class ChildRegistry implements AutoCloseable {
     return map != null;
   }
 
+  /** Present once the registry is open, if its store is a database that every acknowledged write has reached. */
+  public Optional<ArchiveReader> archive() {
+    return archive;
+  }
+
+  /** Creates the evictor of a segment. Requires an {@link #archive}. */
+  public GridEvictor evictorOf(int segment) {
+    ReplicatedMap replicated = requireNonNull(map, "not open");
+    return new GridEvictor(replicated, replicated.archive().orElseThrow(), segment);
+  }
+
+  private Map<String, byte[]> rows(Collection<String> keys) {
+    return archive.map(reader -> reader.read(keys)).orElse(Map.of());
+  }
+
   /** Queues an entry for writing, unless a newer entry of the child is queued or the entry is a placeholder for an unreadable one. */
   public void put(String child, ChildEntry entry) {
     if (!entry.isUnreadable()) {
@@ -59,27 +85,78 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** The entry under a {@link RegistryKey}; empty if there is none, or if it is in the format of a newer version. */
   public Optional<ChildEntry> entry(String key) {
-    ReplicatedMap replicated = map;
-    byte[] frame = replicated == null ? null : replicated.get(key);
-    return frame == null ? Optional.empty() : EntryCodec.read(key, frame);
+    return Optional.ofNullable(stateFrame(key)).flatMap(frame -> EntryCodec.read(key, frame));
   }
 
-  /** As {@code entry}, but returns a placeholder for an entry in the format of a newer version. */
-  public Optional<ChildEntry> entryOrUnreadable(String key) {
+  /** As {@code entry}, from the data grid alone. */
+  Optional<ChildEntry> gridEntry(String key) {
+    return gridFrame(key).flatMap(frame -> EntryCodec.read(key, frame));
+  }
+
+  private Optional<byte[]> gridFrame(String key) {
+    ReplicatedMap replicated = map;
+    return Optional.ofNullable(replicated == null ? null : replicated.get(key));
+  }
+
+  /** The current entries of some keys of one segment, with placeholders for those in the format of a newer version. */
+  public Map<String, ChildEntry> current(Collection<String> keys, TombstoneHorizon horizon) {
+    Map<String, ChildEntry> entries = new HashMap<>();
+    for (String key : keys) {
+      currentInGrid(key).ifPresent(entry -> entries.put(key, entry));
+    }
+    mergeRows(entries, keys, horizon);
+    return entries;
+  }
+
+  /** The same for one key, from the data grid alone. */
+  public Optional<ChildEntry> currentInGrid(String key) {
     return currentFrame(key).map(frame -> EntryCodec.readOrUnreadable(key, frame));
   }
 
+  /** Updates the entries that were just read from the data grid with the newer rows of some keys. Changes nothing if it throws. */
+  public void mergeRows(
+      Map<String, ChildEntry> entries, Collection<String> keys, TombstoneHorizon horizon) {
+    if (archive.isEmpty()) {
+      return;
+    }
+    Map<String, byte[]> rows = rows(keys);
+    entries
+        .entrySet()
+        .removeIf(
+            each -> ArchiveReader.covers(each.getKey()) && horizon.hidesCopy(each.getValue()));
+    rows.forEach((key, frame) -> {
+      ChildEntry row = EntryCodec.readOrUnreadable(key, frame);
+      ChildEntry copy = entries.get(key);
+      if (copy == null || row.isNewerThan(copy)) {
+        entries.put(key, row);
+        if (copy != null && !RegistryKey.isState(key)) {
+          put(key, row); // or queries would keep finding the outdated copy
+        }
+      }
+    });
+  }
+
   private Optional<byte[]> currentFrame(String key) {
-    return guard.read(key, () -> Optional.ofNullable(stateFrame(key)));
+    return guard.read(key, () -> gridFrame(key));
   }
 
   /** As {@link #in}, but with every acknowledged write; see {@link ReplicaGuard#read}. */
   public Map<String, ChildEntry> currentIn(int segment) {
-    return guard.read(segment, () -> in(segment));
+    Map<String, ChildEntry> rows = rowsIn(segment);
+    return overlay(rows, guard.read(segment, () -> list(segment, true)));
   }
 
   /** The entry of a name, in whichever segment it was placed. */
   public Optional<ChildEntry> of(String child) {
+    return new ChildLocator(this, child)
+        .locate()
+        .map(ChildLocator.Location::entry)
+        .orElseGet(() -> Optional.ofNullable(rows(List.of(child)).get(child))
+            .flatMap(row -> EntryCodec.read(child, row)));
+  }
+
+  /** As {@link #of}, for a caller that has no use for a passivated child. Never reads the archive. */
+  public Optional<ChildEntry> ofUnarchived(String child) {
     return new ChildLocator(this, child).locate().flatMap(ChildLocator.Location::entry);
   }
 
@@ -103,19 +180,50 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** As {@link #state}, with its version. */
   public Optional<ChildEntry> stateEntry(String key) {
+    return currentState(key).entry();
+  }
+
+  /**
+   * The state of a child.
+   *
+   * @param archived whether the archive is known to have it
+   */
+  public record CurrentState(Optional<ChildEntry> entry, boolean archived) {}
+
+  /** As {@link #stateEntry}. */
+  public CurrentState currentState(String key) {
+    Optional<ChildEntry> copy = gridState(key);
     String stateKey = RegistryKey.stateOf(key);
-    return currentFrame(stateKey)
-        .map(frame ->
-            EntryCodec.read(stateKey, frame).orElseThrow(NewerStateException::unknownFormat));
+    Optional<ChildEntry> row = Optional.ofNullable(rows(List.of(stateKey)).get(stateKey))
+        .map(frame -> decodeState(stateKey, frame));
+    boolean archived = row.isPresent() && (copy.isEmpty() || !copy.get().isNewerThan(row.get()));
+    return new CurrentState(archived ? row : copy, archived);
+  }
+
+  /** As {@link #stateEntry}, from the data grid alone. */
+  public Optional<ChildEntry> gridState(String key) {
+    String stateKey = RegistryKey.stateOf(key);
+    return currentFrame(stateKey).map(frame -> decodeState(stateKey, frame));
+  }
+
+  private static ChildEntry decodeState(String key, byte[] frame) {
+    return EntryCodec.read(key, frame).orElseThrow(NewerStateException::unknownFormat);
   }
 
   /**
    * The tombstone horizon of a segment.
    *
-   * @param key the key of {@link TombstoneHorizon#NAME} in that segment
+   * @param keyOf gives the key of a name in that segment
    */
-  public TombstoneHorizon horizon(String key) {
-    return entry(RegistryKey.stateOf(key)).map(TombstoneHorizon::of).orElse(TombstoneHorizon.NONE);
+  public TombstoneHorizon horizon(UnaryOperator<String> keyOf) {
+    return horizonAt(keyOf.apply(TombstoneHorizon.NAME))
+        .and(horizonAt(keyOf.apply(TombstoneHorizon.RESIDENT_NAME)));
+  }
+
+  private TombstoneHorizon horizonAt(String key) {
+    return gridEntry(RegistryKey.stateOf(key))
+        .map(TombstoneHorizon::of)
+        .orElse(TombstoneHorizon.NONE);
   }
 
   /**
@@ -126,6 +234,8 @@ public final class ChildRegistry implements AutoCloseable {
     ReplicatedMap replicated = map;
     if (replicated != null) {
       new EntryPurger(replicated, horizon).remove(keys);
+      archive.ifPresent(
+          reader -> reader.purge(keys.stream().filter(RegistryKey::isPage).toList(), horizon));
     }
   }
 
@@ -145,18 +255,37 @@ public final class ChildRegistry implements AutoCloseable {
     return states;
   }
 
-  /** One of {@link #states}; null if there is none. */
+  /** One of {@link #states}, or its row in the archive; null if there is none. */
   public byte @Nullable [] stateFrame(String key) {
-    ReplicatedMap replicated = map;
-    return replicated == null ? null : replicated.get(key);
+    Optional<byte[]> copy = gridFrame(key);
+    return copy.isPresent() ? copy.get() : rows(List.of(key)).get(key);
   }
 
   /** Visits the entries of all names, with their {@link RegistryKey}s. */
   public void forEach(BiConsumer<String, ChildEntry> action) {
-    listAll(true, action);
+    if (!isIndexed()) {
+      listAll(true, action);
+      return;
+    }
+    for (int segment = 0; segment < requireNonNull(map).segmentCount(); segment++) {
+      Map<String, ChildEntry> entries = in(segment);
+      entries.values().removeIf(ChildEntry::isUnreadable);
+      entries.forEach(action);
+    }
   }
 
-  /** As {@code forEach}, without evicted children, all of which are passivated. Returns their number. */
+  private boolean isIndexed() {
+    return archive.filter(ArchiveReader::isIndexed).isPresent();
+  }
+
+  /** As {@link EntryArchive#countPassivated}; empty without an indexed archive. */
+  public OptionalLong countPassivated(Collection<String> exceptBeans) {
+    return isIndexed()
+        ? OptionalLong.of(archive.orElseThrow().countPassivated(exceptBeans))
+        : OptionalLong.empty();
+  }
+
+  /** As {@code forEach}, without evicted and archived children, all of which are passivated. Returns the number of evicted ones. */
   public long forEachResident(BiConsumer<String, ChildEntry> action) {
     return listAll(false, action);
   }
@@ -173,7 +302,21 @@ public final class ChildRegistry implements AutoCloseable {
 
   /** All entries of a segment except states, by {@link RegistryKey}, with placeholders for those in the format of a newer version. */
   public Map<String, ChildEntry> in(int segment) {
-    return list(segment, true).decoded();
+    Map<String, ChildEntry> rows = rowsIn(segment);
+    return overlay(rows, list(segment, true));
+  }
+
+  /** Precedes the read of the data grid, which keeps a child for minutes after its passivation. */
+  private Map<String, ChildEntry> rowsIn(int segment) {
+    return archive.map(reader -> reader.entries(segment)).orElse(Map.of());
+  }
+
+  private static Map<String, ChildEntry> overlay(
+      Map<String, ChildEntry> rows, SegmentListing listing) {
+    Map<String, ChildEntry> entries = listing.decoded();
+    rows.forEach(
+        (key, row) -> entries.merge(key, row, (copy, same) -> row.isNewerThan(copy) ? row : copy));
+    return entries;
   }
 
   public SegmentListing list(int segment, boolean withEvicted) {
@@ -191,10 +334,10 @@ public final class ChildRegistry implements AutoCloseable {
     return bytes.sum();
   }
 
-  /** As {@link ReplicatedMap#evicts}. */
+  /** Whether passivated children leave the heap, for a file or for the archive. */
   public boolean evicts() {
     ReplicatedMap replicated = map;
-    return replicated != null && replicated.evicts();
+    return replicated != null && (replicated.evicts() || archive.isPresent());
   }
 
   /** As {@link ReplicatedMap#mayContain}. */

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The table of a strict database store, as the home of the entries that the data grid does not hold: passivated children that are not placed,
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface EntryArchive {
 
-  /** Whether all rows are indexed, which {@link #passivated}, {@link #forEachDue} and {@link #countPassivated} require. Stays true. Never blocks. */
+  /** Whether all rows are indexed, which {@link #entries}, {@link #forEachDue} and {@link #countPassivated} require. Stays true. Never blocks. */
   boolean isIndexed();
 
   /** The stored entries of those keys that have one. */
@@ -34,8 +33,8 @@ public interface EntryArchive {
    */
   Set<String> release(Map<String, byte[]> entries, Duration age);
 
-  /** The entries of the passivated children of a segment, including the placed ones, without their states. */
-  Map<String, byte[]> passivated(int segment);
+  /** The entries of a segment, without states. A child that stays passivated, or is activated meanwhile, is never missing. */
+  Map<String, byte[]> entries(int segment);
 
   /**
    * Visits the passivated children of a segment in the order of their due times, until the action returns false. A child with cron ticks or
@@ -45,6 +44,6 @@ public interface EntryArchive {
    */
   void forEachDue(int segment, long fromMillis, BiPredicate<String, byte[]> more);
 
-  /** The number of passivated children of a bean, or of all beans for null. */
-  long countPassivated(@Nullable String bean);
+  /** The number of passivated children, or with beans, of those that are known to have another bean. */
+  long countPassivated(Collection<String> exceptBeans);
 }

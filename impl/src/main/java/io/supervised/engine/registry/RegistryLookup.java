@@ -30,7 +30,7 @@ public record RegistryLookup(ChildRegistry registry, ToIntFunction<String> homeO
   public TombstoneHorizon horizon(int segment) {
     return segment == HeldSegments.LOCAL
         ? TombstoneHorizon.NONE
-        : registry.horizon(key(segment, TombstoneHorizon.NAME));
+        : registry.horizon(name -> key(segment, name));
   }
 
   /** The {@code stateVersion} of a child's saved state; 0 if it has none. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,16 @@ public interface ReplicatedMap {
    */
   CompletionStage<Boolean> remove(String key, byte[] expected);
 
+  /** The store's table, if it may have entries that this map lacks. No other method reads it. */
+  default Optional<EntryArchive> archive() {
+    return Optional.empty();
+  }
+
+  /** As {@link #remove}, but the {@link #archive} keeps its row. */
+  default CompletionStage<Boolean> forget(String key, byte[] expected) {
+    return CompletableFuture.completedStage(false);
+  }
+
   byte @Nullable [] get(String key);
 
   void forEach(BiConsumer<String, byte[]> action);
@@ -62,6 +73,11 @@ public interface ReplicatedMap {
 
   /** Reads one segment. */
   void forEachIn(int segment, BiConsumer<String, byte[]> action);
+
+  /** The number of segments. Needed only with an {@link #archive}. */
+  default int segmentCount() {
+    throw new UnsupportedOperationException();
+  }
 
   /** Lists one segment without its states. */
   default SegmentListing list(int segment, boolean withEvicted) {

@@ -64,6 +64,7 @@ final class Activation {
   private Instant startTime = Instant.EPOCH;
   private boolean outdated;
   private StartCause cause = StartCause.OTHER;
+  private boolean woken;
   private long starts;
 
   /** The pending work of the last state that this activation wrote; a child is saved before it is passivated. */
@@ -155,6 +156,7 @@ final class Activation {
 
   void begin() {
     outdated = false;
+    woken = cause == StartCause.WAKE;
     record.group().onStart();
     Token next = nextToken();
     starts++;
@@ -175,7 +177,11 @@ final class Activation {
     if (phase == Phase.STARTING && activation.equals(token)) {
       phase = Phase.ACTIVE;
       ChildEntry before = decision.entry();
-      report(ChildState.ACTIVE);
+      if (woken && context.storage().isArchived()) {
+        decision.reportUnversioned(record.report(ChildState.ACTIVE, activation));
+      } else {
+        report(ChildState.ACTIVE);
+      }
       record.reportStarted(activation, startTime, before);
       startTime = Instant.EPOCH; // not read again
     }
@@ -223,6 +229,18 @@ final class Activation {
             .whenReplicated()
             .thenApply(known -> known ? WriteOutcome.NOT_NEEDED : WriteOutcome.LEASE_LOST)
         : WriteOutcome.SUPERSEDED.completed();
+  }
+
+  /**
+   * As {@link SegmentSupervisor#keepState}. After a failover the state is written nevertheless, which fences a late write of the previous holder. A
+   * passivated child has no such write in flight.
+   */
+  CompletionStage<WriteOutcome> keepState(Token activation, Snapshot state) {
+    if (!woken || hasEnded(activation) || !ownsState() || !context.storage().mayWrite()) {
+      return writeState(activation, state, null);
+    }
+    work = PendingWork.of(state);
+    return withDueTime(WriteOutcome.REPLICATED.completed());
   }
 
   /** The last snapshot follows the decision to passivate, and may change the time to wake the child. */

@@ -104,7 +104,7 @@ final class Compaction {
     if (horizon != null && awaited.isEmpty()) {
       var unused = context
           .storage()
-          .writeState(TombstoneHorizon.NAME, horizon.entry(grant.nextWrite()))
+          .writeState(context.storage().horizonName(), horizon.entry(grant.nextWrite()))
           .thenAccept(outcome -> end(horizon, outcome.isSafe()));
     }
   }

@@ -34,10 +34,15 @@ public final class EvictedNames {
     this.context = context;
   }
 
-  /** A read of the segment has omitted this many children. */
-  public void omitted(int children) {
+  /**
+   * Records what a read of the segment has omitted.
+   *
+   * @param children the number of evicted children in the data grid
+   * @param any whether there may be omitted children at all, in the data grid or in the archive
+   */
+  public void omitted(int children, boolean any) {
     estimate = children;
-    if (children > 0) {
+    if (any) {
       inUse = true;
     }
   }

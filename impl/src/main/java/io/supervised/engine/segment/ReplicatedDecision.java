@@ -143,6 +143,19 @@ final class ReplicatedDecision {
     report(report, record.history());
   }
 
+  /**
+   * Reports a status under the version of the acknowledged decision, so that the store does not write the row again. A successor treats a starting
+   * child like an active one, so it does not depend on this report.
+   */
+  void reportUnversioned(ChildInfo report) {
+    if (replicated && isWrittenByThisHolder() && entry.history().equals(record.history())) {
+      put(new ChildEntry(
+          entry.desired(), entry.decided(), entry.written(), report, entry.history()));
+    } else {
+      report(report);
+    }
+  }
+
   private void report(@Nullable ChildInfo report, SupervisionHistory history) {
     Version now = grant.nextWrite();
     announced = announced == null ? now : announced;

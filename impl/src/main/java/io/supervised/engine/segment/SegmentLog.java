@@ -1,6 +1,7 @@
 package io.supervised.engine.segment;
 
 import io.supervised.RestartLimit;
+import io.supervised.StateUnavailableException;
 import io.supervised.StoreOutcomeUnknownException;
 import io.supervised.SupervisedException;
 import java.lang.invoke.MethodHandles;
@@ -59,6 +60,12 @@ public interface SegmentLog extends BasicLogger {
           + " The entry is unchanged, the child does not run here, and operations on it wait."
           + " Upgrade this node, or stop it so that a newer node takes over")
   void unread(String child);
+
+  @Message(
+      id = 357,
+      value =
+          "The passivated children of segment %d cannot be read, because the store is unavailable. See the problem list for the cause")
+  StateUnavailableException archiveUnavailable(int segment);
 
   @Message(
       id = 1850,

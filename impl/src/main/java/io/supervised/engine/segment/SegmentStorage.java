@@ -30,6 +30,11 @@ public interface SegmentStorage {
   /** Removes tombstones from the registry. */
   void purge(List<String> children, TombstoneHorizon horizon);
 
+  /** The name under which a compaction writes its {@link TombstoneHorizon}. */
+  default String horizonName() {
+    return TombstoneHorizon.NAME;
+  }
+
   /** Reads the replicated state that a child has left in another segment; completed on the thread of the segments. */
   CompletionStage<Optional<DesiredState.SavedState>> readStateFrom(int segment, String child);
 
@@ -52,6 +57,11 @@ public interface SegmentStorage {
 
   /** Whether passivated children are evicted at all. */
   default boolean evicts() {
+    return false;
+  }
+
+  /** Whether a database has every acknowledged write of the segment, and may have the only copy of its passivated children. */
+  default boolean isArchived() {
     return false;
   }
 

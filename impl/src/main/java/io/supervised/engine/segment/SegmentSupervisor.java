@@ -237,9 +237,16 @@ public final class SegmentSupervisor {
    */
   public void compact(Map<String, ChildEntry> entries) {
     if (mayDecide()) {
+      adopt(entries);
+      compaction.begin();
+    }
+  }
+
+  /** Applies registry entries that an open segment may have missed. */
+  public void adopt(Map<String, ChildEntry> entries) {
+    if (phase == Phase.OPEN) {
       entries.forEach(names::learn);
       names.children().forEach(this::reconcile);
-      compaction.begin();
     }
   }
 
@@ -304,6 +311,14 @@ public final class SegmentSupervisor {
     return controller == null
         ? WriteOutcome.ACTIVATION_ENDED.completed()
         : controller.activation().writeState(token, state, unchangedSince);
+  }
+
+  /** As {@link #writeState}, for a state that the store is known to have. */
+  public CompletionStage<WriteOutcome> keepState(String child, Token token, Snapshot state) {
+    ChildController controller = names.controller(child);
+    return controller == null
+        ? WriteOutcome.ACTIVATION_ENDED.completed()
+        : controller.activation().keepState(token, state);
   }
 
   /** Assigns the state of an activation the next version without writing it; empty if the activation has ended. */

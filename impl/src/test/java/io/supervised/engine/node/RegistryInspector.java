@@ -1,7 +1,9 @@
 package io.supervised.engine.node;
 
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.TombstoneHorizon;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,11 +26,23 @@ public final class RegistryInspector {
   /** Whether exactly these children have left both the data grid's heap and the segments of a node that holds them all. */
   public static boolean areEvicted(Node node, List<String> children) {
     return node.parts.registry.forEachResident((key, entry) -> {}) == children.size()
-        && children.stream()
-            .allMatch(child -> node.parts
-                .segments
-                .openFor(child)
-                .filter(segment -> segment.evicted().isUnresolved(child))
-                .isPresent());
+        && children.stream().allMatch(child -> isUnresolved(node, child));
+  }
+
+  public static ChildRegistry registry(Node node) {
+    return node.parts.registry;
+  }
+
+  public static void evictFromGrid(Node node) {
+    node.parts.segments.maintenance().evictFromGrid(Duration.ZERO);
+  }
+
+  /** Whether the node holds the segment of a name, and would have to look the name up. */
+  public static boolean isUnresolved(Node node, String child) {
+    return node.parts
+        .segments
+        .openFor(child)
+        .filter(segment -> segment.evicted().isUnresolved(child))
+        .isPresent();
   }
 }

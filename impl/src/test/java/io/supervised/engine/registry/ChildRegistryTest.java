@@ -133,7 +133,7 @@ class ChildRegistryTest {
     registry.open(map, listener);
     map.entries.put("x", new byte[] {99, 1, 2, 3});
     assertThat(registry.in(1)).containsExactly(Map.entry("x", ChildEntry.unreadable()));
-    assertThat(registry.entryOrUnreadable("x")).contains(ChildEntry.unreadable());
+    assertThat(registry.currentInGrid("x")).contains(ChildEntry.unreadable());
     assertThat(registry.entry("x")).isEmpty();
     assertThat(registry.of("x")).isEmpty();
   }

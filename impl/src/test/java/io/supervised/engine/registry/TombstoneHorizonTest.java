@@ -33,9 +33,9 @@ class TombstoneHorizonTest {
   @Test
   void the_horizon_is_stored_in_the_registry_but_not_listed() {
     registry.open(map, new RecordingWriteListener());
-    assertThat(registry.horizon(TombstoneHorizon.NAME)).isEqualTo(TombstoneHorizon.NONE);
+    assertThat(registry.horizon(name -> name)).isEqualTo(TombstoneHorizon.NONE);
     registry.put(RegistryKey.stateOf(TombstoneHorizon.NAME), horizon.entry(written(3, 1)));
-    await().atMost(SOON).until(() -> registry.horizon(TombstoneHorizon.NAME).equals(horizon));
+    await().atMost(SOON).until(() -> registry.horizon(name -> name).equals(horizon));
     assertThat(registry.in(0)).isEmpty();
   }
 

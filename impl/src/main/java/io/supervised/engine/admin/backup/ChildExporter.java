@@ -14,6 +14,7 @@ import io.supervised.engine.registry.SavedChild;
 import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.segment.RestoreOrder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -43,14 +44,14 @@ final class ChildExporter {
       String key = lookup.key(segment, name);
       // read before the entry: live entries are rewritten before a horizon passes them
       TombstoneHorizon horizon = horizons.computeIfAbsent(segment, lookup::horizon);
-      ChildEntry entry = read(key, name).orElse(null);
+      ChildEntry entry = read(key, name, horizon).orElse(null);
       if (entry == null
           || horizon.hides(entry)
           || (entry.isTemporary() && !RestoreOrder.isOccupied(entry))) {
         return Optional.empty();
       }
       if (!(entry.desired() instanceof DesiredState.Placed)) {
-        Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name);
+        Optional<ChildEntry> state = read(RegistryKey.stateOf(key), name, horizon);
         if (state.isEmpty() || !isAhead(state.get(), entry)) {
           Optional<ChildEntry> whole = state
               .filter(kept -> belongsTo(kept, entry))
@@ -84,8 +85,9 @@ final class ChildExporter {
     return Ledger.refersToPage(state.stateOf(state.desired().startId()));
   }
 
-  private Optional<ChildEntry> read(String key, String name) {
-    Optional<ChildEntry> entry = lookup.registry().entryOrUnreadable(key);
+  private Optional<ChildEntry> read(String key, String name, TombstoneHorizon horizon) {
+    Optional<ChildEntry> entry =
+        Optional.ofNullable(lookup.registry().current(List.of(key), horizon).get(key));
     if (entry.filter(ChildEntry::isUnreadable).isPresent()) {
       throw BackupLog.LOG.unreadableEntry(name);
     }

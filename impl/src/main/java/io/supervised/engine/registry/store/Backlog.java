@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -105,20 +106,32 @@ final class Backlog {
   }
 
   void written(List<EntryChange> changes) {
+    notifying(callbacks -> changes.forEach(change -> written(change, callbacks)));
+  }
+
+  /** Drops a change as if it were written, unless its acknowledgement depends on the store. Returns whether it has. */
+  boolean dropUnlessConfirming(EntryChange change) {
+    AtomicBoolean dropped = new AtomicBoolean();
     notifying(callbacks -> {
-      for (EntryChange change : changes) {
-        DirtyEntry entry = find(change.key());
-        if (entry != null) {
-          boolean hasWaiters = !behind.containsKey(change.key()) && !suspended;
-          remove(change.key());
-          if (!entry.written(
-              change, callbacks)) { // to the tail, or busy keys would starve the others
-            boolean horizon = TombstoneHorizon.isKey(change.key());
-            (horizon ? isolated : hasWaiters ? awaited : behind).put(change.key(), entry);
-          }
-        }
+      DirtyEntry entry = find(change.key());
+      if (entry == null || !entry.isConfirming()) {
+        written(change, callbacks);
+        dropped.set(true);
       }
     });
+    return dropped.get();
+  }
+
+  private void written(EntryChange change, List<Runnable> callbacks) {
+    DirtyEntry entry = find(change.key());
+    if (entry != null) {
+      boolean hasWaiters = !behind.containsKey(change.key()) && !suspended;
+      remove(change.key());
+      if (!entry.written(change, callbacks)) { // to the tail, or busy keys would starve the others
+        boolean horizon = TombstoneHorizon.isKey(change.key());
+        (horizon ? isolated : hasWaiters ? awaited : behind).put(change.key(), entry);
+      }
+    }
   }
 
   synchronized void isolate(EntryChange change) {

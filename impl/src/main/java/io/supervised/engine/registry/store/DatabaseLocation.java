@@ -102,7 +102,7 @@ final class DatabaseLocation implements StoreLocation {
         table, new TransactionRunner(dataSource, EntryTable.DEFINITION), TableMigration.SETTLING);
     private final RollbackDetector timeline =
         new RollbackDetector(table, () -> stale.set(true), migration::observe);
-    private final RowWriter writer = new RowWriter(table, timeline);
+    private final RowWriter writer;
 
     /** Separate, so that checks which hang do not count against the writes. */
     private final TransactionRunner checks =
@@ -114,6 +114,7 @@ final class DatabaseLocation implements StoreLocation {
     private volatile Map<String, byte[]> known = Map.of();
 
     TableBackend(FailurePolicy policy) {
+      this.writer = new RowWriter(table, timeline, policy.refuses());
       this.limit = policy.hardLimit();
       this.refuses = policy.refuses();
     }

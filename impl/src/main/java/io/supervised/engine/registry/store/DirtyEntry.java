@@ -38,6 +38,12 @@ final class DirtyEntry {
     waiting.add(waiter);
   }
 
+  /** Whether a writer distinguishes a stored change from an overdue one. */
+  boolean isConfirming() {
+    return !overdue.isEmpty()
+        || waiting.stream().anyMatch(waiter -> !waiter.stored().equals(waiter.overdue()));
+  }
+
   /** Counts a tick of the watchdog, and returns for how many ticks a writer has been waiting. */
   int tick() {
     return waiting.isEmpty() ? 0 : ++ticksWaited;

@@ -6,7 +6,9 @@ import static java.util.Objects.requireNonNull;
 import io.supervised.engine.base.jdbc.EntryIndexes;
 import io.supervised.engine.base.jdbc.TableDefinition;
 import io.supervised.engine.base.jdbc.Tables;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.JournalFormat.Origin;
 import io.supervised.engine.registry.store.RowIndex.Column;
 import java.nio.ByteBuffer;
@@ -81,6 +83,14 @@ final class EntryTable {
   /** Makes writes fill the columns of {@link RowIndex}, whenever {@link #detectColumns} has found them. */
   void indexBy(ToIntFunction<String> segments) {
     segmentOfKey = segments;
+  }
+
+  /** The key of the {@linkplain TombstoneHorizon#RESIDENT_NAME second horizon} that applies to a child; empty if it is placed. */
+  Optional<String> residentHorizonOf(String key) {
+    return Optional.ofNullable(segmentOfKey)
+        .filter(any -> ArchiveReader.covers(key))
+        .map(segments -> TombstoneHorizon.stateKey(
+            TombstoneHorizon.RESIDENT_NAME, segments.applyAsInt(key), segments));
   }
 
   void detectColumns(Connection connection) throws SQLException {

@@ -23,9 +23,16 @@ final class IsolatedWrites {
   private final Backlog backlog;
   private final StoreStatus status;
   private final Store.Lookup registry;
+  private final boolean refuses;
   private final Map<String, Failed> failed = new HashMap<>();
 
-  IsolatedWrites(StoreBackend backend, Backlog backlog, StoreStatus status, Store.Lookup registry) {
+  IsolatedWrites(
+      StoreBackend backend,
+      Backlog backlog,
+      StoreStatus status,
+      Store.Lookup registry,
+      boolean refuses) {
+    this.refuses = refuses;
     this.backend = backend;
     this.backlog = backlog;
     this.status = status;
@@ -72,6 +79,11 @@ final class IsolatedWrites {
           status.written(change.key());
           backlog.written(List.of(change));
         }
+      } else if (refuses && backlog.dropUnlessConfirming(change)) {
+        // A stale replica of an archived child. A second cluster shows when a holder asks for a
+        // confirmation.
+        failed.remove(change.key());
+        status.written(change.key());
       } else {
         failed(change, () -> status.foreign(change));
       }

@@ -76,7 +76,7 @@ final class RowIndex {
     return EntryTable.sha256(bean).substring(0, BEAN_HASH_LENGTH);
   }
 
-  private static Optional<ChildEntry> decode(EntryChange change) {
+  static Optional<ChildEntry> decode(EntryChange change) {
     try {
       return EntryCodec.read(change.key(), change.entry());
     } catch (UncheckedIOException damaged) { // it stays resident, and its reader reports it

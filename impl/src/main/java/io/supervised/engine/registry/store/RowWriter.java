@@ -2,7 +2,10 @@ package io.supervised.engine.registry.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.EntryCodec;
 import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TombstoneHorizon;
 import io.supervised.engine.registry.store.EntryTable.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -26,12 +30,15 @@ final class RowWriter {
 
   private final EntryTable table;
   private final RollbackDetector timeline;
+  private final boolean archives;
   private final Map<String, String> lastSeen = LruMap.withCapacity(CACHED_ROWS);
 
   /** The keys whose last write found the row locked. A retry checks the lock first, so that many locked rows do not add up their waits. */
   private final Set<String> locked = ConcurrentHashMap.newKeySet();
 
-  RowWriter(EntryTable table, RollbackDetector timeline) {
+  /** {@code archives} says that the table may have the only copy of a passivated child. */
+  RowWriter(EntryTable table, RollbackDetector timeline, boolean archives) {
+    this.archives = archives;
     this.table = table;
     this.timeline = timeline;
   }
@@ -40,8 +47,10 @@ final class RowWriter {
   Map<String, String> write(Connection connection, List<EntryChange> changes) throws SQLException {
     RowStatements statements = RowStatements.own(table, connection);
     // all nodes lock rows in the same order
-    List<Row> rows =
-        changes.stream().map(table::row).sorted(Comparator.comparing(Row::id)).toList();
+    List<Row> rows = withoutPurged(connection, changes).stream()
+        .map(table::row)
+        .sorted(Comparator.comparing(Row::id))
+        .toList();
     if (changes.stream().map(EntryChange::key).anyMatch(locked::remove)) {
       requireUnlocked(connection, rows, false);
     }
@@ -66,6 +75,42 @@ final class RowWriter {
     }
   }
 
+  /**
+   * No horizon hides the row of an archived child, so a node with a stale replica must not write one that was purged. A live child's entry is never
+   * older than the horizon unless its row exists.
+   */
+  private List<EntryChange> withoutPurged(Connection connection, List<EntryChange> changes)
+      throws SQLException {
+    Map<String, ChildEntry> passivated = new HashMap<>();
+    for (EntryChange change : changes) {
+      if (archives && !change.removal() && !RegistryKey.isState(change.key())) {
+        RowIndex.decode(change)
+            .filter(ChildEntry::isPassivated)
+            .ifPresent(entry -> passivated.put(change.key(), entry));
+      }
+    }
+    Map<String, String> horizonKeys = new HashMap<>();
+    passivated
+        .keySet()
+        .forEach(key ->
+            table.residentHorizonOf(key).ifPresent(horizon -> horizonKeys.put(key, horizon)));
+    if (horizonKeys.isEmpty()) {
+      return changes;
+    }
+    Map<String, byte[]> horizons = table.decode(table.contents(
+        connection, horizonKeys.values().stream().distinct().map(table::id).toList()));
+    passivated
+        .entrySet()
+        .removeIf(
+            child -> Optional.ofNullable(horizons.get(horizonKeys.getOrDefault(child.getKey(), "")))
+                .flatMap(row -> EntryCodec.read(TombstoneHorizon.RESIDENT_NAME, row))
+                .filter(row -> TombstoneHorizon.of(row).hidesCopy(child.getValue()))
+                .isEmpty());
+    return changes.stream()
+        .filter(change -> !passivated.containsKey(change.key()))
+        .toList();
+  }
+
   /** {@code blocked} says that one of the rows was locked just now. If it is no visible row, another transaction is inserting it. */
   private void requireUnlocked(Connection connection, List<Row> rows, boolean blocked)
       throws SQLException {
@@ -86,7 +131,7 @@ final class RowWriter {
       throws SQLException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Map<String, String> stored = stored(statements.connection, rows, attempt == 0);
-      if (statements.apply(rows.stream().filter(row -> replaces(row, stored)).toList(), stored)) {
+      if (statements.apply(rows.stream().filter(row -> changes(row, stored)).toList(), stored)) {
         return committed(rows, stored);
       }
     }
@@ -99,7 +144,7 @@ final class RowWriter {
     List<Row> unknown = new ArrayList<>();
     for (Row row : rows) {
       String cached = lastSeen.get(row.id());
-      if (useCache && cached != null && cached.compareTo(row.newness()) <= 0) {
+      if (useCache && cached != null && cached.compareTo(row.newness()) < 0) {
         stored.put(row.id(), cached);
       } else {
         unknown.add(row);
@@ -119,6 +164,12 @@ final class RowWriter {
 
   private static boolean replaces(Row row, Map<String, String> stored) {
     return row.newness().compareTo(stored.getOrDefault(row.id(), "")) >= 0;
+  }
+
+  /** A row with the same newness was just read, and need not be written again. */
+  private static boolean changes(Row row, Map<String, String> stored) {
+    return replaces(row, stored)
+        && (row.change().removal() || !row.newness().equals(stored.get(row.id())));
   }
 
   private Map<String, String> committed(List<Row> rows, Map<String, String> stored) {

@@ -71,7 +71,7 @@ final class StoreWriter {
     this.all = all;
     this.registry = registry;
     this.status = new StoreStatus(backend, policy.refuses(), clock);
-    this.isolated = new IsolatedWrites(backend, backlog, status, registry);
+    this.isolated = new IsolatedWrites(backend, backlog, status, registry, policy.refuses());
     this.synchronizer = new StoreSynchronizer(backend, backlog, status, all);
     String name = "supervised-" + node + "-store";
     this.thread = DaemonThreads.create(this::work, name);

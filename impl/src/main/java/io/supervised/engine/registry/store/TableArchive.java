@@ -22,7 +22,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Queries the table through the columns of {@link RowIndex}. A status is a literal, so that PostgreSQL uses its partial indexes. Thread-safe. */
 final class TableArchive implements EntryArchive {
@@ -117,11 +116,14 @@ final class TableArchive implements EntryArchive {
   }
 
   @Override
-  public Map<String, byte[]> passivated(int segment) {
+  public Map<String, byte[]> entries(int segment) {
     return query(connection -> {
       Map<String, byte[]> entries = new HashMap<>();
-      table.read(
-          connection, " AND status = " + PASSIVATED + " AND segment_no = " + segment, entries::put);
+      for (int status : List.of(PASSIVATED, RESIDENT)) { // in the order of an activation
+        table.read(
+            connection, " AND status = " + status + " AND segment_no = " + segment, entries::put);
+      }
+      entries.keySet().removeIf(RegistryKey::isState);
       return entries;
     });
   }
@@ -155,13 +157,14 @@ final class TableArchive implements EntryArchive {
   }
 
   @Override
-  public long countPassivated(@Nullable String bean) {
-    String sql = "SELECT COUNT(*)" + OF_PASSIVATED;
-    String cluster = table.origin().cluster();
-    return query(connection -> bean == null
-        ? EntryTable.number(connection, sql, cluster)
-        : EntryTable.number(
-            connection, sql + " AND bean_hash = ?", cluster, RowIndex.beanHash(bean)));
+  public long countPassivated(Collection<String> exceptBeans) {
+    String sql = "SELECT COUNT(*)" + OF_PASSIVATED
+        + (exceptBeans.isEmpty()
+            ? ""
+            : exceptBeans.stream()
+                .map(RowIndex::beanHash) // hexadecimal, so safe as a literal
+                .collect(Collectors.joining("', '", " AND bean_hash NOT IN ('", "')")));
+    return query(connection -> EntryTable.number(connection, sql, table.origin().cluster()));
   }
 
   private <V> V query(TransactionRunner.Work<V> work) {

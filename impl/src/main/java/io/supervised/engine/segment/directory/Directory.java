@@ -112,7 +112,7 @@ public final class Directory {
   }
 
   private boolean isGivenUp(String child) {
-    return registry.of(child).filter(ChildEntry::isGivenUp).isPresent();
+    return registry.ofUnarchived(child).filter(ChildEntry::isGivenUp).isPresent();
   }
 
   private boolean isCauseOfGiveUp(String child) {
@@ -190,7 +190,7 @@ public final class Directory {
   }
 
   public Optional<ChildInfo> find(String name) {
-    return registry.of(name).flatMap(entry -> describe(name, entry, segmentOf(name)));
+    return registry.ofUnarchived(name).flatMap(entry -> describe(name, entry, segmentOf(name)));
   }
 
   /** The specification of a child: the stored one, or the one that its bean declares. */

@@ -7,6 +7,8 @@ import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,9 @@ public final class PassivatedChildren {
     if (scope
         .supervisors()
         .isEmpty()) { // all names are in this scope, so evicted ones need not be read
-      count.addAndGet(registry.forEachResident(counter));
+      OptionalLong indexed = registry.countPassivated(Set.of());
+      count.addAndGet(
+          indexed.isPresent() ? indexed.getAsLong() : registry.forEachResident(counter));
     } else {
       registry.forEach(counter);
     }

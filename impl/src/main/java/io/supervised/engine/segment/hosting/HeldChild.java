@@ -83,7 +83,7 @@ public final class HeldChild {
       Map<String, ChildEntry> entries = new HashMap<>();
       segment.supervisor().forEachPassivated(entries::put);
       if (segment.supervisor().isOpen() && segment.storage().evicts()) {
-        host.reader().all(segment.number).entries().forEach(entries::putIfAbsent);
+        host.reader().passivated(segment.number).forEach(entries::putIfAbsent);
       }
       entries.values().removeIf(entry -> !entry.isPassivated());
       entries.forEach(action);

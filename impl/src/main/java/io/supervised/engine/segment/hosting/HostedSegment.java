@@ -7,6 +7,7 @@ import io.supervised.engine.child.StateOperations;
 import io.supervised.engine.child.bean.OnDemand;
 import io.supervised.engine.core.Effect.AwaitIdle;
 import io.supervised.engine.core.State;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.SegmentChildren;
 import io.supervised.engine.segment.SegmentContext;
@@ -21,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostedSegment implements SegmentChildren {
 
-  final int number;
+  public final int number;
   final SegmentHost host;
 
   private final SegmentSupervisor supervisor;
@@ -81,7 +82,7 @@ public final class HostedSegment implements SegmentChildren {
 
   /** As {@link RegistryStorage#scan}. */
   public <T> CompletionStage<Boolean> scan(
-      Function<Map<String, ChildEntry>, T> summary, Consumer<T> result) {
+      BiFunction<Map<String, ChildEntry>, Optional<ArchiveReader>, T> summary, Consumer<T> result) {
     return storage.scan(summary, result);
   }
 

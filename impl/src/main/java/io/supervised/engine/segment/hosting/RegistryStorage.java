@@ -6,6 +6,7 @@ import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
 import io.supervised.engine.core.WriteRule;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.InFlightWrites;
@@ -19,14 +20,15 @@ import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.SegmentStorage;
 import io.supervised.engine.segment.SegmentSupervisor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -35,11 +37,14 @@ import java.util.function.Supplier;
  */
 final class RegistryStorage implements SegmentStorage {
 
+  static final int ARCHIVE_LEVEL = 3;
+
   private static final long WRITE_RETRY_MILLIS = 20;
   private static final long ROW_RETRY_MILLIS = 500;
   private static final long LOAD_RETRY_MILLIS = 10;
   private static final long AWAIT_REPLICA_MILLIS = 200;
   private static final long REFRESH_RETRY_MILLIS = 200;
+  private static final long COMPLETE_RETRY_MILLIS = 500;
 
   private final HostedSegment segment;
   private final int number;
@@ -47,7 +52,12 @@ final class RegistryStorage implements SegmentStorage {
   private final PassivationListener passivation;
   final InFlightWrites writes = new InFlightWrites();
   final SegmentStates states;
+  private final List<Lookup> lookups = new ArrayList<>();
   private int reads;
+  private boolean lookingUp;
+  private boolean completing;
+
+  private record Lookup(String name, CompletableFuture<Optional<ChildEntry>> entry) {}
 
   RegistryStorage(HostedSegment segment) {
     this.segment = segment;
@@ -84,7 +94,9 @@ final class RegistryStorage implements SegmentStorage {
 
   /** Reads the segment without its evicted children, except for those that the supervisor has loaded. */
   private SegmentReader.Names resident() {
-    return host.reader().resident(number, segment.supervisor().evicted()::resolved);
+    return host.reader()
+        .resident(
+            number, segment.supervisor().evicted()::resolved, host.children().isStoreRefusing());
   }
 
   boolean isReading() {
@@ -122,11 +134,16 @@ final class RegistryStorage implements SegmentStorage {
             source,
             names -> host.threads().execute(() -> {
               reads--;
-              segment.supervisor().evicted().omitted(names.omitted());
-              if (names.omitted() > 0) {
+              boolean hasMore =
+                  names.omitted() > 0 || host.reader().archiveOf(number).isPresent();
+              segment.supervisor().evicted().omitted(names.omitted(), hasMore);
+              if (hasMore) {
                 passivation.invalidate();
               }
               known.accept(names.entries());
+              if (!names.complete()) {
+                completeLater();
+              }
             }),
             failed -> host.threads().execute(() -> {
               reads--;
@@ -134,24 +151,74 @@ final class RegistryStorage implements SegmentStorage {
             }));
   }
 
-  /** Reduces all entries to a summary on another thread, so that no segment waits to open. Completes with whether they were read. */
+  /** Reads the names that an open segment has omitted while the archive was unavailable, so that their children run again. */
+  private void completeLater() {
+    if (!completing) {
+      completing = true;
+      host.threads().after(COMPLETE_RETRY_MILLIS, () -> {
+        completing = false;
+        if (segment.supervisor().isOpen()) {
+          read(
+              () -> current(this::resident),
+              segment.supervisor()::adopt,
+              failed -> completeLater());
+        }
+      });
+    }
+  }
+
+  /**
+   * Reduces the entries in the data grid, and what it needs of the archive, to a summary. Reads on another thread, so that no segment waits to open.
+   * Completes with whether they were read.
+   */
   <T> CompletionStage<Boolean> scan(
-      Function<Map<String, ChildEntry>, T> summary, Consumer<T> result) {
+      BiFunction<Map<String, ChildEntry>, Optional<ArchiveReader>, T> summary, Consumer<T> result) {
     reads++;
-    return offload(() -> summary.apply(all().entries())).handle((found, failure) -> {
-      reads--;
-      if (failure == null) {
-        result.accept(found);
-      } else {
-        SegmentLog.LOG.debugf(failure, "segment %d not scanned", number);
-      }
-      return failure == null;
-    });
+    return offload(() -> summary.apply(all().entries(), host.reader().archiveOf(number)))
+        .handle((found, failure) -> {
+          reads--;
+          if (failure == null) {
+            result.accept(found);
+          } else {
+            SegmentLog.LOG.debugf(failure, "segment %d not scanned", number);
+          }
+          return failure == null;
+        });
   }
 
   @Override
   public CompletionStage<Optional<ChildEntry>> lookUp(String name) {
-    return offload(() -> current(() -> host.reader().entry(number, name)));
+    Lookup lookup = new Lookup(name, new CompletableFuture<>());
+    lookups.add(lookup);
+    lookUpWaiting();
+    return lookup.entry();
+  }
+
+  /** The names that accumulate during a read form the next one. */
+  private void lookUpWaiting() {
+    if (lookingUp || lookups.isEmpty()) {
+      return;
+    }
+    List<Lookup> batch = List.copyOf(lookups);
+    lookups.clear();
+    lookingUp = true;
+    var unused = offload(() -> current(
+            () -> host.reader().lookUp(number, batch.stream().map(Lookup::name).toList())))
+        .whenComplete((found, failure) -> {
+          for (Lookup each : batch) {
+            host.children()
+                .problems()
+                .lookedUp(
+                    each.name(), failure instanceof StateUnavailableException ? failure : null);
+            if (failure == null) {
+              each.entry().complete(Optional.ofNullable(found.get(each.name())));
+            } else {
+              each.entry().completeExceptionally(failure);
+            }
+          }
+          lookingUp = false;
+          lookUpWaiting();
+        });
   }
 
   /** Completes on the thread of the segments, also after a failure; is cancelled if the node has stopped. */
@@ -190,6 +257,11 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public boolean evicts() {
     return number != HeldSegments.LOCAL && host.registry().evicts();
+  }
+
+  @Override
+  public boolean isArchived() {
+    return host.reader().archiveOf(number).isPresent();
   }
 
   @Override
@@ -288,6 +360,18 @@ final class RegistryStorage implements SegmentStorage {
   @Override
   public void purge(List<String> children, TombstoneHorizon horizon) {
     host.reader().purge(number, children, horizon);
+  }
+
+  /** From format level 3 on, any member may find the archive indexed and drop children from the data grid. */
+  @Override
+  public String horizonName() {
+    return host.reader()
+            .archiveOf(number)
+            .filter(
+                archive -> archive.isIndexed() || host.children().rollout().allows(ARCHIVE_LEVEL))
+            .isPresent()
+        ? TombstoneHorizon.RESIDENT_NAME
+        : TombstoneHorizon.NAME;
   }
 
   @Override

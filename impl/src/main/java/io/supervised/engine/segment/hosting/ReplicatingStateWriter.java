@@ -4,6 +4,7 @@ import io.supervised.engine.child.state.StateWriter;
 import io.supervised.engine.child.state.WriteOutcome;
 import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.RegistryLookup;
 import io.supervised.engine.registry.Version;
@@ -27,6 +28,9 @@ final class ReplicatingStateWriter implements StateWriter {
    */
   private volatile @Nullable Version restoredVersion;
 
+  /** The restored state if the archive has it, until another one is written; otherwise null. */
+  private volatile @Nullable Snapshot archived;
+
   ReplicatingStateWriter(
       SegmentHost host, int segment, SegmentStates states, StartRequest activation) {
     this.host = host;
@@ -37,12 +41,19 @@ final class ReplicatingStateWriter implements StateWriter {
 
   @Override
   public Snapshot open() {
-    Optional<ChildEntry> saved = states.read(activation.child());
+    ChildRegistry.CurrentState current = states.readFor(activation);
+    Optional<ChildEntry> saved = current.entry();
     Version changed = saved.map(ChildEntry::decided).orElse(Version.NONE);
     restoredVersion = host.restored().mayBeOutdated(changed) ? changed : null;
     Snapshot record =
         saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
     states.seen(activation.child(), record);
+    archived = current.archived()
+            && saved
+                .filter(entry -> entry.desired().startId().equals(activation.startId()))
+                .isPresent()
+        ? record
+        : null;
     return record;
   }
 
@@ -53,6 +64,13 @@ final class ReplicatingStateWriter implements StateWriter {
       restoredVersion = null;
     }
     states.seen(activation.child(), state);
+    if (state.hasSameContent(archived)) {
+      return host.askDirectly(
+          segment,
+          WriteOutcome.LEASE_LOST,
+          holder -> holder.keepState(activation.child(), activation.token(), state));
+    }
+    archived = null;
     Version unchangedSince = restoredVersion;
     return host.askDirectly(
         segment,

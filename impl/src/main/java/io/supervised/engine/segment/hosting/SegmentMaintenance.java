@@ -1,9 +1,18 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.core.FormatLevels;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.core.Member;
+import io.supervised.engine.registry.ArchiveReader;
+import io.supervised.engine.registry.GridEvictor;
 import io.supervised.engine.segment.EvictedNames;
 import io.supervised.engine.segment.SegmentLog;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -14,7 +23,11 @@ public final class SegmentMaintenance {
   /** Compaction loads all names of a segment, so no further one begins while this many are loaded. */
   private static final int MAX_LOADED = 10_000;
 
+  /** Announces that a member reads the archive. The data grid must stay complete for any other member. */
+  public static final String ARCHIVE_LABEL = "supervised.archive";
+
   private final SegmentHost host;
+  private final Map<HostedSegment, GridEvictor> evictors = new HashMap<>(); // guarded by this
   private Set<UUID> gridMembers = Set.of();
 
   SegmentMaintenance(SegmentHost host) {
@@ -98,6 +111,43 @@ public final class SegmentMaintenance {
   public void evict() {
     host.threads()
         .execute(() -> host.held().forEach(each -> each.supervisor().evicted().sweep()));
+  }
+
+  /**
+   * Drops archived children from the data grid; to be called periodically. Blocks.
+   *
+   * @param age how long an entry stays there, at least
+   */
+  public synchronized void evictFromGrid(Duration age) {
+    evictors.keySet().retainAll(new HashSet<>(host.held()));
+    for (HostedSegment each : host.held()) {
+      if (mayEvictFromGrid(each)) {
+        try {
+          evictors
+              .computeIfAbsent(each, held -> host.registry().evictorOf(held.number))
+              .sweep(host.reader().horizon(each.number), age, () -> mayEvictFromGrid(each));
+        } catch (RuntimeException unavailable) { // the entries stay until the next call
+          SegmentLog.LOG.debugf(
+              unavailable, "segment %d not evicted from the data grid", each.number);
+        }
+      }
+    }
+  }
+
+  private boolean mayEvictFromGrid(HostedSegment segment) {
+    if (host.reader().archiveOf(segment.number).filter(ArchiveReader::isIndexed).isEmpty()) {
+      return false;
+    }
+    GridView grid = host.registry().view();
+    List<Member> members = host.state().members();
+    return segment.supervisor().isOpen()
+        && !host.children().isStoreRefusing()
+        && segment.storage().mayAcknowledge(grid, grid)
+        && grid.members().size()
+            <= members.size() // a node that is joining has announced nothing yet
+        && members.stream()
+            .allMatch(member -> member.labels().contains(ARCHIVE_LABEL)
+                && FormatLevels.of(member) >= RegistryStorage.ARCHIVE_LEVEL);
   }
 
   private static Consumer<Throwable> logFailure(HostedSegment segment) {

@@ -100,4 +100,10 @@ public record SegmentPlan(
   List<DeclaredChild> declaredIn(int segment) {
     return declared.getOrDefault(segment, List.of());
   }
+
+  /** Whether this node has the bean, and its children are not activated on demand. */
+  boolean neverPassivates(StoredSpec spec) {
+    SupervisedBean bean = beans.get(spec.bean());
+    return bean != null && bean.policy().onDemand().isEmpty();
+  }
 }

@@ -1,6 +1,8 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.StateUnavailableException;
 import io.supervised.engine.core.HeldSegments;
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
@@ -12,6 +14,7 @@ import io.supervised.engine.segment.PlacedNames;
 import io.supervised.engine.segment.SegmentHint;
 import io.supervised.engine.segment.SegmentLog;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,63 +85,142 @@ final class SegmentReader {
 
   // ---- reading
 
-  /** The entries of a segment by name, and how many evicted children are not among them. */
-  record Names(Map<String, ChildEntry> entries, int omitted) {}
+  /**
+   * The entries of a segment by name.
+   *
+   * @param omitted how many evicted children are not among them
+   * @param complete false if the archive was unavailable, so that the names that depend on it are missing
+   */
+  record Names(Map<String, ChildEntry> entries, int omitted, boolean complete) {}
 
-  /** Reads a segment without its evicted children, except for declared and required ones. Blocks. */
-  Names resident(int segment, Supplier<Stream<String>> required) {
-    Names read = entries(segment, false);
-    if (read.omitted() > 0) {
-      Stream.concat(plan.declaredIn(segment).stream().map(DeclaredChild::name), required.get())
-          .forEach(child ->
-              read.entries().computeIfAbsent(child, name -> entry(segment, name).orElse(null)));
+  /** The archive, if it may have children of a segment. Placed and per-node children stay in the data grid. */
+  Optional<ArchiveReader> archiveOf(int segment) {
+    return registry
+        .archive()
+        .filter(any -> segment != HeldSegments.LOCAL && segment < plan.hashed());
+  }
+
+  TombstoneHorizon horizon(int segment) {
+    return registry.horizon(name -> key(segment, name));
+  }
+
+  /**
+   * Reads a segment without its evicted and archived children, except for declared and required ones. Blocks.
+   *
+   * @param storeFailing whether the archive is known to be unavailable
+   */
+  Names resident(int segment, Supplier<Stream<String>> required, boolean storeFailing) {
+    Names read = entries(segment, false, storeFailing);
+    if (read.omitted() > 0 || archiveOf(segment).isPresent()) {
+      List<String> missing = Stream.concat(
+              plan.declaredIn(segment).stream().map(DeclaredChild::name),
+              read.complete() ? required.get() : Stream.empty())
+          .filter(child -> !read.entries().containsKey(child))
+          .toList();
+      read.entries().putAll(lookUp(segment, missing));
     }
     return read;
   }
 
-  /** Blocks. */
+  /** Reads the names that the data grid has, including evicted ones. Blocks. */
   Names all(int segment) {
-    return entries(segment, true);
+    Names read = entries(segment, true, false);
+    if (!read.complete()) {
+      throw SegmentLog.LOG.archiveUnavailable(segment);
+    }
+    return read;
   }
 
-  /** Reads the entry of a name, unless it was purged. Blocks. */
-  Optional<ChildEntry> entry(int segment, String child) {
+  /** Reads the passivated children of a segment, wherever they are kept. Blocks. */
+  Map<String, ChildEntry> passivated(int segment) {
+    TombstoneHorizon horizon = horizon(segment);
+    Map<String, ChildEntry> entries = new HashMap<>(
+        archiveOf(segment).map(archive -> archive.entries(segment)).orElse(Map.of()));
+    entries
+        .entrySet()
+        .removeIf(row -> segmentOfKey(row.getKey()) != segment || horizon.hides(row.getValue()));
+    entries.putAll(all(segment).entries());
+    entries.values().removeIf(entry -> !entry.isPassivated());
+    return entries;
+  }
+
+  /** Reads the entries of some names, except for those that were purged. Blocks. */
+  Map<String, ChildEntry> lookUp(int segment, List<String> children) {
     // the horizon first: live entries are rewritten before it advances
-    TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
-    return registry.entryOrUnreadable(key(segment, child)).filter(entry -> !horizon.hides(entry));
+    TombstoneHorizon horizon = horizon(segment);
+    Map<String, ChildEntry> found = new HashMap<>();
+    registry
+        .current(children.stream().map(child -> key(segment, child)).toList(), horizon)
+        .forEach((key, entry) -> {
+          if (!horizon.hides(entry)) {
+            found.put(RegistryKey.name(key), entry);
+          }
+        });
+    return found;
   }
 
-  private Names entries(int segment, boolean withEvicted) {
+  private Names entries(int segment, boolean withEvicted, boolean storeFailing) {
     if (plan.declaredIn(segment).stream().anyMatch(child -> plan.groups().has(child.name()))) {
       groups.read(); // what a grouped child may do depends on the others
     }
-    Map<String, ChildEntry> known = new LinkedHashMap<>();
     if (segment == HeldSegments.LOCAL) {
-      for (DeclaredChild child : plan.declaredIn(segment)) {
-        registry.entryOrUnreadable(child.name()).ifPresent(entry -> known.put(child.name(), entry));
-      }
-      return new Names(known, 0);
+      Map<String, ChildEntry> own = new LinkedHashMap<>();
+      plan.declaredIn(segment)
+          .forEach(child -> registry
+              .currentInGrid(child.name())
+              .ifPresent(entry -> own.put(child.name(), entry)));
+      return new Names(own, 0, true);
     }
-    TombstoneHorizon horizon = registry.horizon(key(segment, TombstoneHorizon.NAME));
-    List<String> purged = new ArrayList<>();
+    TombstoneHorizon horizon = horizon(segment);
     int hashed = segment % plan.hashed();
     SegmentListing listing = registry
         .guard()
         .read(hashed, () -> registry.list(hashed, withEvicted && segment == hashed));
-    listing.decoded().forEach((key, entry) -> {
+    Map<String, ChildEntry> listed = listing.decoded();
+    listed.keySet().removeIf(key -> segmentOfKey(key) != segment);
+    boolean complete = archiveOf(segment).isEmpty()
+        || listed.isEmpty()
+        || (!storeFailing && tryMergeRows(listed, horizon));
+    if (!complete) {
+      listed.entrySet().removeIf(each -> dependsOnArchive(each.getKey(), each.getValue()));
+    }
+    Map<String, ChildEntry> known = new LinkedHashMap<>();
+    List<String> purged = new ArrayList<>();
+    listed.forEach((key, entry) -> {
       String child = RegistryKey.name(key);
-      if (segmentOfKey(key) != segment) {
-        return;
-      } else if (horizon.hides(entry)) {
-        purged.add(child);
-      } else {
+      if (!horizon.hides(entry)) {
         learn(segment, child, entry);
         known.put(child, entry);
+      } else if (complete) { // otherwise a newer row may own the state that would be purged with it
+        purged.add(child);
       }
     });
     purge(segment, purged, horizon);
     return new Names(
-        known, segment == hashed ? listing.omitted() : 0); // placed children are always listed
+        known,
+        segment == hashed ? listing.omitted() : 0,
+        complete); // placed children are always listed
+  }
+
+  private boolean tryMergeRows(Map<String, ChildEntry> listed, TombstoneHorizon horizon) {
+    try {
+      registry.mergeRows(listed, List.copyOf(listed.keySet()), horizon);
+      return true;
+    } catch (StateUnavailableException failed) {
+      SegmentLog.LOG.debug("entries not compared with their rows", failed);
+      return false;
+    }
+  }
+
+  /** Children that are never passivated fail over without the database. */
+  private boolean dependsOnArchive(String key, ChildEntry entry) {
+    return ArchiveReader.covers(key)
+        && !(entry.desired() instanceof DesiredState.Placed)
+        && declared(key).isEmpty()
+        && entry
+            .storedSpec()
+            .filter(spec -> !entry.isPassivated() && plan.neverPassivates(spec))
+            .isEmpty();
   }
 
   /** Removes the entries of purged names of a segment. */

@@ -10,6 +10,7 @@ import io.supervised.engine.codec.Snapshot;
 import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.WriteRule;
 import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
 import io.supervised.engine.registry.DesiredState;
 import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
@@ -56,6 +57,24 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   Optional<ChildEntry> readReplicated(String child) {
     return host.registry().stateEntry(host.reader().key(segment, child));
+  }
+
+  /** As {@link #read}, for an activation. The data grid suffices for a child that is never passivated, if the archive is unavailable. */
+  ChildRegistry.CurrentState readFor(StartRequest activation) {
+    Optional<ChildEntry> inFlight = pendingWrites.inFlight(activation.child());
+    if (inFlight.isPresent()) {
+      return new ChildRegistry.CurrentState(inFlight, false);
+    }
+    String key = host.reader().key(segment, activation.child());
+    if (host.registry().archive().isPresent() && host.plan().neverPassivates(activation.spec())) {
+      Optional<ChildEntry> copy = host.registry().gridState(key);
+      boolean mayHaveNone =
+          isStateless(activation.spec()) || activation.startId().equals(DesiredState.NO_OPERATION);
+      if (host.children().isStoreRefusing() && (copy.isPresent() || mayHaveNone)) {
+        return new ChildRegistry.CurrentState(copy, false);
+      }
+    }
+    return host.registry().currentState(key);
   }
 
   StateWriter writerFor(StartRequest activation) {

@@ -1,11 +1,13 @@
 package io.supervised.engine.segment.passivation;
 
+import io.supervised.engine.registry.ArchiveReader;
 import io.supervised.engine.registry.ChildEntry;
 import io.supervised.engine.segment.hosting.HostedSegment;
 import io.supervised.engine.segment.hosting.PassivationListener;
 import io.supervised.engine.segment.hosting.SegmentThreads;
 import io.supervised.engine.segment.passivation.DueTimes.Due;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -113,8 +115,9 @@ final class PassivatedIndex implements PassivationListener {
     segment.supervisor().forEachPassivated(unwritten::put);
     return segment
         .scan(
-            entries -> {
+            (entries, archive) -> {
               entries.putAll(unwritten);
+              archive.ifPresent(rows -> addDueRows(rows, entries, from));
               return select(entries, from);
             },
             found -> {
@@ -132,6 +135,31 @@ final class PassivatedIndex implements PassivationListener {
   }
 
   private record Found(List<Due> due, Map<String, ChildEntry> parked) {}
+
+  /**
+   * Adds the rows that {@link #select} may need. The time of a cron tick depends on the bean, so the table lists those children first, together with
+   * those that have parked deliveries. Of the others, more than fit into the index are read, or all, so that the cutoff is right.
+   */
+  private void addDueRows(ArchiveReader archive, Map<String, ChildEntry> entries, Due from) {
+    archive.forEachDue(segment.number, 0, (key, row) -> {
+      if (ArchiveReader.covers(key)) {
+        entries.putIfAbsent(key, row);
+      }
+      return !row.history().ticks().isEmpty() || row.parked() > 0 || row.work().due() <= 0;
+    });
+    long first = from.time().isAfter(Instant.EPOCH) ? from.time().toEpochMilli() : 1;
+    List<Long> added = new ArrayList<>();
+    archive.forEachDue(segment.number, first, (key, row) -> {
+      long time = row.work().due();
+      if (added.size() > DueTimes.CAPACITY && time > added.get(added.size() - 1)) {
+        return false;
+      }
+      if (ArchiveReader.covers(key) && entries.putIfAbsent(key, row) == null && time > first) {
+        added.add(time);
+      }
+      return true;
+    });
+  }
 
   private Found select(Map<String, ChildEntry> entries, Due from) {
     List<Due> due = entries.entrySet().stream()

@@ -18,11 +18,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** Finds stored states whose bean no member has, or has without state. One member scans for the whole cluster. Thread-safe. */
 public final class UnclaimedStates {
@@ -89,19 +93,26 @@ public final class UnclaimedStates {
   private Map<String, Unclaimed> scan(List<Member> members) {
     Map<String, Boolean> claimed = new HashMap<>();
     Map<String, Unclaimed> found = new HashMap<>();
-    lookup
-        .registry()
-        .forEach((key, entry) -> beanOf(entry)
-            .filter(bean -> !claimed.computeIfAbsent(
-                bean,
-                name -> members.stream()
-                    .anyMatch(member -> StateLabel.of(member, name).isPresent())))
-            .filter(bean -> hasState(
-                key, entry, members.stream().allMatch(member -> BeanLabels.lacks(member, bean))))
-            .ifPresent(bean -> found.merge(
-                bean,
-                new Unclaimed(RegistryKey.name(key), 1),
-                (first, next) -> new Unclaimed(first.example(), first.count() + 1))));
+    BiConsumer<String, ChildEntry> check = (key, entry) -> beanOf(entry)
+        .filter(bean -> !claimed.computeIfAbsent(
+            bean,
+            name ->
+                members.stream().anyMatch(member -> StateLabel.of(member, name).isPresent())))
+        .filter(bean -> hasState(
+            key, entry, members.stream().allMatch(member -> BeanLabels.lacks(member, bean))))
+        .ifPresent(bean -> found.merge(
+            bean,
+            new Unclaimed(RegistryKey.name(key), 1),
+            (first, next) -> new Unclaimed(first.example(), first.count() + 1)));
+    // An archive may be very large, so it is read only for a bean that no member has.
+    Set<String> present = members.stream()
+        .flatMap(member -> BeanLabels.beansOf(member).stream())
+        .collect(Collectors.toSet());
+    if (lookup.registry().countPassivated(present).equals(OptionalLong.of(0))) {
+      lookup.registry().forEachResident(check);
+    } else {
+      lookup.registry().forEach(check);
+    }
     return found;
   }
 

@@ -98,12 +98,14 @@ class ChildExporterTest {
   }
 
   private Optional<SavedChild> export() {
-    // the exporter only calls get
+    // the registry only calls archive and get
     Object grid = Proxy.newProxyInstance(
         getClass().getClassLoader(),
         new Class<?>[] {ReplicatedMap.class, WriteListener.class},
         (proxy, method, arguments) -> {
-          if (STATE.equals(arguments[0])) {
+          if (method.getName().equals("archive")) {
+            return Optional.empty();
+          } else if (STATE.equals(arguments[0])) {
             onStateRead.run();
           }
           return entries.get(arguments[0]);

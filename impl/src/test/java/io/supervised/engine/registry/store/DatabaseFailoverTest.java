@@ -79,7 +79,8 @@ class DatabaseFailoverTest {
   }
 
   private long endedRows() {
-    return store().open("reader").keySet().stream()
+    // a strict reader would rely on the table like a starting node, which makes the failover a loss
+    return store().with(FailurePolicy.DEFAULT).open("reader").keySet().stream()
         .filter(key -> ENDED.contains(RegistryKey.childOf(key)))
         .count();
   }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
@@ -103,11 +104,13 @@ class TableArchiveTest {
     released.write(all);
     EntryArchive archive = archive(indexed(source));
 
-    assertThat(archive.countPassivated(null)).isEqualTo(CHILDREN + 1);
-    assertThat(archive.countPassivated("cart")).isEqualTo(CHILDREN + 1);
-    assertThat(archive.countPassivated("Cart")).isZero();
-    assertThat(archive.passivated(SEGMENT)).hasSize(CHILDREN).containsKey("cart-0");
-    assertThat(archive.passivated(3)).containsOnlyKeys(PLACED);
+    assertThat(archive.countPassivated(Set.of())).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivated(Set.of("Cart"))).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivated(Set.of("cart", "other"))).isZero();
+    assertThat(archive.entries(SEGMENT))
+        .hasSizeGreaterThanOrEqualTo(CHILDREN)
+        .containsKey("cart-0");
+    assertThat(archive.entries(3)).containsOnlyKeys(PLACED);
     assertThat(archive.read(List.of("cart-5", PAGE, "unknown"))).containsOnlyKeys("cart-5", PAGE);
     assertThat(dueTimes(archive, 1_001, Long.MAX_VALUE))
         .isEqualTo(LongStream.range(2, CHILDREN)
@@ -125,7 +128,7 @@ class TableArchiveTest {
 
     write(lenient, "cart-0", EntryCodec.of(TestEntries.started(3, 1)));
     write(restarted, "new", passivated(3, 5));
-    assertThat(archive.countPassivated(null)).isEqualTo(CHILDREN + 1);
+    assertThat(archive.countPassivated(Set.of())).isEqualTo(CHILDREN + 1);
     assertThat(dueTimes(archive, 0, 1_000)).containsExactly(5L, 1_000L);
 
     Map<String, byte[]> late = Map.of("cart-1", passivated(4, 6));
@@ -154,7 +157,7 @@ class TableArchiveTest {
       script.execute(EntryIndexes.script(Dialect.H2, true));
 
       await().atMost(SOON).until(archive(store)::isIndexed);
-      assertThat(archive(store).countPassivated("cart")).isEqualTo(2);
+      assertThat(archive(store).countPassivated(Set.of("other"))).isEqualTo(2);
     } finally {
       log.close();
     }

@@ -1,0 +1,140 @@
+package io.supervised.engine.registry;
+
+import static java.util.Objects.requireNonNull;
+
+import io.supervised.StateUnavailableException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the {@link EntryArchive} for a {@link ChildRegistry}. Concurrent reads by key share one query, so a burst of activations takes one
+ * connection. Every read blocks, and throws {@link StateUnavailableException} if the archive cannot answer. Thread-safe.
+ */
+public final class ArchiveReader {
+
+  private final EntryArchive archive;
+
+  /** Fair, so that the callers of a finished query leave before the next one begins. */
+  private final Lock querying = new ReentrantLock(true);
+
+  private Batch collecting = new Batch();
+
+  private static final class Batch {
+    final Set<String> keys = new HashSet<>();
+
+    @Nullable
+    Map<String, byte[]> rows;
+
+    @Nullable
+    StateUnavailableException failure;
+  }
+
+  ArchiveReader(EntryArchive archive) {
+    this.archive = archive;
+  }
+
+  /** Whether the archive may have the only copy of a key. The entries that lead to placed children always stay in the data grid. */
+  public static boolean covers(String key) {
+    return RegistryKey.isPage(key)
+        || !(RegistryKey.isInternal(key)
+            || key.equals(RegistryKey.GROUPS)
+            || RegistryKey.segment(RegistryKey.childOf(key)).isPresent());
+  }
+
+  /** As {@link EntryArchive#isIndexed}. Until then, the data grid has every entry. */
+  public boolean isIndexed() {
+    return archive.isIndexed();
+  }
+
+  /** The rows of those keys that the archive {@linkplain #covers covers} and has. */
+  Map<String, byte[]> read(Collection<String> keys) {
+    List<String> covered = keys.stream().filter(ArchiveReader::covers).toList();
+    if (covered.isEmpty()) {
+      return Map.of();
+    }
+    Map<String, byte[]> rows = run(join(covered));
+    return covered.stream()
+        .filter(rows::containsKey)
+        .collect(
+            Collectors.toMap(key -> key, key -> requireNonNull(rows.get(key)), (one, same) -> one));
+  }
+
+  private synchronized Batch join(List<String> keys) {
+    collecting.keys.addAll(keys);
+    return collecting;
+  }
+
+  private synchronized void seal(Batch batch) {
+    if (collecting == batch) {
+      collecting = new Batch();
+    }
+  }
+
+  private Map<String, byte[]> run(Batch batch) {
+    querying.lock();
+    try {
+      if (batch.failure != null) {
+        throw new StateUnavailableException(String.valueOf(batch.failure.getMessage()));
+      } else if (batch.rows == null) {
+        seal(batch); // a later caller must not get rows that were read before it asked
+        batch.rows = query(() -> archive.read(batch.keys));
+      }
+      return batch.rows;
+    } catch (StateUnavailableException failed) {
+      batch.failure = failed;
+      throw failed;
+    } finally {
+      querying.unlock();
+    }
+  }
+
+  /** As {@link EntryArchive#entries}; none until the archive is indexed. */
+  public Map<String, ChildEntry> entries(int segment) {
+    return isIndexed()
+        ? new SegmentListing(query(() -> archive.entries(segment)), 0).decoded()
+        : Map.of();
+  }
+
+  /** As {@link EntryArchive#forEachDue}; visits nothing until the archive is indexed. */
+  public void forEachDue(int segment, long fromMillis, BiPredicate<String, ChildEntry> more) {
+    if (isIndexed()) {
+      query(() -> {
+        archive.forEachDue(
+            segment,
+            fromMillis,
+            (key, row) -> more.test(key, EntryCodec.readOrUnreadable(key, row)));
+        return true;
+      });
+    }
+  }
+
+  long countPassivated(Collection<String> exceptBeans) {
+    return query(() -> archive.countPassivated(exceptBeans));
+  }
+
+  /** Removes the rows of these keys that were written before a horizon. */
+  void purge(Collection<String> keys, TombstoneHorizon horizon) {
+    read(keys).forEach((key, row) -> {
+      if (EntryCodec.read(key, row).filter(horizon::isAfterWriteOf).isPresent()) {
+        var unused = archive.remove(key, row);
+      }
+    });
+  }
+
+  private static <T> T query(Supplier<T> query) {
+    try {
+      return query.get();
+    } catch (IllegalStateException failed) {
+      throw new StateUnavailableException(String.valueOf(failed.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,270 @@
+package io.supervised.engine;
+
+import static io.supervised.engine.ArchiveProbe.archiveAll;
+import static io.supervised.engine.testing.TestTimeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.supervised.Durability;
+import io.supervised.NotExecutedException;
+import io.supervised.PassivatedChild;
+import io.supervised.StateUnavailableException;
+import io.supervised.engine.child.bean.BeanPolicy;
+import io.supervised.engine.child.bean.OnDemand;
+import io.supervised.engine.cluster.ClusterOptions;
+import io.supervised.engine.cluster.ReplicaOptions;
+import io.supervised.engine.cluster.arbiter.TestDatabase;
+import io.supervised.engine.node.RegistryInspector;
+import io.supervised.engine.node.options.SupervisionOptions;
+import io.supervised.engine.registry.ChildEntry;
+import io.supervised.engine.registry.ChildRegistry;
+import io.supervised.engine.registry.DesiredState;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.store.FailurePolicy;
+import io.supervised.engine.registry.store.Intercepted;
+import io.supervised.engine.registry.store.Store;
+import io.supervised.engine.testing.BackupCluster;
+import io.supervised.engine.testing.StoredCounter;
+import io.supervised.engine.testing.TestNodes;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With a strict database store, passivated children live in the database alone. */
+@Tag("proves:store")
+@Tag("nodes")
+class ArchivedChildrenTest {
+
+  private static final List<String> NAMES =
+      IntStream.range(0, 20).mapToObj(number -> "c-" + number).toList();
+  private static final Duration BRIEF = Duration.ofMillis(100);
+
+  private final TestNodes nodes = new TestNodes("archive-test");
+  private final TestDatabase database = new TestDatabase();
+  private boolean partitioned;
+  private volatile boolean outage;
+
+  @AfterEach
+  void stop_all() throws SQLException {
+    outage = false;
+    nodes.close();
+    database.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void archived_children_survive_a_failover_and_a_restart_that_loads_none_of_them(
+      boolean withOneCopy) {
+    partitioned = withOneCopy;
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    ClusterSupervisor b = start("b", true);
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
+    archive(NAMES, a, b);
+    assertThat(b.passivatedChildren(null, 100).children())
+        .extracting(PassivatedChild::name)
+        .containsExactlyInAnyOrderElementsOf(NAMES);
+    assertThat(b.exists("c-3")).isTrue();
+
+    FaultInjection.crash(a);
+    countTo(2, b);
+    awaitPassivation(NAMES, b);
+    b.close();
+
+    ClusterSupervisor restarted = start("a", true);
+    ChildRegistry registry = new ArchiveProbe(restarted).registry();
+    assertThat(NAMES)
+        .noneMatch(name ->
+            registry.currentInGrid(name).isPresent() || registry.gridState(name).isPresent());
+    countTo(3, restarted);
+  }
+
+  @Test
+  void an_archived_child_is_unavailable_during_an_outage_and_never_starts_empty() {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+
+    outage = true;
+    assertThatThrownBy(() -> a.exists("c-0")).isInstanceOf(StateUnavailableException.class);
+    assertThatThrownBy(() -> a.child(StoredCounter.class, "c-0")
+            .within(Duration.ofSeconds(1))
+            .call(counter -> counter.add(1)))
+        .isInstanceOf(NotExecutedException.class)
+        .hasMessageContaining("SUPV04611");
+
+    outage = false;
+    await().atMost(SOON).until(() -> !a.problems().affectedByKind().containsKey("store-failing"));
+    countTo(2, a);
+  }
+
+  @Test
+  void purging_tombstones_spares_archived_children_also_for_a_node_without_an_archive() {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    List<String> remaining = NAMES.subList(0, 8);
+    terminateAndPurge(a, remaining);
+    assertThat(a.countPassivatedChildren()).isEqualTo(remaining.size());
+    assertThat(StoredCounter.read(a, "c-0")).isEqualTo(1);
+    a.close();
+
+    ClusterSupervisor lenient = start("a", false);
+    NAMES.forEach(name -> assertThat(StoredCounter.read(lenient, name))
+        .as(name)
+        .isEqualTo(remaining.contains(name) ? 1 : 0));
+  }
+
+  /** A merge of partitions writes the entries of a stale replica wherever the other side has none. */
+  @Test
+  void stale_copies_replace_no_archived_state_and_revive_no_purged_child() {
+    ClusterSupervisor a = start("a", true);
+    ChildRegistry registry = new ArchiveProbe(a).registry();
+    countTo(1, a);
+    awaitPassivation(NAMES, a);
+    Map<String, ChildEntry> stale = new HashMap<>();
+    for (String name : NAMES) {
+      stale.put(name, registry.of(name).orElseThrow());
+      stale.put(RegistryKey.stateOf(name), registry.stateEntry(name).orElseThrow());
+    }
+    ChildEntry passivated = registry.of("c-0").orElseThrow();
+    stale.put(
+        "c-0",
+        new ChildEntry(
+            new DesiredState.Started(
+                passivated.desired().startId(), passivated.storedSpec().orElseThrow()),
+            passivated.decided(),
+            passivated.written(),
+            null));
+    countTo(2, a);
+    List<String> remaining = NAMES.subList(0, 8);
+    archive(NAMES, a);
+    terminateAndPurge(a, remaining);
+    archive(remaining, a);
+
+    stale.forEach(registry::put);
+    await()
+        .atMost(SOON)
+        .until(
+            () -> NAMES.stream().allMatch(name -> registry.currentInGrid(name).isPresent()));
+    ClusterSupervisor b = start("b", true);
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, b)));
+
+    awaitPassivation(remaining, b);
+    NAMES.forEach(name -> assertThat(StoredCounter.read(b, name))
+        .as(name)
+        .isEqualTo(remaining.contains(name) ? 2 : 0));
+  }
+
+  @Test
+  void the_data_grid_stays_complete_for_a_member_that_continues_during_an_outage() {
+    ClusterSupervisor a = start("a", true);
+    countTo(1, a);
+    archive(NAMES, a);
+    ClusterSupervisor lenient = start("b", false);
+    await().atMost(SOON).until(() -> TestNodes.areBalanced(List.of(a, lenient)));
+    new ArchiveProbe(a).sweep();
+    new ArchiveProbe(a).sweep();
+
+    a.close();
+    countTo(2, lenient);
+  }
+
+  @Test
+  void a_backup_contains_the_archived_children(@TempDir Path folder) {
+    List<String> carts = NAMES.stream().map(name -> "cart-" + name).toList();
+    try (BackupCluster cluster = new BackupCluster("archive-backup-test")) {
+      ClusterSupervisor source = cluster.start(
+          "a",
+          options -> options.with(
+              Store.in(database::source, options.name(), options.segments(), Clock.systemUTC())
+                  .with(new FailurePolicy(true, SOON))));
+      carts.forEach(cart -> BackupCluster.add(source, cart, 7));
+      await().atMost(SOON).until(() -> source.countPassivatedChildren() == carts.size());
+      archiveAll(List.of(source));
+      BackupCluster.command(source, 0, "backup", folder.resolve("all"));
+      source.close();
+
+      ClusterSupervisor target = cluster.start("b");
+      BackupCluster.command(target, 0, "restore", folder.resolve("all"));
+      carts.forEach(cart -> assertThat(BackupCluster.add(target, cart, 0)).isEqualTo(7));
+    }
+  }
+
+  private static void terminateAndPurge(ClusterSupervisor node, List<String> remaining) {
+    NAMES.stream()
+        .skip(remaining.size())
+        .forEach(name -> assertThat(node.terminateChild(name)).isTrue());
+    await()
+        .atMost(SOON)
+        .until(() -> RegistryInspector.names(node.slot.current().orElseThrow())
+            .equals(Set.copyOf(remaining)));
+  }
+
+  private static void countTo(int expected, ClusterSupervisor node) {
+    NAMES.forEach(
+        name -> assertThat(StoredCounter.add(node, name, 1)).as(name).isEqualTo(expected));
+  }
+
+  private static void awaitPassivation(List<String> names, ClusterSupervisor node) {
+    await()
+        .atMost(SOON)
+        .until(() -> node.countChildren() == 0 && node.countPassivatedChildren() == names.size());
+  }
+
+  /** Also waits until the holders have dropped the names, so that the next use needs the database. */
+  private static void archive(List<String> names, ClusterSupervisor... members) {
+    awaitPassivation(names, members[0]);
+    archiveAll(List.of(members));
+    await()
+        .atMost(SOON)
+        .until(() -> names.stream()
+            .allMatch(name -> Arrays.stream(members)
+                .anyMatch(member ->
+                    RegistryInspector.isUnresolved(member.slot.current().orElseThrow(), name))));
+  }
+
+  private ClusterSupervisor start(String name, boolean refuse) {
+    ClusterOptions usual = nodes.options();
+    DataSource source =
+        Intercepted.of(DataSource.class, database.source(), (operation, arguments, real) -> {
+          if (outage && operation.getName().startsWith("execute")) {
+            throw new SQLException("connection lost", "08006");
+          }
+          return real.proceed();
+        });
+    ClusterOptions options = new ClusterOptions(
+            usual.name(), usual.discovery(), 4, false, usual.startTimeout())
+        .with(Store.in(() -> source, usual.name(), 4, Clock.systemUTC())
+            .with(new FailurePolicy(refuse, SOON, SOON)));
+    return nodes.start(
+        nodes
+            .configuration()
+            .in(
+                partitioned
+                    ? options.partitioned(new ReplicaOptions(1, Optional.empty()))
+                    : options)
+            .with(SupervisionOptions.defaults().withRememberEnded(BRIEF))
+            .named(name),
+        StoredCounter.bean(Durability.EACH_CALL)
+            .withPolicy(BeanPolicy.DEFAULT.withOnDemand(
+                new OnDemand(Pattern.compile("c-.*"), Optional.of(BRIEF), true))));
+  }
+}
