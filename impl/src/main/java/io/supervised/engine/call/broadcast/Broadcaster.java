@@ -47,7 +47,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
   private static final int MAX_CACHED_ROUTES = 1_000;
 
   private final Subscriptions subscriptions;
-  private final Codec codec;
+  private final EventCodec codec;
   private final FrameChannel channel;
   private final Supplier<State> state;
   private final ExecutorService threads;
@@ -56,7 +56,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
   private final Map<String, Map<String, List<Observer>>> observersByKeys =
       new ConcurrentHashMap<>();
   private final Map<UUID, Position> positions = new ConcurrentHashMap<>();
-  private final Map<Set<String>, List<Consumer<byte[]>>> routes = new HashMap<>();
+  private final Map<Set<String>, Route> routes = new HashMap<>();
   private List<Member> members = List.of();
   private final LongAdder sent = new LongAdder();
   private final LongAdder delivered = new LongAdder();
@@ -65,6 +65,9 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
       "events-dropped", CallLog.LOG::eventsDropped, PROBLEM_RETENTION, Clock.systemUTC());
   private final LossReport unreadable = new LossReport(
       "events-unreadable", CallLog.LOG::eventsUnreadable, PROBLEM_RETENTION, Clock.systemUTC());
+
+  /** The receivers of the events with certain tags, and the records that they share with this node. */
+  private record Route(List<Consumer<byte[]>> receivers, Set<Class<?>> records) {}
 
   /** The number of the next event that is expected in a stream. */
   private record Position(long stream, long next) {}
@@ -87,7 +90,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
       String threadName,
       ClassLoader loader) {
     this.subscriptions = subscriptions;
-    this.codec = codec;
+    this.codec = new EventCodec(codec, subscriptions.types());
     this.channel = channel;
     this.state = state;
     this.threads = Executors.newCachedThreadPool(DaemonThreads.factory(threadName, loader));
@@ -101,7 +104,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
    * @throws io.supervised.SerializationException if the event violates the rules for values
    */
   public void fire(Object event, Set<String> tags, @Nullable HeldEvents held, boolean ownThread) {
-    byte[] payload = codec.encode(new Object[] {event}, "event");
+    byte[] payload = codec.encode(event, currentRoute(tags).records());
     if (held == null) {
       send(tags, payload);
     } else if (!held.add(payload.length, () -> send(tags, payload), ownThread)) {
@@ -110,21 +113,27 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
   }
 
   private synchronized void send(Set<String> tags, byte[] payload) {
+    sent.increment();
+    currentRoute(tags).receivers().forEach(to -> to.accept(payload));
+  }
+
+  private synchronized Route currentRoute(Set<String> tags) {
     State now = state.get();
     if (!now.members().equals(members) || routes.size() > MAX_CACHED_ROUTES) {
       members = now.members();
       routes.clear();
       outboxes.keySet().retainAll(members.stream().map(Member::data).toList());
     }
-    sent.increment();
-    routes.computeIfAbsent(tags, key -> route(key, now.self())).forEach(to -> to.accept(payload));
+    return routes.computeIfAbsent(tags, key -> route(key, now.self()));
   }
 
-  private List<Consumer<byte[]>> route(Set<String> tags, Member self) {
+  private Route route(Set<String> tags, Member self) {
+    List<Member> peers = new ArrayList<>();
     List<Consumer<byte[]>> receivers = new ArrayList<>();
     for (Member member : members) {
       String keys = Subscriptions.matching(member, tags);
       if (!keys.isEmpty() && !member.data().equals(self.data())) {
+        peers.add(member);
         EventQueue outbox = outboxes.computeIfAbsent(member.data(), address -> outbox(member));
         receivers.add(payload -> {
           if (!outbox.offer(new Entry(keys, payload))) {
@@ -135,7 +144,7 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
     }
     String own = Subscriptions.matching(self, tags);
     receivers.add(payload -> dispatch(new Entry(own, payload)));
-    return receivers;
+    return new Route(receivers, codec.sharedWith(peers));
   }
 
   private EventQueue outbox(Member peer) {
@@ -189,18 +198,21 @@ public final class Broadcaster implements FrameChannel.Receiver, AutoCloseable {
   }
 
   private Map<String, List<Observer>> observers(Entry event) {
-    return observersByKeys.computeIfAbsent(
-        event.keys(),
-        keys -> subscriptions.observers().stream()
-            .filter(observer -> keys.lines().anyMatch(observer.key()::equals))
-            .collect(Collectors.groupingBy(Observer::group)));
+    Map<String, List<Observer>> known = observersByKeys.get(event.keys());
+    return known != null
+        ? known
+        : observersByKeys.computeIfAbsent(
+            event.keys(),
+            keys -> subscriptions.observers().stream()
+                .filter(observer -> keys.lines().anyMatch(observer.key()::equals))
+                .collect(Collectors.groupingBy(Observer::group)));
   }
 
   private void deliver(String group, Entry entry) {
     Object event;
     try {
-      event = requireNonNull(codec.decode(entry.payload(), 0, entry.payload().length, "event")[0]);
-    } catch (RuntimeException | LinkageError failed) {
+      event = codec.decode(entry.payload());
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError failed) {
       dropUnreadable(failed);
       return;
     }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The observers of a node. The node announces them as labels, so every member knows them from the moment that it joins.
@@ -33,7 +34,9 @@ public record Subscriptions(List<Observer> observers, Set<Type> types) {
   }
 
   public List<String> labels() {
-    return observers.stream().map(observer -> PREFIX + observer.key()).toList();
+    return Stream.concat(
+            observers.stream().map(observer -> PREFIX + observer.key()), EventCodec.labels(types))
+        .toList();
   }
 
   /** The keys of the member's observers of an event, one on each line; empty if it has none. */
