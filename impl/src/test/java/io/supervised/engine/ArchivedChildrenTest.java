@@ -202,7 +202,7 @@ class ArchivedChildrenTest {
       BackupCluster.command(source, 0, "backup", folder.resolve("all"));
       source.close();
 
-      ClusterSupervisor target = cluster.start("b");
+      ClusterSupervisor target = cluster.start("a");
       BackupCluster.command(target, 0, "restore", folder.resolve("all"));
       carts.forEach(cart -> assertThat(BackupCluster.add(target, cart, 0)).isEqualTo(7));
     }
