@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entities of one {@link SupervisedEntity} type, by id. Inject it, or use {@link Supervisor#entities}. Thread-safe.
+ * The entities of one {@link SupervisedEntity} type, by id. Inject it, or use {@link Supervisor#entities}. Thread-safe. A session or view bean can hold it.
  *
  * <pre>
  * &#64;Inject Entities&lt;Order&gt; orders;

@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.Supervisor;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.call.ChildReferences.Finder;
 import io.supervised.engine.call.SupervisorLocator;
@@ -13,6 +14,11 @@ public final class ContainerLocator implements SupervisorLocator {
   @Override
   public Optional<Finder> locate() {
     return find(ClusterSupervisor.class).map(supervisor -> supervisor::anyChild);
+  }
+
+  @Override
+  public Optional<Supervisor> supervisor(String name) {
+    return find(ClusterSupervisor.class).map(node -> name.isEmpty() ? node : node.named(name));
   }
 
   static Optional<SupervisedExtension> extension() {

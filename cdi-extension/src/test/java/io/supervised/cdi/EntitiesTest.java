@@ -24,8 +24,16 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.inject.Inject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +139,11 @@ class EntitiesTest {
     try (LogBook log = new LogBook()) {
       application = Application.start(
           TestPorts.draw(),
-          Map.of("supervised.supervisors", "eu"),
+          Map.of(
+              "supervised.supervisors",
+              "eu",
+              "supervised.admin.port",
+              Integer.toString(TestPorts.draw())),
           Order.class,
           Customer.class,
           Note.class,
@@ -279,11 +291,48 @@ class EntitiesTest {
   }
 
   @Test
+  void operators_list_entities_by_type() throws Exception {
+    shop.orders.get("a/b #1").add();
+    shop.orders.get("\n").add();
+
+    assertThat(admin("/api/entities"))
+        .contains("\"order\"", "\"eu:order\"", "\"customer\"")
+        .doesNotContain("cart");
+    assertThat(admin("/api/entities/order"))
+        .contains(
+            "\"count\":2", "{\"id\":\"a/b #1\",\"child\":\"order/a/b #1\",\"state\":\"ACTIVE\"}");
+    assertThat(admin("/api/entities/order?limit=1")).contains("\"more\":true", "\"next\"");
+    assertThat(admin("/api/entities/cart")).contains("SUPV01121");
+    assertThat(admin("/api/children/order%2Fa%2Fb%20%231")).contains("\"exists\":true");
+  }
+
+  private static String admin(String path) throws Exception {
+    URI uri = URI.create(application.supervisor().adminUrl().orElseThrow()).resolve(path);
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+        .body();
+  }
+
+  @Test
   void the_child_name_qualifier_selects_an_id() {
     shop.main.add();
 
     assertThat(shop.mainChild).isEqualTo(shop.orders.child("main"));
     assertThat(shop.orders.get("main").add()).isEqualTo(2);
+  }
+
+  @Test
+  void injected_entities_can_be_serialized_with_a_session() throws Exception {
+    shop.orders.get(1).add();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject(shop.orders);
+    }
+
+    Entities<?> read = (Entities<?>)
+        new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+
+    assertThat(read.ids()).containsExactly("1");
   }
 
   @Test
@@ -341,7 +390,7 @@ class EntitiesTest {
     Entities<Cart> carts;
   }
 
-  @SupervisedEntity(name = "order")
+  @SupervisedEntity(name = "both")
   static class SameName extends Counter {}
 
   @SupervisedEntity

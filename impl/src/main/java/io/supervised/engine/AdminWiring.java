@@ -5,6 +5,7 @@ import io.supervised.engine.admin.AdminContext;
 import io.supervised.engine.admin.AdminRoutes;
 import io.supervised.engine.admin.BackupRoutes;
 import io.supervised.engine.admin.DeliveryRoutes;
+import io.supervised.engine.admin.EntityRoutes;
 import io.supervised.engine.admin.JobRoutes;
 import io.supervised.engine.admin.LockRoutes;
 import io.supervised.engine.admin.MetricRoutes;
@@ -59,6 +60,8 @@ final class AdminWiring {
     new DeliveryRoutes(operator, configuration.cluster().segments()).addTo(routes);
     new MetricRoutes(operator, monitor::missingNodes).addTo(routes);
     new StateRoutes(operator, configuration.supervision().maxState()).addTo(routes);
+    new EntityRoutes(node.directory(), plan.beans(), configuration.supervisors().keySet())
+        .addTo(routes);
     LockRoutes.addTo(routes, locks);
     routes.post(
         "/api/accept-loss",

@@ -4,20 +4,25 @@ import io.supervised.Child;
 import io.supervised.Entities;
 import io.supervised.IdPage;
 import io.supervised.Supervisor;
+import io.supervised.engine.call.CallLog;
 import io.supervised.engine.call.ChildReference;
+import io.supervised.engine.call.SupervisorLocator;
 import io.supervised.engine.child.bean.EntityType;
 import io.supervised.engine.node.EngineLog;
 import io.supervised.engine.segment.directory.BeanChildren;
 import io.supervised.engine.segment.directory.Directory;
 import io.supervised.engine.segment.directory.SupervisorScope;
+import java.io.InvalidObjectException;
+import java.io.Serializable;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entities of one type within one supervisor. Thread-safe. */
+@SuppressWarnings("serial") // writeReplace substitutes a serial form
 record ScopedEntities<T>(
     Class<T> type, EntityType entity, Supervisor supervisor, SupervisorScope scope, NodeSlot slot)
-    implements Entities<T> {
+    implements Entities<T>, Serializable {
   private static final int PAGE_SIZE = 1_000;
 
   @Override
@@ -75,6 +80,20 @@ record ScopedEntities<T>(
       throw EngineLog.LOG.invalidId(entity.name(), fault, MAX_ID_LENGTH);
     }
     return entity.childName(id);
+  }
+
+  private Object writeReplace() {
+    return new SerialForm(type, scope.supervisor());
+  }
+
+  /** What a session holds. */
+  private record SerialForm(Class<?> type, String supervisor) implements Serializable {
+    Object readResolve() throws InvalidObjectException {
+      return SupervisorLocator.find()
+          .flatMap(locator -> locator.supervisor(supervisor))
+          .orElseThrow(() -> new InvalidObjectException(CallLog.LOG.noSupervisor(type.getName())))
+          .entities(type);
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.supervised.tck;
 
 import io.supervised.tck.application.Numbered;
 import io.supervised.tck.application.Single;
+import io.supervised.tck.application.TicketOffice;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,11 @@ public interface TckNode {
 
   /** What {@link Single} answers to a call of {@link Single#whereabouts} on the injected bean of this node. */
   String askSingle();
+
+  /** What {@link TicketOffice#perform} answers on this node. */
+  default String askEntities(String command) {
+    throw new UnsupportedOperationException("askEntities");
+  }
 
   /** Ends the node in order. */
   void stop();

@@ -30,8 +30,8 @@ public interface ExtensionLog extends BasicLogger {
 
   @Message(
       id = 102,
-      value = "Two supervised beans have the name '%s': %s and %s. Rename one with @Supervised(name"
-          + " = ...)")
+      value =
+          "Two supervised beans have the name '%s': %s and %s. Rename one with the attribute name of its annotation")
   String sameName(String name, String one, String other);
 
   @Message(

@@ -13,6 +13,7 @@ import io.supervised.ReadOnly;
 import io.supervised.Reminder;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
+import io.supervised.SupervisedEntity;
 import io.supervised.Supervisor;
 import io.supervised.Undeliverable;
 import io.supervised.engine.child.DeliveryOperations;
@@ -255,6 +256,9 @@ public abstract class Account implements Payee {
   @Supervised(onDemand = true, passivateAfter = "PT1S", durability = Durability.EACH_CALL)
   @Pipelined
   public static class Ledger extends WithField {}
+
+  @SupervisedEntity(passivateAfter = "PT1S", expireAfter = "365d")
+  public static class Wallet extends WithField {}
 
   @Supervised(
       onDemand = true,

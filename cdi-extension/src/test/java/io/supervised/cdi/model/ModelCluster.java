@@ -28,6 +28,11 @@ import javax.sql.DataSource;
 final class ModelCluster implements AutoCloseable {
   static final int BEANS = 3;
   static final int DURABLE_BEAN = 1;
+
+  /** The bean of the children whose names start with {@link #ENTITY_PREFIX}; the other children have one of the first {@link #BEANS}. */
+  static final int ENTITY_BEAN = 3;
+
+  static final String ENTITY_PREFIX = "wallet/";
   private static final int PORT = TestPorts.draw();
 
   private final Path store;
@@ -65,7 +70,8 @@ final class ModelCluster implements AutoCloseable {
     return List.of(
             nextRelease ? Account.NextCart.class : Account.Cart.class,
             Account.Ledger.class,
-            Account.Journal.class)
+            Account.Journal.class,
+            Account.Wallet.class)
         .get(bean);
   }
 
@@ -97,6 +103,7 @@ final class ModelCluster implements AutoCloseable {
         type(0),
         type(1),
         type(2),
+        type(ENTITY_BEAN),
         Database.class));
     advanceDeliveryClock(Duration.ZERO);
     awaitMembers();

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.Child;
 import io.supervised.ChildConflictException;
 import io.supervised.ChildSpec;
+import io.supervised.Entities;
 import io.supervised.IdempotencyConflictException;
 import io.supervised.NoSuchChildException;
 import io.supervised.PassivatedChild;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -136,14 +138,27 @@ final class ModelRun {
                 .proxy()
                 .add(value));
       case START ->
-        start(node, name, model.computeIfAbsent(name, absent -> created(value, List.of(value))));
+        start(
+            node,
+            name,
+            model.computeIfAbsent(name, absent -> created(name, value, List.of(value))));
       case START_OTHER_SPEC ->
         refusedIfPresent(
             name,
             ChildConflictException.class,
-            present -> start(node, name, created(present.bean(), List.of(-1))));
+            present -> start(node, name, created(name, present.bean(), List.of(-1))));
       case EXISTS -> assertThat(node.exists(name)).isEqualTo(model.containsKey(name));
       case TERMINATE -> assertThat(node.terminateChild(name)).isEqualTo(model.remove(name) != null);
+      case LIST_ENTITIES -> listEntities(node);
+      case CALL_IF_EXISTS -> {
+        Optional<Account.Wallet> wallet = wallets(node).ifExists(id(name));
+        assertThat(wallet.isPresent())
+            .isEqualTo(model.containsKey(ModelCluster.ENTITY_PREFIX + id(name)));
+        wallet.ifPresent(present -> added(step, present.add(value)));
+      }
+      case DELETE_ENTITY ->
+        assertThat(wallets(node).delete(id(name)))
+            .isEqualTo(model.remove(ModelCluster.ENTITY_PREFIX + id(name)) != null);
       case RESTART -> needsChild(name, () -> node.restartChild(name));
       case MOVE ->
         needsChild(name, () -> node.move(name, cluster.node(value).localNode().name()));
@@ -158,6 +173,24 @@ final class ModelRun {
       case ROLLING_RELEASE -> release(cluster::roll, value);
       case NEW_RELEASE -> release(() -> cluster.restart(true), value);
     }
+  }
+
+  private static Entities<Account.Wallet> wallets(Supervisor node) {
+    return node.entities(Account.Wallet.class);
+  }
+
+  /** The name of a child that is no entity yields an id that does not exist. */
+  private static String id(String child) {
+    return child.replace(ModelCluster.ENTITY_PREFIX, "");
+  }
+
+  private void listEntities(Supervisor node) {
+    List<String> ids = model.keySet().stream()
+        .filter(name -> name.startsWith(ModelCluster.ENTITY_PREFIX))
+        .map(ModelRun::id)
+        .toList();
+    assertThat(wallets(node).ids()).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(wallets(node).count()).isEqualTo(ids.size());
   }
 
   private void keyed(Supervisor node, Step step) {
@@ -331,9 +364,11 @@ final class ModelRun {
     });
   }
 
-  private static Expected created(int choice, List<Integer> arguments) {
+  private static Expected created(String name, int choice, List<Integer> arguments) {
     return new Expected(
-        choice % ModelCluster.BEANS,
+        name.startsWith(ModelCluster.ENTITY_PREFIX)
+            ? ModelCluster.ENTITY_BEAN
+            : choice % ModelCluster.BEANS,
         arguments,
         new ArrayList<>(),
         new AtomicInteger(),
@@ -347,8 +382,8 @@ final class ModelRun {
 
   /** Any call creates a child that does not exist. */
   private Child<? extends Account> child(Supervisor node, Step step) {
-    Expected expected =
-        model.computeIfAbsent(step.child(), absent -> created(step.value(), List.of()));
+    Expected expected = model.computeIfAbsent(
+        step.child(), absent -> created(step.child(), step.value(), List.of()));
     return node.child(cluster.type(expected.bean()), step.child());
   }
 
@@ -396,6 +431,7 @@ final class ModelRun {
     assertThat(node.passivatedChildren(null, Integer.MAX_VALUE).children())
         .extracting(PassivatedChild::name)
         .containsExactlyInAnyOrderElementsOf(model.keySet());
+    listEntities(node);
   }
 
   /** Only passivated children and those with EACH_CALL promise to survive the death of a node. */
@@ -403,7 +439,7 @@ final class ModelRun {
     cluster.ensureSurvivor();
     passivate(node);
     model.forEach((name, child) -> {
-      if (child.bean() == ModelCluster.DURABLE_BEAN) {
+      if (child.bean() == ModelCluster.DURABLE_BEAN || child.bean() == ModelCluster.ENTITY_BEAN) {
         apply(new Step(Step.Operation.CALL, name, value));
       }
     });

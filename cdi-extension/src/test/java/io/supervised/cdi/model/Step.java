@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * @param value the item to add; it also selects the node and the bean
  */
 record Step(Operation operation, String child, int value) {
-  private static final int CHILDREN = 8;
+  private static final int CHILDREN = 10;
+  private static final int ENTITIES = 3;
   private static final int STEPS_PER_PHASE = 50;
 
   enum Operation {
@@ -47,6 +48,9 @@ record Step(Operation operation, String child, int value) {
     START,
     START_OTHER_SPEC,
     EXISTS,
+    LIST_ENTITIES,
+    CALL_IF_EXISTS,
+    DELETE_ENTITY,
     TERMINATE,
     RESTART,
     MOVE,
@@ -89,7 +93,7 @@ record Step(Operation operation, String child, int value) {
       }
     }
     IntStream.range(0, CHILDREN)
-        .forEach(child -> steps.add(new Step(Operation.READ, "c" + child, child)));
+        .forEach(child -> steps.add(new Step(Operation.READ, name(child), child)));
     return steps;
   }
 
@@ -112,9 +116,13 @@ record Step(Operation operation, String child, int value) {
         .toList();
   }
 
+  private static String name(int child) {
+    return (child < ENTITIES ? ModelCluster.ENTITY_PREFIX : "c") + child;
+  }
+
   private static Step draw(Random random, List<Operation> choices, int child) {
     return new Step(
-        choices.get(random.nextInt(choices.size())), "c" + child, random.nextInt(1_000));
+        choices.get(random.nextInt(choices.size())), name(child), random.nextInt(1_000));
   }
 
   @Override

@@ -29,6 +29,7 @@ record SerializedChild(String name, Class<?> type, @Nullable Duration within, Fo
 
   Object readResolve() throws ObjectStreamException {
     Child<?> child = SupervisorLocator.find()
+        .flatMap(SupervisorLocator::locate)
         .orElseThrow(() -> new InvalidObjectException(CallLog.LOG.noSupervisor(name)))
         .child(type, name);
     Child<?> same = within == null ? child : child.within(within);

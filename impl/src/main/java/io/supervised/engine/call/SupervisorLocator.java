@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.Supervisor;
 import io.supervised.engine.call.ChildReferences.Finder;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
@@ -15,12 +16,16 @@ public interface SupervisorLocator {
   /** Finds the children of all supervisors of this thread's application, if it has one. */
   Optional<Finder> locate();
 
-  /** Queries the provider that the class loader of this library finds. */
-  static Optional<Finder> find() {
+  /** Finds a supervisor of this thread's application; the name of the default supervisor is empty. */
+  default Optional<Supervisor> supervisor(String name) {
+    return Optional.empty();
+  }
+
+  /** The provider that the class loader of this library finds. */
+  static Optional<SupervisorLocator> find() {
     try {
       return ServiceLoader.load(SupervisorLocator.class, SupervisorLocator.class.getClassLoader())
-          .findFirst()
-          .flatMap(SupervisorLocator::locate);
+          .findFirst();
     } catch (ServiceConfigurationError unusable) {
       CallLog.LOG.debugf(unusable, "no supervisor is found");
       return Optional.empty();

@@ -208,6 +208,26 @@ async function showResults() {
   byId('found').hidden = !search.value;
 }
 
+async function showEntityTypes() {
+  const {types} = await get('entities');
+  byId('entity-section').hidden = !types.length;
+  options(byId('entity-type'), types);
+}
+
+/** Read on request and not polled, because the count reads all entities. */
+async function showEntities(from) {
+  const type = byId('entity-type').value;
+  const page = type ? await get('entities/' + encodeURIComponent(type), from ? {from} : {}) : {entities: []};
+  if (type === byId('entity-type').value) {
+    if (!from) {
+      note('entity-count', type && `Total: ${count(page.count)}, in no particular order`);
+    }
+    fill('entities', [['Id', row => row.id, 'long'], CHILD_COLUMN, ['Status', row => childStatus(row.state)]], page.entities);
+    const turn = (text, cursor) => link(text, () => attempt(() => showEntities(cursor)));
+    byId('entity-pages').replaceChildren(...type ? [turn(from ? 'First page' : 'Refresh')] : [], ...page.more ? [' · ', turn('Next page', page.next)] : []);
+  }
+}
+
 const showSettings = async () => fill('settings', [
   ['Key', row => row.key, 'long'], ['Value', row => row.value, 'long'], ['Source', row => row.source, 'long'],
 ], await get('settings'), 'All settings have their defaults');
@@ -262,10 +282,11 @@ byId('search').addEventListener('submit', event => {
   }
 });
 filter.addEventListener('input', () => attempt(showChildren));
+byId('entity-type').addEventListener('input', () => attempt(showEntities));
 byId('configured').addEventListener('toggle', () => attempt(showSettings));
 
 const FAST = [showStatus, showEvents, refreshChild];
-const SLOW = [showBeans, showCharts, showJobs, showParked, showChildren, showResults];
+const SLOW = [showBeans, showCharts, showJobs, showParked, showChildren, showEntityTypes, showResults];
 FAST.forEach(show => poll(show, FAST_MILLIS));
 SLOW.forEach(show => poll(show, SLOW_MILLIS));
 ['changed', 'visibilitychange'].forEach(type => document.addEventListener(type, () => document.hidden || [...FAST, ...SLOW].forEach(attempt)));

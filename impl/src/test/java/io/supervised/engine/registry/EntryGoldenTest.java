@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.supervised.Token;
 import io.supervised.engine.base.format.GoldenFile;
 import io.supervised.engine.codec.PendingWork;
+import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -60,6 +62,23 @@ class EntryGoldenTest {
     ENTRIES.assertProducedBy(entries().keySet().stream()
         .sorted()
         .map(label -> GoldenFile.line(label, EntryCodec.of(entries().get(label)))));
+  }
+
+  @Test
+  void the_idle_time_of_an_entity_follows_the_released_fields() {
+    ChildEntry released = entries().get("passivated-with-work");
+    ChildEntry expiring = entry(new DesiredState.Passivated(
+        released.desired().startId(),
+        released.storedSpec().orElseThrow(),
+        PendingWork.expiry(12, 5)));
+    byte[] stored = ByteBuffer.allocate(ENTRIES.bytes("passivated").length + 24)
+        .put(ENTRIES.bytes("passivated"))
+        .put(HexFormat.of().parseHex("000000000000000c00000000000000000000000000000005"))
+        .array();
+
+    assertThat(EntryCodec.of(expiring)).isEqualTo(stored);
+    assertThat(EntryCodec.read("cart", stored).orElseThrow().work())
+        .isEqualTo(PendingWork.expiry(12, 5));
   }
 
   @Test

@@ -32,6 +32,9 @@ public class Answers {
   @Inject
   Lookout lookout;
 
+  @Inject
+  TicketOffice office;
+
   public String answer(String question) {
     int space = question.indexOf(' ');
     return space < 0
@@ -64,6 +67,7 @@ public class Answers {
   private String ofChild(String question, String name) {
     return switch (question) {
       case "nodeFor" -> supervisor.nodeFor(name).map(ClusterNode::name).orElse("");
+      case "entities" -> office.perform(name);
       case "restart" -> restarted(name);
       case "move" -> moved(name);
       case "count" ->

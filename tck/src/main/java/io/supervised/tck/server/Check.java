@@ -10,6 +10,7 @@ public enum Check {
   TRANSACTION("`@Transactional`"),
   DATABASE("JPA"),
   CONFIGURATION("configuration"),
+  ENTITIES("entities"),
   CONTEXT("loader, request"),
   NAMING("JNDI"),
   EXECUTOR("executor"),

@@ -117,6 +117,11 @@ final class ServerNode implements TckNode {
     return answer("single");
   }
 
+  @Override
+  public String askEntities(String command) {
+    return answer("entities " + command);
+  }
+
   private Stream<String> lines(String question) {
     return answer(question).lines();
   }

@@ -11,7 +11,10 @@ import io.supervised.tck.TckNode;
 import io.supervised.tck.application.Diary;
 import io.supervised.tck.application.Numbered;
 import io.supervised.tck.application.Single;
+import io.supervised.tck.application.Ticket;
+import io.supervised.tck.application.TicketOffice;
 import io.supervised.tck.application.Unsettled;
+import io.supervised.tck.application.Voucher;
 import io.supervised.tck.application.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +36,15 @@ public final class WeldCluster implements TckCluster {
     WeldNode node = new WeldNode(
         name,
         Application.start(
-            PORT, settings, Numbered.class, Single.class, Watcher.class, Diary.class));
+            PORT,
+            settings,
+            Numbered.class,
+            Single.class,
+            Watcher.class,
+            Diary.class,
+            Ticket.class,
+            Voucher.class,
+            TicketOffice.class));
     nodes.add(node);
     return node;
   }
@@ -99,6 +110,11 @@ public final class WeldCluster implements TckCluster {
     @Override
     public String askSingle() {
       return application.get(Single.class).whereabouts();
+    }
+
+    @Override
+    public String askEntities(String command) {
+      return application.get(TicketOffice.class).perform(command);
     }
 
     @Override

@@ -161,6 +161,29 @@ final class ClusterReports {
     }
   }
 
+  @Command(name = "entities", description = "List the entities of a type, active or passivated.")
+  static final class Entities extends ReportCommand {
+
+    @Parameters(arity = "0..1", description = "The entity type. Default: list the types.")
+    @Nullable
+    String type;
+
+    @Option(names = "--limit", description = "Page size. Default: 100.")
+    @Nullable
+    String limit;
+
+    @Option(names = "--from", description = "The value of 'next' on the previous page.")
+    @Nullable
+    String from;
+
+    @Override
+    int report() {
+      Target target =
+          type == null ? Target.of("api", "entities") : Target.of("api", "entities", type);
+      return print(client().get(target.with("limit", limit).with("from", from)));
+    }
+  }
+
   @Command(name = "plan", description = "Show the moves that rebalancing would make.")
   static final class Plan extends ReportCommand {
 

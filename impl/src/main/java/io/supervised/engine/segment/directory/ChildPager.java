@@ -56,8 +56,10 @@ record ChildPager(int segments, IntFunction<Map<String, ChildEntry>> source) {
           String cursor = new Cursor(segment, after).toString();
           return page.apply(found, Optional.of(cursor));
         }
-        child.ifPresent(found::add);
-        after = each.getKey();
+        if (child.isPresent()) { // a cursor must not reveal a name that the view omits
+          found.add(child.get());
+          after = each.getKey();
+        }
       }
       after = "";
     }
