@@ -74,6 +74,16 @@ class EventsTest {
         assertThat(a.heard()).filteredOn(("started " + moved.get(0))::equals).hasSize(2));
   }
 
+  @Test
+  @Proves("cluster-events: they reach the observers of all nodes in order, after the commit")
+  void events_of_the_application_reach_all_nodes() {
+    TckNode a = cluster.start("a");
+    TckNode b = cluster.start("b");
+    Eventually.settled(a, b);
+
+    EventScenario.run(a, b);
+  }
+
   private static List<String> ofNodes(TckNode node) {
     return node.heard().stream()
         .filter(entry -> entry.startsWith("up ") || entry.startsWith("down "))

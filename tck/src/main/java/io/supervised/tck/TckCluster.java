@@ -1,6 +1,7 @@
 package io.supervised.tck;
 
 import io.supervised.tck.application.Diary;
+import io.supervised.tck.application.Newsroom;
 import io.supervised.tck.application.Numbered;
 import io.supervised.tck.application.Single;
 import io.supervised.tck.application.TicketOffice;
@@ -11,7 +12,7 @@ import java.util.ServiceLoader;
 /**
  * A cluster under test, which begins without nodes. One is made for each test and closed after it.
  *
- * <p>A driver is found by {@link ServiceLoader}. Every node runs the application of {@link Numbered}, {@link Single}, {@link TicketOffice} with its entities, {@link
+ * <p>A driver is found by {@link ServiceLoader}. Every node runs the application of {@link Numbered}, {@link Single}, {@link Newsroom}, {@link TicketOffice} with its entities, {@link
  * Watcher} and {@link Diary}.
  */
 public interface TckCluster extends AutoCloseable {

@@ -1,5 +1,6 @@
 package io.supervised.tck;
 
+import io.supervised.tck.application.Newsroom;
 import io.supervised.tck.application.Numbered;
 import io.supervised.tck.application.Single;
 import io.supervised.tck.application.TicketOffice;
@@ -42,6 +43,11 @@ public interface TckNode {
   /** What {@link TicketOffice#perform} answers on this node. */
   default String askEntities(String command) {
     throw new UnsupportedOperationException("askEntities");
+  }
+
+  /** What {@link Newsroom#perform} answers on this node. */
+  default String askEvents(String command) {
+    throw new UnsupportedOperationException("askEvents");
   }
 
   /** Ends the node in order. */

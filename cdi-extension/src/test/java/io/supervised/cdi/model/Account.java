@@ -20,6 +20,8 @@ import io.supervised.engine.child.DeliveryOperations;
 import io.supervised.engine.child.LiveChild;
 import io.supervised.engine.child.MailboxTask;
 import io.supervised.engine.ledger.PendingDelivery;
+import io.supervised.event.ClusterWide;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
@@ -57,7 +59,24 @@ public abstract class Account implements Payee {
   @Inject
   ChildContext self;
 
+  @Inject
+  @ClusterWide
+  Event<Notices.Notice> notices;
+
   abstract List<Integer> items();
+
+  private void announce(int item) {
+    notices.fire(new Notices.Notice(self.name(), item));
+  }
+
+  /** Fires the item in the method, and its successor in the stage. */
+  public CompletionStage<List<Integer>> addAndAnnounce(int item) {
+    announce(item);
+    return later(() -> {
+      announce(item + 1);
+      return add(item);
+    });
+  }
 
   public List<Integer> add(int item) {
     items().add(item);
@@ -112,8 +131,10 @@ public abstract class Account implements Payee {
   private void receive(int item, boolean reject) {
     add(item);
     if (DELAY_DELIVERIES.get()) {
+      announce(Notices.UNDONE);
       throw new OverloadedException("busy");
     } else if (reject) {
+      announce(Notices.UNDONE);
       throw new IllegalStateException("rejected");
     }
   }
@@ -144,6 +165,7 @@ public abstract class Account implements Payee {
   }
 
   private void changeEverything(int item) {
+    announce(Notices.UNDONE);
     add(item);
     self.reminders().forEach(reminder -> cancel(reminder.name()));
     remind("rolled back", Duration.ZERO, -1);

@@ -147,6 +147,11 @@ final class ModelCluster implements AutoCloseable {
     }
   }
 
+  /** For each node, the events that it has received; a test may remove them. */
+  List<List<Notices.Notice>> notices() {
+    return nodes.stream().map(node -> node.get(Notices.class).received()).toList();
+  }
+
   boolean knows(String child) {
     return nodes.stream().anyMatch(node -> node.get(Supervisor.class).exists(child));
   }

@@ -56,6 +56,7 @@ final class ModelRun {
   void apply(Step step) {
     long dropped = cluster.droppedMessages();
     perform(step);
+    assertThat(cluster.notices()).as("unexpected events").allMatch(List::isEmpty);
     cluster.sweep();
     if (step.operation() != Step.Operation.PARK_AND_TERMINATE) {
       assertThat(cluster.droppedMessages()).as("dropped messages").isLessThanOrEqualTo(dropped);
@@ -130,6 +131,7 @@ final class ModelRun {
           receiver.items().add(value + 1);
         });
       case PARK_AND_TERMINATE -> withParked(node, step, receiver -> terminateSender(node, step));
+      case FIRE -> fire(node, step);
       case OTHER_BEAN ->
         refusedIfPresent(
             name,
@@ -191,6 +193,20 @@ final class ModelRun {
         .toList();
     assertThat(wallets(node).ids()).containsExactlyInAnyOrderElementsOf(ids);
     assertThat(wallets(node).count()).isEqualTo(ids.size());
+  }
+
+  /** Every node receives the events once and in order; those of earlier failed calls of the child would precede them. */
+  private void fire(Supervisor node, Step step) {
+    int item = step.value();
+    added(step, account(node, step).addAndAnnounce(item).toCompletableFuture().join());
+    String child = step.child();
+    for (List<Notices.Notice> received : cluster.notices()) {
+      soon()
+          .untilAsserted(() -> assertThat(received)
+              .containsExactly(
+                  new Notices.Notice(child, item), new Notices.Notice(child, item + 1)));
+      received.clear();
+    }
   }
 
   private void keyed(Supervisor node, Step step) {

@@ -44,6 +44,7 @@ record Step(Operation operation, String child, int value) {
     PARK_AND_RETRY,
     PARK_AND_DISCARD,
     PARK_AND_TERMINATE,
+    FIRE,
     OTHER_BEAN,
     START,
     START_OTHER_SPEC,

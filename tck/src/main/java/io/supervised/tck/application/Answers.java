@@ -33,6 +33,9 @@ public class Answers {
   Lookout lookout;
 
   @Inject
+  Newsroom newsroom;
+
+  @Inject
   TicketOffice office;
 
   public String answer(String question) {
@@ -68,6 +71,7 @@ public class Answers {
     return switch (question) {
       case "nodeFor" -> supervisor.nodeFor(name).map(ClusterNode::name).orElse("");
       case "entities" -> office.perform(name);
+      case "events" -> newsroom.perform(name);
       case "restart" -> restarted(name);
       case "move" -> moved(name);
       case "count" ->

@@ -11,6 +11,7 @@ public enum Check {
   DATABASE("JPA"),
   CONFIGURATION("configuration"),
   ENTITIES("entities"),
+  EVENTS("cluster-wide events"),
   CONTEXT("loader, request"),
   NAMING("JNDI"),
   EXECUTOR("executor"),

@@ -122,6 +122,11 @@ final class ServerNode implements TckNode {
     return answer("entities " + command);
   }
 
+  @Override
+  public String askEvents(String command) {
+    return answer("events " + command);
+  }
+
   private Stream<String> lines(String question) {
     return answer(question).lines();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.supervised.tck.EntityScenario;
+import io.supervised.tck.EventScenario;
 import io.supervised.tck.Eventually;
 import io.supervised.tck.Proves;
 import io.supervised.tck.application.Diary;
@@ -226,6 +227,14 @@ class ServerTest {
 
   @Test
   @Order(10)
+  @Shows(Check.EVENTS)
+  @Proves("cluster-events: they reach the observers of both servers, after the commit")
+  void cluster_wide_events_reach_both_nodes() {
+    EventScenario.run(a, b);
+  }
+
+  @Test
+  @Order(11)
   @Shows(Check.CONTEXT)
   @Proves("servers: a call has the application's class loader and a request of its own")
   void calls_have_class_loader_and_request() {
@@ -236,7 +245,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   @Shows(Check.NAMING)
   @Proves("servers: calls and observers find the application's JNDI names")
   void calls_and_observers_find_names() {
@@ -254,7 +263,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   @Shows(Check.EXECUTOR)
   @Proves(
       "servers: code of children runs on the executor of the server that the configuration names")
@@ -264,7 +273,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(13)
+  @Order(14)
   @Shows(Check.HEALTH)
   @Proves("servers: the probes of a node are among those of its server")
   void servers_ask_for_the_health_of_their_nodes() {
@@ -278,7 +287,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(14)
+  @Order(15)
   @Shows(Check.TELEMETRY)
   @Proves("servers: metrics of a node are among those of its server, and a call from one server to"
       + " another is one trace")
@@ -299,7 +308,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(15)
+  @Order(16)
   @Shows(Check.TWO_APPLICATIONS)
   @Proves("servers: two applications in one server are two independent members")
   void a_second_application_has_a_cluster_of_its_own() throws IOException {
@@ -307,7 +316,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(16)
+  @Order(17)
   @Shows(Check.EAR)
   @Proves("servers: an EAR has the library in its lib folder")
   void an_ear_has_the_library_in_its_lib_folder() throws IOException {
@@ -333,7 +342,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(17)
+  @Order(18)
   @Shows(Check.REDEPLOY)
   @Proves(
       "servers: an undeployed application leaves nothing behind, and rejoins when it is deployed"
@@ -368,7 +377,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(18)
+  @Order(19)
   @Shows(Check.TERMINATE)
   @Proves(
       "servers: servers that are asked to end, one after the other, leave in order: no call fails"
@@ -379,7 +388,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(19)
+  @Order(20)
   @Shows(Check.KILL)
   @Proves("servers: children of a server that is killed run elsewhere and answer")
   void children_of_a_killed_server_run_elsewhere() {
@@ -392,7 +401,7 @@ class ServerTest {
   }
 
   @Test
-  @Order(20)
+  @Order(21)
   @Shows(Check.SERVER_WIDE)
   @Proves("servers: the all-in-one jar can be put where all applications of a server see it")
   void one_jar_serves_all_applications() throws IOException {

@@ -9,7 +9,9 @@ import io.supervised.engine.testing.TestPorts;
 import io.supervised.tck.TckCluster;
 import io.supervised.tck.TckNode;
 import io.supervised.tck.application.Diary;
+import io.supervised.tck.application.Newsroom;
 import io.supervised.tck.application.Numbered;
+import io.supervised.tck.application.Reporter;
 import io.supervised.tck.application.Single;
 import io.supervised.tck.application.Ticket;
 import io.supervised.tck.application.TicketOffice;
@@ -42,6 +44,9 @@ public final class WeldCluster implements TckCluster {
             Single.class,
             Watcher.class,
             Diary.class,
+            Newsroom.class,
+            Newsroom.Desk.class,
+            Reporter.class,
             Ticket.class,
             Voucher.class,
             TicketOffice.class));
@@ -115,6 +120,11 @@ public final class WeldCluster implements TckCluster {
     @Override
     public String askEntities(String command) {
       return application.get(TicketOffice.class).perform(command);
+    }
+
+    @Override
+    public String askEvents(String command) {
+      return application.get(Newsroom.class).perform(command);
     }
 
     @Override
