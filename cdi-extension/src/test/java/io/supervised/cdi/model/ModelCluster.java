@@ -104,6 +104,7 @@ final class ModelCluster implements AutoCloseable {
         type(1),
         type(2),
         type(ENTITY_BEAN),
+        Notices.class,
         Database.class));
     advanceDeliveryClock(Duration.ZERO);
     awaitMembers();
