@@ -122,6 +122,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- the Quarkus projects use its jar -->
+      <groupId>io.supervised</groupId>
+      <artifactId>supervised-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
       <scope>test</scope>
@@ -263,6 +269,7 @@
               </includes>
               <systemPropertyVariables>
                 <supervised.tck.servers>${servers}</supervised.tck.servers>
+                <supervised.tck.test-kit>${project.basedir}/../junit/target/supervised-junit-${project.version}.jar</supervised.tck.test-kit>
                 <supervised.tck.maven>${maven.home}/bin/mvn</supervised.tck.maven>
                 <supervised.tck.repository>${settings.localRepository}</supervised.tck.repository>
                 <supervised.tck.maven-mode>offline=${settings.offline}</supervised.tck.maven-mode>

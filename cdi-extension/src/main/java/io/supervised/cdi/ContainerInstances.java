@@ -1,5 +1,6 @@
 package io.supervised.cdi;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.ChildContext;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
@@ -59,11 +60,12 @@ final class ContainerInstances<T> implements InstanceFactory {
     ChildBoundEvent.bind(eventFields, real, child, frames);
     return new Instance() {
       @Override
+      @SuppressWarnings("NullAway") // javac 17 hides the @Nullable of an array in another module
       public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
           throws IllegalAccessException, InvocationTargetException {
         return unchecked(() -> frames.running(
             child,
-            () -> inContexts(() -> calls.restored(method, () -> method.invoke(made, arguments)))));
+            () -> inContexts(() -> calls.restored(method, () -> AsyncTypes.invoke(method, made, arguments)))));
       }
 
       @Override

@@ -100,7 +100,9 @@ class LifeCycleTest {
     application.close();
     assertThatThrownBy(stub::touch)
         .isInstanceOf(NotExecutedException.class)
-        .hasMessageContaining("SUPV00027");
+        .hasMessageContaining("SUPV00027")
+        .hasMessageContaining("@PreDestroy")
+        .hasMessageNotContaining("@Observes Startup");
   }
 
   @Test

@@ -128,7 +128,7 @@ public final class ClusterSupervisor extends ScopedSupervisor implements AutoClo
     return plan.configuration().supervisors().getOrDefault(supervisor, Optional.empty());
   }
 
-  private Set<String> supervisors() {
+  Set<String> supervisors() {
     return plan.configuration().supervisors().keySet();
   }
 

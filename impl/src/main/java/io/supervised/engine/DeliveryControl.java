@@ -1,11 +1,15 @@
 package io.supervised.engine;
 
+import java.util.stream.Stream;
+import java.util.List;
+import io.supervised.engine.child.bean.SupervisedBean;
+import io.supervised.Supervisor;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeTimerProbe;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Gives the test kit access to a supervisor's {@link NodeDeliveryProbe} and {@link NodeTimerProbe}. */
+/** Gives the test kit access to a supervisor's beans, {@link NodeDeliveryProbe} and {@link NodeTimerProbe}. */
 public final class DeliveryControl {
 
   private DeliveryControl() {}
@@ -22,6 +26,15 @@ public final class DeliveryControl {
       new NodeDeliveryProbe(node).useClock(deliveries);
       new NodeTimerProbe(node).useClock(timers);
     });
+  }
+
+  public static List<SupervisedBean> beans(ClusterSupervisor supervisor) {
+    return supervisor.slot.beans;
+  }
+
+  /** The unnamed supervisor and the named ones. */
+  public static List<Supervisor> supervisors(ClusterSupervisor node) {
+    return Stream.concat(Stream.of(node), node.supervisors().stream().map(node::named)).toList();
   }
 
   /** Empty unless the node is running. */

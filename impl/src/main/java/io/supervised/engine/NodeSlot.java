@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeSlot implements ChildReference.RouterProvider {
 
   private final Map<Class<?>, StubClass<?>> stubs = new ConcurrentHashMap<>();
-  private final List<SupervisedBean> beans;
+  final List<SupervisedBean> beans;
   private volatile @Nullable Node node;
+  private volatile boolean stopped;
   private volatile @Nullable Runnable start;
   private volatile Consumer<Node> beforeJoin = connected -> {};
 
@@ -51,6 +52,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
     if (running != null) {
       beforeJoin.accept(running);
     }
+    stopped = running == null && (stopped || node != null);
     node = running;
     start = null;
   }
@@ -81,7 +83,7 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   @Override
   public CallRouter routerFor(String child) {
-    return node().orElseThrow(() -> EngineLog.LOG.callWithoutNode(child)).calls(child);
+    return node().orElseThrow(() -> EngineLog.LOG.callWithoutNode(child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet())).calls(child);
   }
 
   /** A child by its full name. */

@@ -29,7 +29,7 @@ final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, P
         new TestCluster(wanted.discovery(), List.of(wanted.beans()), settings(wanted));
     context.getStore(OURS).put(TestCluster.class, cluster); // closed even if the start fails
     for (int node = 0; node < wanted.nodes(); node++) {
-      cluster.start();
+      cluster.start().requireSupervisedBeans();
     }
     cluster.settle();
   }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * admin.*}, {@code executor} and {@code nodes.eligible} unless {@link #settings()} has the key. A test therefore never opens the
  * application's store. Settings that refer to an unset variable take their defaults.
  *
+ * <p>A test fails at once if the container finds no supervised bean. In a Quarkus project, list the {@link #beans()} and turn off
+ * {@link #discovery()}, or use {@link TestControl} in a {@code @QuarkusTest}.
+ *
  * <p>Session beans run as plain CDI beans. Fields with {@code @EJB}, {@code @Resource}, {@code @PersistenceContext} or {@code
  * @PersistenceUnit}, and injected interfaces of a server, get the bean of their type. Without such a bean, an interface gets a placeholder
  * that throws {@link IllegalStateException} when it is used.

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 /** The cluster of one test. Its nodes are named {@code node-0}, {@code node-1} and so on. Thread-safe. */
 public final class TestCluster {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = TimeLapse.PATIENCE;
   private static final Duration SETTLING = Duration.ofSeconds(5);
-  private static final Duration LONGEST_LAPSE = ChronoUnit.CENTURIES.getDuration();
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final String name = "test-" + UUID.randomUUID();
   private final ClusterClock clock = new ClusterClock();
+  private final TimeLapse lapse = new TimeLapse(clock, this::probes);
   private final boolean discovery;
   private final List<Class<?>> beans;
   private final Map<String, String> settings;
@@ -97,13 +97,10 @@ public final class TestCluster {
    * @throws AssertionError if a call or the work of one instant is still in progress after a minute
    */
   public synchronized void elapse(Duration time) {
-    if (time.isNegative() || time.compareTo(LONGEST_LAPSE) > 0) {
-      throw new IllegalArgumentException("Cannot let " + time + " elapse. Pass 0 to 100 years");
-    }
     // A child that is failing over has no timers yet. The wait is bounded, because some children
     // cannot start.
     var unused = await(SETTLING, () -> once(members().allMatch(this::seesAllChildrenActive)));
-    new TimeLapse(clock, this::probes, PATIENCE).run(time);
+    lapse.elapse(time);
   }
 
   private boolean seesAllChildrenActive(TestNode node) {
@@ -139,21 +136,7 @@ public final class TestCluster {
    * @throws AssertionError if deliveries are still in progress after a minute
    */
   public void awaitDeliveries() {
-    if (await(PATIENCE, () -> once(hasNoDeliveries())).isEmpty()) {
-      throw new AssertionError("Deliveries are still in progress after "
-          + Durations.format(PATIENCE) + ". Check the children "
-          + scan().stream().flatMap(node -> node.due().stream()).distinct().toList()
-          + ", and any that are starting or stopping");
-    }
-  }
-
-  private boolean hasNoDeliveries() {
-    List<Progress> first = scan();
-    return first.stream().allMatch(Progress::isIdle) && first.equals(scan());
-  }
-
-  private List<Progress> scan() {
-    return probes().map(NodeDeliveryProbe::scan).toList();
+    lapse.awaitDeliveries();
   }
 
   private Stream<NodeDeliveryProbe> probes() {

@@ -1,5 +1,6 @@
 package io.supervised.junit;
 
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
@@ -100,6 +101,16 @@ public final class TestNode {
     if (member) {
       member = false;
       close();
+    }
+  }
+
+  /** Without this check, a test would wait a minute for its first child. */
+  void requireSupervisedBeans() {
+    if (DeliveryControl.beans(supervisor).isEmpty()) {
+      throw new ExtensionConfigurationException(
+          "@SupervisedCluster found no supervised bean. List the classes, as in"
+              + " @SupervisedCluster(discovery = false, beans = {Cart.class}), which a Quarkus"
+              + " project requires, or add META-INF/beans.xml to the main resources");
     }
   }
 

@@ -1,5 +1,7 @@
 package io.supervised.junit;
 
+import io.supervised.engine.base.text.Durations;
+import java.time.temporal.ChronoUnit;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeDeliveryProbe.Progress;
 import io.supervised.engine.node.NodeTimerProbe;
@@ -14,9 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Moves the clock of a cluster from one due time to the next. The clock stands still in between, so that slow handlers do not shift timers. */
-record TimeLapse(
-    ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes, Duration patience) {
+record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes) {
 
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration LONGEST_LAPSE = ChronoUnit.CENTURIES.getDuration();
   private static final long FIRST_PAUSE = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -45,7 +48,10 @@ record TimeLapse(
     }
   }
 
-  void run(Duration time) {
+  void elapse(Duration time) {
+    if (time.isNegative() || time.compareTo(LONGEST_LAPSE) > 0) {
+      throw new IllegalArgumentException("Cannot let " + time + " elapse. Pass 0 to 100 years");
+    }
     clock.stop();
     try {
       Duration left = time;
@@ -61,6 +67,22 @@ record TimeLapse(
     }
   }
 
+  /** Waits for the deliveries that are due, without moving the clock. */
+  void awaitDeliveries() {
+    long since = System.nanoTime();
+    for (List<Progress> scan = deliveries();
+        !scan.stream().allMatch(Progress::isIdle) || !scan.equals(deliveries());
+        scan = deliveries()) {
+      if (System.nanoTime() - since > PATIENCE.toNanos()) {
+        throw new AssertionError("Deliveries are still in progress after "
+            + Durations.format(PATIENCE) + ". Check the children "
+            + scan.stream().flatMap(node -> node.due().stream()).distinct().toList()
+            + ", and any that are starting or stopping");
+      }
+      LockSupport.parkNanos(LONGEST_PAUSE);
+    }
+  }
+
   private Scan awaitIdle() {
     timers().forEach(NodeTimerProbe::clockChanged);
     probes.get().forEach(NodeDeliveryProbe::clockChanged);
@@ -69,9 +91,9 @@ record TimeLapse(
       Scan scan = scan();
       if (scan.isIdle() && scan.equals(scan())) {
         return scan;
-      } else if (System.nanoTime() - since > patience.toNanos()) {
+      } else if (System.nanoTime() - since > PATIENCE.toNanos()) {
         throw new AssertionError("The work that is due at " + clock.instant()
-            + " has not ended after " + patience + ". Check the children " + scan.busyChildren()
+            + " has not ended after " + PATIENCE + ". Check the children " + scan.busyChildren()
             + ", and any that are starting or stopping");
       }
       LockSupport.parkNanos(pause);
@@ -80,8 +102,12 @@ record TimeLapse(
 
   private Scan scan() {
     return new Scan(
-        probes.get().map(NodeDeliveryProbe::scan).toList(),
+        deliveries(),
         timers().map(NodeTimerProbe::waits).toList());
+  }
+
+  private List<Progress> deliveries() {
+    return probes.get().map(NodeDeliveryProbe::scan).toList();
   }
 
   private Stream<NodeTimerProbe> timers() {

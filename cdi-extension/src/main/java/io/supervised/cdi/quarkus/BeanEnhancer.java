@@ -1,5 +1,7 @@
 package io.supervised.cdi.quarkus;
 
+import jakarta.enterprise.inject.spi.DefinitionException;
+import java.util.List;
 import io.supervised.Supervised;
 import io.supervised.cdi.transaction.TransactionTracked;
 import io.supervised.cdi.transaction.TransactionalBeans;
@@ -39,12 +41,22 @@ final class BeanEnhancer {
       type.addAnnotation(NamedLiteral.of(NAME_PREFIX + type.info().name()));
     }
     if (supervised) {
+      Class<?> bean = ApplicationClasses.load(type.info().name());
+      refuseUnsupportedIdioms(bean);
       type.removeAnnotation(ofType(BeanEnhancer::isScope)).addAnnotation(StubScoped.class);
       for (MethodConfig method : type.methods()) {
         method.removeAnnotation(
             ofType(annotation -> annotation.name().startsWith(ScheduledMapper.ANNOTATION)));
       }
-      trackTransactions(type);
+      trackTransactions(type, bean);
+    }
+  }
+
+  /** Throws, because Quarkus reports the errors of an extension only after its own checks, whose messages would mislead. */
+  private static void refuseUnsupportedIdioms(Class<?> bean) {
+    List<String> problems = UnsupportedIdioms.in(bean);
+    if (!problems.isEmpty()) {
+      throw new DefinitionException(String.join("\n", problems));
     }
   }
 
@@ -57,9 +69,9 @@ final class BeanEnhancer {
     return type.hasAnnotation(Scope.class) || type.hasAnnotation(NormalScope.class);
   }
 
-  private static void trackTransactions(ClassConfig type) {
+  private static void trackTransactions(ClassConfig type, Class<?> bean) {
     ReflectedType<?> reflected =
-        new ReflectedType<>(ApplicationClasses.load(type.info().name()));
+        new ReflectedType<>(bean);
     if (!TransactionalBeans.isTracked(reflected)) {
       return;
     }

@@ -35,6 +35,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 @SkipIfPortableExtensionPresent(SupervisedExtension.class)
 public class QuarkusExtension implements BuildCompatibleExtension {
 
+  private static final String TEST_CONTROL = "io.supervised.junit.TestControl";
+
   private final InjectionPointScanner points = new InjectionPointScanner();
 
   /** Neither this jar nor the API is a bean archive. */
@@ -60,6 +62,10 @@ public class QuarkusExtension implements BuildCompatibleExtension {
     if (ApplicationClasses.isPresent("io.quarkus.security.runtime.SecurityIdentityAssociation")) {
       add.accept(SecurityBridge.class);
       add.accept(SecurityBridge.Users.class);
+    }
+    if (ApplicationClasses.isPresent(TEST_CONTROL)
+        && ApplicationClasses.isPresent("io.quarkus.test.junit.QuarkusTest")) {
+      scanned.add(TEST_CONTROL);
     }
     annotations.addContext(StubScoped.class, StubContext.class);
     // One producer serves all supervisors, since their names are configured at run time.

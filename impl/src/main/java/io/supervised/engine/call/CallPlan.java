@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.ByReference;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key by which the host finds the method
  * @param deadline the declared deadline, or null
  * @param oneWay whether a proxy does not wait for it
- * @param returnsStage whether it returns a stage, so that the caller does not block
+ * @param returnsStage whether it returns a stage or a {@code Uni}, so that the caller does not block
  * @param receives whether it takes messages
  * @param byReference whether local calls pass values without copying them
  * @param keyParameter the index of its idempotency key, or {@link KeyParameters#NONE}
@@ -58,8 +59,8 @@ record CallPlan(
             .map(given -> parsed(given, type, method))
             .orElse(null),
         declared.onMethod(OneWay.class).isPresent() && result == void.class,
-        CompletionStage.class.isAssignableFrom(result)
-            && result.isAssignableFrom(CompletableFuture.class),
+        AsyncTypes.isUni(result) || (CompletionStage.class.isAssignableFrom(result)
+            && result.isAssignableFrom(CompletableFuture.class)),
         declared.onMethod(Receive.class).isPresent(),
         declared.onMethodOrType(ByReference.class).isPresent(),
         KeyParameters.indexIn(declared));

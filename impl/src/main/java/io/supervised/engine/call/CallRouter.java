@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.NoSuchChildException;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
@@ -131,7 +132,7 @@ public final class CallRouter {
       return null;
     }
     return plan.returnsStage()
-        ? callAsync(child, type, method, arguments, within)
+        ? AsyncTypes.asResultOf(method, () -> callAsync(child, type, method, arguments, within))
         : call(child, type, method, arguments, within);
   }
 

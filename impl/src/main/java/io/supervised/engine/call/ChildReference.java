@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.Child;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.stub.RecordedCall;
@@ -122,7 +123,7 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
     CallRouter router = router();
     try {
       Object result = !query.ignoresResult() && router.returnsStage(type(), recorded.method())
-          ? router.callAsync(name, type(), recorded.method(), recorded.args(), within)
+          ? router.invoke(name, type(), recorded.method(), recorded.args(), within)
           : router.call(name, type(), recorded.method(), recorded.args(), within);
       return (R) (query.ignoresResult() ? query.ownValue() : result);
     } catch (Throwable thrown) {
@@ -154,7 +155,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
         within,
         value -> query.ignoresResult() ? query.ownValue() : value);
     if (!query.ignoresResult() && router.returnsStage(type(), recorded.method())) {
-      return CompletableFuture.completedStage((R) result); // the result is the stage itself
+      // The result is the stage itself, or a Uni of this one call.
+      return CompletableFuture.completedStage((R) AsyncTypes.asResultOf(recorded.method(), () -> result));
     }
     return (CompletionStage<R>) result;
   }

@@ -1,5 +1,6 @@
 package io.supervised.engine.codec;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.Child;
 import io.supervised.Keep;
 import io.supervised.Stateful;
@@ -87,7 +88,7 @@ public final class StateTypeCheck {
         types.check(parameters[at], "parameter " + (at + 1) + " of " + method.getName() + "()");
       }
       Type result = method.getGenericReturnType();
-      if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {
+      if (AsyncTypes.isAsync(method.getReturnType())) {
         result = result instanceof ParameterizedType stage
             ? stage.getActualTypeArguments()[0]
             : Object.class;

@@ -184,10 +184,16 @@ public interface EngineLog extends BasicLogger {
 
   @Message(
       id = 27,
-      value = "The supervisor has not started yet or has stopped; the call to child '%s' did not"
-          + " run. In a CDI container, call children in @Observes Startup or later, not in"
+      value = "The call to child '%s' did not run, because the supervisor is not running. %s")
+  NotExecutedException callWithoutNode(String child, String reason);
+
+  @Message(id = Message.NONE, value = "It has not started yet. In a CDI container, call children in @Observes Startup or later, not in"
           + " @Observes @Initialized(ApplicationScoped.class)")
-  NotExecutedException callWithoutNode(String child);
+  String notStartedYet();
+
+  @Message(id = Message.NONE, value = "It has stopped. Stop the threads that call children before the application shuts down, and move a"
+          + " child's cleanup to its @PreDestroy method")
+  String alreadyStopped();
 
   @Message(
       id = 38,

@@ -20,7 +20,8 @@ public final class QuarkusProject {
       System.getProperty("supervised.tck.quarkus-version", "3.33.2");
 
   private static final Pattern IN_QUARKUS = Pattern.compile(
-      "(jboss-logging|smallrye-|jakarta\\.|wildfly-common|reactive-streams|caffeine).*");
+      "(jboss-logging|smallrye-|jakarta\\.|wildfly-common).*");
+  private static final Pattern IN_EXTENSIONS_OF_TEMPLATE = Pattern.compile("(reactive-streams|caffeine).*");
 
   private static final String DEPENDENCY = """
       <dependency>
@@ -31,24 +32,43 @@ public final class QuarkusProject {
 
   private final Path pom;
 
+  private QuarkusProject(Path pom) {
+    this.pom = pom;
+  }
+
   /** Copies the template. The jars under test are not installed, so the project refers to their files. */
   public QuarkusProject(Path folder, Archives archives, List<Path> additionalJars)
       throws IOException {
+    this(folder.resolve("pom.xml"));
     Folders.clear(folder);
     ServerFiles.copy(
         Path.of(System.getProperty("supervised.tck.quarkus-project", "src/quarkus")), folder);
-    String dependencies = Stream.of(
+    String dependencies = dependencies(Stream.of(
             archives.needed(),
             additionalJars,
             List.of(archives.webClassesJar(), archives.libraryJar()))
-        .flatMap(List::stream)
-        .filter(jar -> !IN_QUARKUS.matcher(jar.getFileName().toString()).matches())
-        .map(jar -> DEPENDENCY.formatted(jar.getFileName(), jar))
-        .collect(Collectors.joining());
-    pom = folder.resolve("pom.xml");
+        .flatMap(List::stream).filter(jar -> !IN_EXTENSIONS_OF_TEMPLATE.matcher(jar.getFileName().toString()).matches()));
     Files.writeString(
         pom,
         Files.readString(pom).replace("@VERSION@", VERSION).replace("<!-- JARS -->", dependencies));
+  }
+
+  /** Copies {@code examples/quarkus}, and replaces its dependencies on Supervised with the jars under test. */
+  static QuarkusProject example(Path folder, Path testKit) throws IOException {
+    Path example = Path.of("../examples/quarkus");
+    Folders.clear(folder);
+    ServerFiles.copy(example.resolve("src"), ServerFiles.made(folder).resolve("src"));
+    String jars = dependencies(Stream.concat(Archives.libraries().stream(), Stream.of(testKit)));
+    String pom = Files.readString(example.resolve("pom.xml"))
+        .replaceAll("(?s)<dependency>\\s*<groupId>io\\.supervised<.*?</dependency>", "")
+        .replace("\n  </dependencies>", jars + "</dependencies>");
+    return new QuarkusProject(Files.writeString(folder.resolve("pom.xml"), pom));
+  }
+
+  private static String dependencies(Stream<Path> jars) {
+    return jars.filter(jar -> !IN_QUARKUS.matcher(jar.getFileName().toString()).matches())
+        .map(jar -> DEPENDENCY.formatted(jar.getFileName(), jar))
+        .collect(Collectors.joining());
   }
 
   /** Packages the application into {@code target/quarkus-app}. */
@@ -58,11 +78,21 @@ public final class QuarkusProject {
 
   /** Runs the {@code @QuarkusTest} classes of the project, and returns the folder of their reports. */
   Path test(int transportPort) {
+    return runTests(transportPort, "test");
+  }
+
+  /** As {@link #test}, and then packages the application. */
+  Path testAndBuild(int transportPort) {
+    return runTests(transportPort, "package");
+  }
+
+  private Path runTests(int transportPort, String phase) {
     Maven.build(
         pom,
         "-Dquarkus.analytics.disabled=true",
         "-Dsupervised.transport.port=" + transportPort,
-        "test");
+        "-DargLine=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -Djava.util.logging.manager=org.jboss.logmanager.LogManager",
+        phase);
     return pom.resolveSibling("target").resolve("surefire-reports");
   }
 }

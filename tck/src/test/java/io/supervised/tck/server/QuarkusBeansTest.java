@@ -22,11 +22,16 @@ class QuarkusBeansTest {
     Path locks = Path.of(
         FencedLocks.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     try (PortArea ports = PortArea.draw()) {
-      Path reports = new QuarkusProject(folder.resolve("project"), archives, List.of(locks))
+      Path reports = new QuarkusProject(folder.resolve("project"), archives, List.of(locks, testKit()))
           .test(ports.transport());
       assertThat(reports).isDirectoryContaining("glob:**/TEST-*InjectionTest.xml");
     } catch (Server.MissingException reason) {
       throw new TestAbortedException(reason.getMessage(), reason);
     }
+  }
+
+  /** The jar of {@code supervised-junit}, which is not among the libraries of an application. */
+  static Path testKit() {
+    return Path.of(System.getProperty("supervised.tck.test-kit"));
   }
 }

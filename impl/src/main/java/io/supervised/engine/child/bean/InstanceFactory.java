@@ -1,5 +1,6 @@
 package io.supervised.engine.child.bean;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.ChildContext;
 import io.supervised.engine.child.state.StateOwner;
 import java.lang.reflect.InvocationTargetException;
@@ -44,7 +45,7 @@ public interface InstanceFactory {
         @Override
         public @Nullable Object invoke(Method method, @Nullable Object[] arguments)
             throws IllegalAccessException, InvocationTargetException {
-          return method.invoke(created, arguments);
+          return AsyncTypes.invoke(method, created, arguments);
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.supervised.engine.child.ledger;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.Receive;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.stub.Declarations;
@@ -180,7 +181,7 @@ public final class StoredValues {
 
   private DeclaredType resultType(Method method) {
     DeclaredType type = bean.typeIn(method, method.getGenericReturnType());
-    return CompletionStage.class.isAssignableFrom(type.raw()) ? type.argument(0) : type;
+    return AsyncTypes.isAsync(type.raw()) ? type.argument(0) : type;
   }
 
   /** Reads a message for a {@code @Receive} method of the bean. */

@@ -1,0 +1,38 @@
+package io.supervised.tck.quarkus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quarkus.test.junit.QuarkusTest;
+import io.smallrye.mutiny.Uni;
+import io.supervised.Entities;
+import io.supervised.Keep;
+import io.supervised.SupervisedEntity;
+import io.vertx.core.Vertx;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class UniTest {
+
+  @SupervisedEntity
+  public static class Tickets {
+    @Keep private int sold;
+
+    public Uni<Integer> sell() {
+      return Uni.createFrom().voidItem().onItem().delayIt().by(Duration.ofMillis(1)).map(none -> ++sold);
+    }
+  }
+
+  @Inject Vertx vertx;
+  @Inject Entities<Tickets> tickets;
+
+  @Test
+  void an_event_loop_can_call_a_method_that_returns_a_uni() {
+    CompletableFuture<Integer> sold = new CompletableFuture<>();
+    Uni<Integer> twice = tickets.get(1).sell().chain(() -> tickets.get(1).sell());
+    vertx.runOnContext(none -> twice.subscribe().with(sold::complete, sold::completeExceptionally));
+    assertThat(sold).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(2);
+  }
+}
