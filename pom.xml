@@ -600,6 +600,20 @@
         <defaultGoal>verify</defaultGoal>
       </build>
     </profile>
+    <!-- mvn -q -P quarkus-example -pl examples/quarkus -am: the same for the Quarkus example -->
+    <profile>
+      <id>quarkus-example</id>
+      <modules>
+        <module>examples/quarkus</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <japicmp.skip>true</japicmp.skip>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+      </build>
+    </profile>
     <!-- mvn verify -P servers -pl tck -am: in real servers, and nothing else -->
     <profile>
       <id>servers</id>

@@ -67,8 +67,9 @@
           <java>
             <includes>
               <include>src/**/*.java</include>
-              <!-- it has no parent from which to inherit the formatter -->
+              <!-- these have no parent from which to inherit the formatter -->
               <include>order-service/src/**/*.java</include>
+              <include>quarkus/src/**/*.java</include>
             </includes>
           </java>
         </configuration>

@@ -1,6 +1,5 @@
 package io.supervised.cdi;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.ChildContext;
 import io.supervised.cdi.broadcast.ChildBoundEvent;
 import io.supervised.cdi.context.CallContexts;
@@ -8,6 +7,7 @@ import io.supervised.cdi.inject.CreationContext;
 import io.supervised.cdi.inject.RealInstance;
 import io.supervised.cdi.server.ApplicationContexts;
 import io.supervised.cdi.server.RequestContexts;
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.bean.InstanceFactory;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
@@ -65,7 +65,8 @@ final class ContainerInstances<T> implements InstanceFactory {
           throws IllegalAccessException, InvocationTargetException {
         return unchecked(() -> frames.running(
             child,
-            () -> inContexts(() -> calls.restored(method, () -> AsyncTypes.invoke(method, made, arguments)))));
+            () -> inContexts(
+                () -> calls.restored(method, () -> AsyncTypes.invoke(method, made, arguments)))));
       }
 
       @Override

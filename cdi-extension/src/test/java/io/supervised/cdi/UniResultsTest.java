@@ -33,13 +33,17 @@ class UniResultsTest {
 
   @SupervisedEntity
   static class Tickets {
-    @Inject ChildContext self;
-    @Keep private int sold;
+    @Inject
+    ChildContext self;
+
+    @Keep
+    private int sold;
 
     /** Does nothing until it is subscribed, and then continues on another thread. */
     Uni<Ticket> sell(@IdempotencyKey String key) {
       return Uni.createFrom()
-          .completionStage(() -> CompletableFuture.supplyAsync(() -> ++sold, task -> new Thread(task).start()))
+          .completionStage(
+              () -> CompletableFuture.supplyAsync(() -> ++sold, task -> new Thread(task).start()))
           .map(number -> new Ticket(number, self.node().name()));
     }
 
@@ -109,7 +113,8 @@ class UniResultsTest {
   void the_child_subscribes_for_every_form_of_call() {
     Child<Tickets> child = tickets.child("forms");
     assertThat(resultOf(child.call(it -> it.sell(null))).number()).isEqualTo(1);
-    Uni<Ticket> sent = child.callAsync(it -> it.sell(null)).toCompletableFuture().join();
+    Uni<Ticket> sent =
+        child.callAsync(it -> it.sell(null)).toCompletableFuture().join();
     assertThat(resultOf(sent)).isEqualTo(resultOf(sent));
     child.run(it -> it.sell(null));
     child.cast(it -> it.sell(null));
@@ -123,7 +128,8 @@ class UniResultsTest {
   void a_remote_child_subscribes_on_its_own_node() {
     try (Application second = node("second")) {
       Entities<Tickets> remote = second.supervisor().entities(Tickets.class);
-      assertThat(IntStream.range(0, 40).mapToObj(id -> resultOf(remote.get(id).sell("a")).node()))
+      assertThat(IntStream.range(0, 40)
+              .mapToObj(id -> resultOf(remote.get(id).sell("a")).node()))
           .contains("first");
     }
   }

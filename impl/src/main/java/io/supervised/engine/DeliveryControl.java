@@ -1,13 +1,13 @@
 package io.supervised.engine;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.Supervisor;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeTimerProbe;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Gives the test kit access to a supervisor's beans, {@link NodeDeliveryProbe} and {@link NodeTimerProbe}. */
 public final class DeliveryControl {
@@ -34,7 +34,8 @@ public final class DeliveryControl {
 
   /** The unnamed supervisor and the named ones. */
   public static List<Supervisor> supervisors(ClusterSupervisor node) {
-    return Stream.concat(Stream.of(node), node.supervisors().stream().map(node::named)).toList();
+    return Stream.concat(Stream.of(node), node.supervisors().stream().map(node::named))
+        .toList();
   }
 
   /** Empty unless the node is running. */

@@ -83,7 +83,10 @@ final class NodeSlot implements ChildReference.RouterProvider {
 
   @Override
   public CallRouter routerFor(String child) {
-    return node().orElseThrow(() -> EngineLog.LOG.callWithoutNode(child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet())).calls(child);
+    return node()
+        .orElseThrow(() -> EngineLog.LOG.callWithoutNode(
+            child, stopped ? EngineLog.LOG.alreadyStopped() : EngineLog.LOG.notStartedYet()))
+        .calls(child);
   }
 
   /** A child by its full name. */

@@ -1,6 +1,5 @@
 package io.supervised.junit;
 
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
@@ -17,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** A node of a {@link TestCluster}: the application in its own CDI container. Thread-safe. */
 public final class TestNode {

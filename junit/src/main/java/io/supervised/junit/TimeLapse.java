@@ -1,12 +1,12 @@
 package io.supervised.junit;
 
 import io.supervised.engine.base.text.Durations;
-import java.time.temporal.ChronoUnit;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import io.supervised.engine.node.NodeDeliveryProbe.Progress;
 import io.supervised.engine.node.NodeTimerProbe;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +101,7 @@ record TimeLapse(ClusterClock clock, Supplier<Stream<NodeDeliveryProbe>> probes)
   }
 
   private Scan scan() {
-    return new Scan(
-        deliveries(),
-        timers().map(NodeTimerProbe::waits).toList());
+    return new Scan(deliveries(), timers().map(NodeTimerProbe::waits).toList());
   }
 
   private List<Progress> deliveries() {

@@ -1,7 +1,5 @@
 package io.supervised.cdi.quarkus;
 
-import jakarta.enterprise.inject.spi.DefinitionException;
-import java.util.List;
 import io.supervised.Supervised;
 import io.supervised.cdi.transaction.TransactionTracked;
 import io.supervised.cdi.transaction.TransactionalBeans;
@@ -11,6 +9,7 @@ import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
 import jakarta.enterprise.inject.build.compatible.spi.MethodConfig;
 import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.lang.model.AnnotationInfo;
 import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.enterprise.lang.model.declarations.DeclarationInfo;
@@ -19,6 +18,7 @@ import jakarta.inject.Scope;
 import jakarta.transaction.Transactional;
 import java.lang.annotation.Annotation;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +70,7 @@ final class BeanEnhancer {
   }
 
   private static void trackTransactions(ClassConfig type, Class<?> bean) {
-    ReflectedType<?> reflected =
-        new ReflectedType<>(bean);
+    ReflectedType<?> reflected = new ReflectedType<>(bean);
     if (!TransactionalBeans.isTracked(reflected)) {
       return;
     }

@@ -56,13 +56,16 @@ final class UnsupportedIdioms {
   private static boolean conflictsWithMessaging(Class<?> bean) {
     List<AnnotatedElement> declared = new ArrayList<>(List.of(bean));
     declared.addAll(List.of(bean.getDeclaredFields()));
-    Stream.<Executable>concat(Stream.of(bean.getDeclaredMethods()), Stream.of(bean.getDeclaredConstructors()))
+    Stream.<Executable>concat(
+            Stream.of(bean.getDeclaredMethods()), Stream.of(bean.getDeclaredConstructors()))
         .forEach(executable -> {
           declared.add(executable);
           declared.addAll(List.of(executable.getParameters()));
         });
     return declared.stream().noneMatch(element -> has(element, "jakarta.ws.rs.Path"))
-        && declared.stream().anyMatch(element -> has(element, MESSAGING + "Incoming", MESSAGING + "Outgoing", MESSAGING + "Channel"));
+        && declared.stream()
+            .anyMatch(element -> has(
+                element, MESSAGING + "Incoming", MESSAGING + "Outgoing", MESSAGING + "Channel"));
   }
 
   private static boolean has(AnnotatedElement element, String... annotations) {

@@ -55,12 +55,14 @@ class UnsupportedIdiomsTest {
         "Continuation", "package kotlin.coroutines; public interface Continuation {}");
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
     for (Map.Entry<String, String> source : sources.entrySet()) {
-      arguments.add(
-          Files.writeString(folder.resolve(source.getKey() + ".java"), source.getValue()).toString());
+      arguments.add(Files.writeString(folder.resolve(source.getKey() + ".java"), source.getValue())
+          .toString());
     }
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
+    assertThat(ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, arguments.toArray(String[]::new)))
         .isZero();
-    loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, UnsupportedIdiomsTest.class.getClassLoader());
+    loader = new URLClassLoader(
+        new URL[] {folder.toUri().toURL()}, UnsupportedIdiomsTest.class.getClassLoader());
   }
 
   @AfterAll
@@ -81,7 +83,8 @@ class UnsupportedIdiomsTest {
   void each_unsupported_use_is_reported_with_its_bean(String bean, String ids) throws Exception {
     List<String> problems = UnsupportedIdioms.in(loader.loadClass(bean));
     assertThat(problems).allMatch(problem -> problem.contains(bean));
-    assertThat(String.join(" ", problems.stream().map(problem -> problem.substring(0, 9)).toList()))
+    assertThat(String.join(
+            " ", problems.stream().map(problem -> problem.substring(0, 9)).toList()))
         .isEqualTo(ids);
   }
 }

@@ -1,10 +1,10 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.ByReference;
 import io.supervised.Deadline;
 import io.supervised.OneWay;
 import io.supervised.Receive;
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import java.lang.reflect.Method;
@@ -59,8 +59,9 @@ record CallPlan(
             .map(given -> parsed(given, type, method))
             .orElse(null),
         declared.onMethod(OneWay.class).isPresent() && result == void.class,
-        AsyncTypes.isUni(result) || (CompletionStage.class.isAssignableFrom(result)
-            && result.isAssignableFrom(CompletableFuture.class)),
+        AsyncTypes.isUni(result)
+            || (CompletionStage.class.isAssignableFrom(result)
+                && result.isAssignableFrom(CompletableFuture.class)),
         declared.onMethod(Receive.class).isPresent(),
         declared.onMethodOrType(ByReference.class).isPresent(),
         KeyParameters.indexIn(declared));

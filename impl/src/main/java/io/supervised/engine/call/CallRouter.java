@@ -1,7 +1,7 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.NoSuchChildException;
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;

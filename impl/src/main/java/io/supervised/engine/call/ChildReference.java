@@ -1,8 +1,8 @@
 package io.supervised.engine.call;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.Child;
 import io.supervised.SerializationException;
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.RecordedCall;
 import io.supervised.engine.base.stub.RecordedQuery;
 import io.supervised.engine.base.stub.Recorder;
@@ -156,7 +156,8 @@ public final class ChildReference<T> implements Child<T>, Route.Receiver, Serial
         value -> query.ignoresResult() ? query.ownValue() : value);
     if (!query.ignoresResult() && router.returnsStage(type(), recorded.method())) {
       // The result is the stage itself, or a Uni of this one call.
-      return CompletableFuture.completedStage((R) AsyncTypes.asResultOf(recorded.method(), () -> result));
+      return CompletableFuture.completedStage(
+          (R) AsyncTypes.asResultOf(recorded.method(), () -> result));
     }
     return (CompletionStage<R>) result;
   }

@@ -1,11 +1,11 @@
 package io.supervised.engine.codec;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.Child;
 import io.supervised.Keep;
 import io.supervised.Stateful;
 import io.supervised.Supervised;
 import io.supervised.SupervisedEntity;
+import io.supervised.engine.base.stub.AsyncTypes;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;

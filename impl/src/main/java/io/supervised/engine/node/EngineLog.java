@@ -187,12 +187,18 @@ public interface EngineLog extends BasicLogger {
       value = "The call to child '%s' did not run, because the supervisor is not running. %s")
   NotExecutedException callWithoutNode(String child, String reason);
 
-  @Message(id = Message.NONE, value = "It has not started yet. In a CDI container, call children in @Observes Startup or later, not in"
-          + " @Observes @Initialized(ApplicationScoped.class)")
+  @Message(
+      id = Message.NONE,
+      value =
+          "It has not started yet. In a CDI container, call children in @Observes Startup or later, not in"
+              + " @Observes @Initialized(ApplicationScoped.class)")
   String notStartedYet();
 
-  @Message(id = Message.NONE, value = "It has stopped. Stop the threads that call children before the application shuts down, and move a"
-          + " child's cleanup to its @PreDestroy method")
+  @Message(
+      id = Message.NONE,
+      value =
+          "It has stopped. Stop the threads that call children before the application shuts down, and move a"
+              + " child's cleanup to its @PreDestroy method")
   String alreadyStopped();
 
   @Message(

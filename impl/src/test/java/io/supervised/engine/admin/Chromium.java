@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Drives one tab of a headless Chromium through the DevTools protocol. The browser can reach only 127.0.0.1, and accepts each confirmation. */
-final class Chromium implements AutoCloseable, WebSocket.Listener {
+public final class Chromium implements AutoCloseable, WebSocket.Listener {
 
   private final Path profile;
   private final Process process;
@@ -43,7 +43,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
   private int lastId;
 
   /** The system property {@code chromium}, or else a browser on the PATH. */
-  static Optional<Path> executable() {
+  public static Optional<Path> executable() {
     return Optional.ofNullable(System.getProperty("chromium"))
         .map(Path::of)
         .or(() -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
@@ -53,7 +53,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
             .findFirst());
   }
 
-  Chromium(Path profile) throws IOException {
+  public Chromium(Path profile) throws IOException {
     List<String> command = new ArrayList<>(List.of(
         executable().orElseThrow().toString(),
         "--headless",
@@ -80,7 +80,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         .start();
   }
 
-  void open(String url) {
+  public void open(String url) {
     List<String> endpoint = await()
         .atMost(TestTimeouts.START)
         .ignoreExceptions()
@@ -105,14 +105,14 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
     return profile.resolve("downloads").toString();
   }
 
-  void resize(int width, int height) {
+  public void resize(int width, int height) {
     call(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
   /** Returns the scalar value of an expression, as text. */
-  String evaluate(String expression) {
+  public String evaluate(String expression) {
     Map<String, String> reply =
         call("Runtime.evaluate", Map.of("expression", expression, "userGesture", true));
     assertThat(reply).as(expression).doesNotContainKey("/result/exceptionDetails/text");
@@ -120,7 +120,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Waits until an element is visible and shows these texts, and returns all its text. */
-  String awaitText(String selector, String... expected) {
+  public String awaitText(String selector, String... expected) {
     String script = "(e => e?.checkVisibility() ? e.value || e.innerText : undefined)("
         + element(selector) + ")";
     await()
@@ -131,14 +131,14 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Waits until a button is visible and enabled, and clicks it. */
-  void click(String selector) {
+  public void click(String selector) {
     String script =
         "(e => e?.checkVisibility() && !e.disabled && !e.click())(" + element(selector) + ")";
     await(selector).atMost(SOON).until(() -> "true".equals(evaluate(script)));
   }
 
   /** Replaces the content of a field. */
-  void type(String selector, String text) {
+  public void type(String selector, String text) {
     awaitText(selector, "");
     evaluate(element(selector) + ".focus(); document.activeElement.select()");
     call("Input.insertText", Map.of("text", text));
@@ -148,7 +148,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
     return "document.querySelector(" + Json.of(selector) + ")";
   }
 
-  void screenshot(Path file) throws IOException {
+  public void screenshot(Path file) throws IOException {
     Files.createDirectories(file.getParent());
     Files.write(
         file,
@@ -156,7 +156,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
   }
 
   /** The uncaught exceptions of the page. */
-  List<String> errors() {
+  public List<String> errors() {
     return errors;
   }
 

@@ -19,9 +19,10 @@ public final class QuarkusProject {
   public static final String VERSION =
       System.getProperty("supervised.tck.quarkus-version", "3.33.2");
 
-  private static final Pattern IN_QUARKUS = Pattern.compile(
-      "(jboss-logging|smallrye-|jakarta\\.|wildfly-common).*");
-  private static final Pattern IN_EXTENSIONS_OF_TEMPLATE = Pattern.compile("(reactive-streams|caffeine).*");
+  private static final Pattern IN_QUARKUS =
+      Pattern.compile("(jboss-logging|smallrye-|jakarta\\.|wildfly-common).*");
+  private static final Pattern IN_EXTENSIONS_OF_TEMPLATE =
+      Pattern.compile("(reactive-streams|caffeine).*");
 
   private static final String DEPENDENCY = """
       <dependency>
@@ -47,7 +48,9 @@ public final class QuarkusProject {
             archives.needed(),
             additionalJars,
             List.of(archives.webClassesJar(), archives.libraryJar()))
-        .flatMap(List::stream).filter(jar -> !IN_EXTENSIONS_OF_TEMPLATE.matcher(jar.getFileName().toString()).matches()));
+        .flatMap(List::stream)
+        .filter(jar ->
+            !IN_EXTENSIONS_OF_TEMPLATE.matcher(jar.getFileName().toString()).matches()));
     Files.writeString(
         pom,
         Files.readString(pom).replace("@VERSION@", VERSION).replace("<!-- JARS -->", dependencies));

@@ -22,7 +22,8 @@ class QuarkusBeansTest {
     Path locks = Path.of(
         FencedLocks.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     try (PortArea ports = PortArea.draw()) {
-      Path reports = new QuarkusProject(folder.resolve("project"), archives, List.of(locks, testKit()))
+      Path reports = new QuarkusProject(
+              folder.resolve("project"), archives, List.of(locks, testKit()))
           .test(ports.transport());
       assertThat(reports).isDirectoryContaining("glob:**/TEST-*InjectionTest.xml");
     } catch (Server.MissingException reason) {

@@ -1,7 +1,7 @@
 package io.supervised.engine.child.bean;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.ChildContext;
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.child.state.StateOwner;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

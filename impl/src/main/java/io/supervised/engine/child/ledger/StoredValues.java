@@ -2,9 +2,9 @@ package io.supervised.engine.child.ledger;
 
 import static java.util.Objects.requireNonNull;
 
-import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.Receive;
 import io.supervised.SerializationException;
+import io.supervised.engine.base.stub.AsyncTypes;
 import io.supervised.engine.base.stub.Declarations;
 import io.supervised.engine.base.stub.MethodTable;
 import io.supervised.engine.codec.Codec;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

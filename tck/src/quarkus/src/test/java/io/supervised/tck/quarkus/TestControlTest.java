@@ -20,17 +20,26 @@ class TestControlTest {
 
   @Supervised(instances = 2, durability = Durability.EACH_CALL)
   public static class Dial {
-    @Inject ChildContext self;
-    @Keep private int turns;
+    @Inject
+    ChildContext self;
+
+    @Keep
+    private int turns;
 
     public String turn() {
       return self.index() + ":" + ++turns;
     }
   }
 
-  @Inject TestControl control;
-  @Inject Supervisor supervisor;
-  @Inject @SupervisorName("billing") Supervisor billing;
+  @Inject
+  TestControl control;
+
+  @Inject
+  Supervisor supervisor;
+
+  @Inject
+  @SupervisorName("billing")
+  Supervisor billing;
 
   @Test
   void a_reset_starts_the_declared_children_afresh_and_ends_the_others() {

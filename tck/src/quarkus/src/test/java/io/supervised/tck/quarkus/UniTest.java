@@ -18,15 +18,24 @@ class UniTest {
 
   @SupervisedEntity
   public static class Tickets {
-    @Keep private int sold;
+    @Keep
+    private int sold;
 
     public Uni<Integer> sell() {
-      return Uni.createFrom().voidItem().onItem().delayIt().by(Duration.ofMillis(1)).map(none -> ++sold);
+      return Uni.createFrom()
+          .voidItem()
+          .onItem()
+          .delayIt()
+          .by(Duration.ofMillis(1))
+          .map(none -> ++sold);
     }
   }
 
-  @Inject Vertx vertx;
-  @Inject Entities<Tickets> tickets;
+  @Inject
+  Vertx vertx;
+
+  @Inject
+  Entities<Tickets> tickets;
 
   @Test
   void an_event_loop_can_call_a_method_that_returns_a_uni() {
