@@ -64,7 +64,7 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
     state.remember(event);
   }
 
-  public <T, X> void guard(@Observes ProcessObserverMethod<T, X> event) {
+  public void guard(@Observes ProcessObserverMethod<?, ?> event) {
     state.guard(event);
   }
 
@@ -72,7 +72,8 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
     state.check(event.getInjectionPoint());
   }
 
-  public <T, X> void remember(@Observes ProcessInjectionPoint<T, X> event) {
+  /** With type variables instead of wildcards, OpenWebBeans omits the points whose type is parameterized. */
+  public void remember(@Observes ProcessInjectionPoint<?, ?> event) {
     state.remember(event.getInjectionPoint());
   }
 
