@@ -2,6 +2,7 @@ package io.supervised.engine;
 
 import io.supervised.engine.node.Node;
 import io.supervised.engine.node.NodeFaults;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Injects failures into a node, for tests that run several nodes in one JVM. The node does not recover from any of them. */
@@ -37,6 +38,16 @@ public final class FaultInjection {
   /** Partitions the node and freezes its clock, so that it considers its lease valid whatever the others do meanwhile. */
   public static void pause(ClusterSupervisor supervisor) {
     inject(supervisor, NodeFaults::pause);
+  }
+
+  /** Drops the passivated children that a database has had for the given time from the data grid, sooner than the node would. Not a failure. */
+  public static void evictFromGrid(ClusterSupervisor supervisor, Duration age) {
+    inject(supervisor, node -> NodeFaults.evictFromGrid(node, age));
+  }
+
+  /** The number of passivated children that the data grid has evicted from the heap, but still holds. */
+  public static long passivatedInGrid(ClusterSupervisor supervisor) {
+    return NodeFaults.passivatedInGrid(supervisor.slot.current().orElseThrow());
   }
 
   private static void inject(ClusterSupervisor supervisor, Consumer<Node> fault) {

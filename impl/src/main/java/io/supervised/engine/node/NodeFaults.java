@@ -1,5 +1,7 @@
 package io.supervised.engine.node;
 
+import java.time.Duration;
+
 /** Simulates process and network failures for a node that shares its JVM with others. */
 public final class NodeFaults {
 
@@ -35,5 +37,13 @@ public final class NodeFaults {
   public static Runnable suspendCallbacks(Node node) {
     node.parts.events.close();
     return node.parts.host.suspendCallbacks();
+  }
+
+  public static void evictFromGrid(Node node, Duration age) {
+    node.parts.segments.maintenance().evictFromGrid(age);
+  }
+
+  public static long passivatedInGrid(Node node) {
+    return node.parts.registry.forEachResident((key, entry) -> {});
   }
 }

@@ -2,6 +2,7 @@ package io.supervised.tck.faults.app;
 
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.engine.FaultInjection;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.BufferedReader;
@@ -9,7 +10,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /** A Weld SE application that answers one command per line. It halts when its input ends, so it cannot outlive the driver. */
 public final class AppNode {
@@ -22,6 +26,9 @@ public final class AppNode {
 
   /** The bean name of a second, small pool for discovery. */
   public static final String DISCOVERY_DATA_SOURCE = "discovery";
+
+  /** The setting that shortens the time for which the data grid keeps passivated children that a database has, as an ISO-8601 duration. */
+  public static final String GRID_RETENTION = "app.grid-retention";
 
   static final String REPLY = "reply: ";
   static final String FAILURE = "failure: ";
@@ -58,6 +65,12 @@ public final class AppNode {
   private static void serve(SeContainer container) throws IOException {
     ClusterSupervisor node = container.select(ClusterSupervisor.class).get();
     AppCommands commands = container.select(AppCommands.class).get();
+    if (System.getProperty(GRID_RETENTION) != null) {
+      Duration retention = Duration.parse(System.getProperty(GRID_RETENTION));
+      var unused = Executors.newSingleThreadScheduledExecutor()
+          .scheduleWithFixedDelay(
+              () -> FaultInjection.evictFromGrid(node, retention), 1, 1, TimeUnit.SECONDS);
+    }
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -65,6 +78,7 @@ public final class AppNode {
         Object reply = switch (line) {
           case "node.joined" -> node.localNode();
           case "node.heap" -> liveHeap();
+          case "node.archived" -> archived(node);
           case "node.balanced" ->
             node.hasQuorum() && node.isBalanced() ? node.nodes().size() : 0;
           default -> commands.execute(List.of(line.split(" ", -1)));
@@ -73,6 +87,15 @@ public final class AppNode {
       } catch (Exception failure) {
         report(failure);
       }
+    }
+  }
+
+  private static String archived(ClusterSupervisor node) {
+    try {
+      return String.valueOf(
+          Math.max(0, node.countPassivatedChildren() - FaultInjection.passivatedInGrid(node)));
+    } catch (RuntimeException recovering) {
+      return "an unknown number of";
     }
   }
 

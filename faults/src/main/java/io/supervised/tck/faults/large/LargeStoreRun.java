@@ -156,7 +156,7 @@ public final class LargeStoreRun {
       check("wake-up, against " + FEW, large.wakeMillis() / results.get(1).wakeMillis(), MAX_RATIO);
 
       int due = DUE_PER_SECOND * options.number("seconds", 40, 2);
-      long firstDue = System.currentTimeMillis() + 15_000 + (long) (1_500 * large.restart());
+      long firstDue = System.currentTimeMillis() + 25_000 + (long) (1_500 * large.restart());
       store(
           seeder,
           pool,
@@ -164,6 +164,7 @@ public final class LargeStoreRun {
           children + due,
           number -> firstDue + 1_000L * (number - children) / DUE_PER_SECOND);
       start(cluster, NODES);
+      verify(children + due); // also warms the nodes up
       remindersAcrossFailover(firstDue, due);
       nodes.forEach(AppProcess::kill);
     }

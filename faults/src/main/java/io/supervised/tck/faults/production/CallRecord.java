@@ -38,11 +38,11 @@ final class CallRecord {
     this.random = new Random(seed);
   }
 
-  /** Most calls go to a moving range of orders. An order behind it is passivated and never written again, so no later call heals its row. */
+  /** Most calls go to a moving range of orders. An order behind it is passivated and seldom woken again, so hardly any later call heals its row. */
   synchronized Call next() {
     int id = calls.size();
     int order = random.nextInt(10) == 0
-        ? random.nextInt(BUSY_ORDERS)
+        ? random.nextInt(BUSY_ORDERS + (random.nextInt(10) == 0 ? id / CALLS_PER_ORDER : 0))
         : BUSY_ORDERS + id / CALLS_PER_ORDER + random.nextInt(OPEN_ORDERS);
     calls.add(new Call(id, order));
     outcomes.add(UNKNOWN);

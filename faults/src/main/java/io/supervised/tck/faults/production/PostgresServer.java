@@ -5,12 +5,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A PostgreSQL server with default settings on loopback, which can be replaced by an earlier copy. Not thread-safe. */
+/** A PostgreSQL server with default settings, which can be replaced by an earlier copy. Not thread-safe. */
 public final class PostgresServer implements AutoCloseable {
 
   private static final boolean ROOT = System.getProperty("user.name").equals("root");
@@ -19,10 +20,24 @@ public final class PostgresServer implements AutoCloseable {
   private final Path folder;
   private final Path log;
   private final int port;
+  private final String address;
+  private final List<String> prefix;
   private int generation;
 
-  /** Creates and starts the server. Its data is in a temporary folder, which the server's system user can reach. */
+  /** Creates and starts a server on loopback. */
   public PostgresServer(int port, Path log) throws IOException, InterruptedException {
+    this("127.0.0.1", List.of(), port, log);
+  }
+
+  /**
+   * Creates and starts the server. Its data is in a temporary folder, which the server's system user can reach.
+   *
+   * @param prefix of all commands, which can select a network namespace
+   */
+  public PostgresServer(String address, List<String> prefix, int port, Path log)
+      throws IOException, InterruptedException {
+    this.address = address;
+    this.prefix = prefix;
     this.port = port;
     this.log = log;
     this.folder = Files.createTempDirectory("supervised-postgresql");
@@ -32,6 +47,8 @@ public final class PostgresServer implements AutoCloseable {
           folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
     }
     run("initdb", "-D", data(0), "-U", "shop", "-A", "trust", "--no-sync");
+    Files.writeString(
+        data(0).resolve("pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
     start();
   }
 
@@ -50,7 +67,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   public String url() {
-    return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=shop";
+    return "jdbc:postgresql://" + address + ":" + port + "/postgres?user=shop";
   }
 
   void start() throws IOException, InterruptedException {
@@ -62,7 +79,7 @@ public final class PostgresServer implements AutoCloseable {
         "-t",
         300,
         "-o",
-        "-h 127.0.0.1 -k '' -p " + port,
+        "-h " + address + " -k '' -p " + port,
         "start");
   }
 
@@ -78,7 +95,7 @@ public final class PostgresServer implements AutoCloseable {
         "-D",
         data(generation + 1),
         "-h",
-        "127.0.0.1",
+        address,
         "-p",
         port,
         "-U",
@@ -101,7 +118,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   private void run(String program, Object... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(prefix);
     if (ROOT) { // the server refuses to run as root
       command.addAll(List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"));
     }

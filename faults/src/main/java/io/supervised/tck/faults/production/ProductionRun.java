@@ -123,6 +123,8 @@ public final class ProductionRun {
         AppNode.DATA_SOURCE,
         "supervised.store.on-failure",
         "refuse",
+        AppNode.GRID_RETENTION,
+        "PT1M", // more than twice the lag of a copy
         "supervised.node.start-timeout",
         "5m");
   }
@@ -142,6 +144,7 @@ public final class ProductionRun {
       }
       inject(round.remove(0));
       recover();
+      report(nodes.get(0).ask("node.archived") + " orders are in the database alone");
     }
     // A change of members also reconciles the table, so only this last switch depends on the repair
     // alone.

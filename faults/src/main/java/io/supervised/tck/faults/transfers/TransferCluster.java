@@ -1,12 +1,14 @@
 package io.supervised.tck.faults.transfers;
 
 import io.supervised.tck.faults.app.AppCluster;
+import io.supervised.tck.faults.app.AppNode;
 import io.supervised.tck.faults.app.AppProcess;
 import io.supervised.tck.faults.network.Abilities;
 import io.supervised.tck.faults.network.Link;
 import io.supervised.tck.faults.network.Loopback;
 import io.supervised.tck.faults.network.Namespaces;
 import io.supervised.tck.faults.network.Network;
+import io.supervised.tck.faults.production.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,11 +23,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
-/** Nodes with a directory store and a client each, and the faults that they suffer. Not thread-safe. */
+/** Nodes with a store and a client each, and the faults that they suffer. Not thread-safe. */
 final class TransferCluster implements AutoCloseable {
 
   private static final int HEAP_MEGABYTES = 256;
+  private static final int DATABASE_PORT_GAP = 5;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Twice the default lease, so that the majority takes over. */
@@ -35,14 +39,26 @@ final class TransferCluster implements AutoCloseable {
   private final Path folder;
   private final TransferQueue queue;
   private final Network network;
+  private final @Nullable PostgresServer database;
   private final AppCluster processes;
   private final Map<Integer, TransferClient> clients = new TreeMap<>();
 
-  TransferCluster(TransferOptions options, Path folder, TransferQueue queue) {
+  TransferCluster(TransferOptions options, Path folder, TransferQueue queue)
+      throws IOException, InterruptedException {
     this.nodes = IntStream.rangeClosed(1, options.nodes()).boxed().toList();
     this.folder = folder;
     this.queue = queue;
-    this.network = options.partitions() > 0 ? namespaces(options.nodes()) : new Loopback();
+    int server = options.nodes() + 1; // no partition cuts a node off from the database
+    this.network = options.partitions() > 0
+        ? namespaces(options.database() ? server : options.nodes())
+        : new Loopback();
+    this.database = options.database()
+        ? new PostgresServer(
+            network.address(server),
+            network.prefix(server),
+            options.port() + options.nodes() + DATABASE_PORT_GAP,
+            folder.resolve("postgresql.log"))
+        : null;
     this.processes = new AppCluster(
         folder,
         HEAP_MEGABYTES,
@@ -71,6 +87,12 @@ final class TransferCluster implements AutoCloseable {
     // Keys and reliable messages must not depend on the bean's durability.
     settings.put(
         "supervised.bean.account.durability", options.reliable() ? "handoff" : "each-call");
+    if (database != null) {
+      settings.put(AppNode.JDBC_URL, database.url());
+      settings.put(AppNode.GRID_RETENTION, "PT1S");
+      settings.put("supervised.store.data-source", AppNode.DATA_SOURCE);
+      settings.put("supervised.bean.account.passivate-after", "1s");
+    }
     if (network.canCut()) {
       settings.put(
           "supervised.transport.hosts",
@@ -89,7 +111,9 @@ final class TransferCluster implements AutoCloseable {
         // On loopback, the first node bootstraps alone, so it needs the journals of the others.
         Path store = folder.resolve(network.canCut() ? "store-" + node : "store");
         AppProcess process = processes.start(
-            "n" + node, Map.of("supervised.store.path", store.toString()), network.prefix(node));
+            "n" + node,
+            database == null ? Map.of("supervised.store.path", store.toString()) : Map.of(),
+            network.prefix(node));
         clients.put(node, TransferClient.start(process, queue));
       }
     }
@@ -133,6 +157,11 @@ final class TransferCluster implements AutoCloseable {
         });
   }
 
+  /** The number of passivated children that are in the database alone. */
+  String archived() throws InterruptedException {
+    return clients.values().iterator().next().ask("node.archived");
+  }
+
   List<Statement> statements() throws InterruptedException {
     return Stream.of(clients.values().iterator().next().ask("statements").split(" ", -1))
         .map(Statement::parse)
@@ -145,9 +174,15 @@ final class TransferCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     killAll();
     processes.close();
-    network.close();
+    try {
+      if (database != null) {
+        database.close();
+      }
+    } finally {
+      network.close();
+    }
   }
 }

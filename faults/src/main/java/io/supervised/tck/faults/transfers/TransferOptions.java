@@ -13,6 +13,7 @@ record TransferOptions(
     int partitions,
     int restarts,
     boolean reliable,
+    boolean database,
     int seed,
     int port,
     Path results) {
@@ -25,6 +26,7 @@ record TransferOptions(
         --partitions=5   isolation of one node; requires root, ip and iptables
         --restarts=2     kill -9 of all nodes
         --calls=reliable or plain: EACH_CALL without keys and outbox, which fails the check
+        --store=directories or postgresql, where idle accounts live in the database alone
         --seed=1 --port=17800 --results=target/transfers""";
 
   static TransferOptions parse(String... arguments) {
@@ -38,6 +40,7 @@ record TransferOptions(
             "partitions",
             "restarts",
             "calls",
+            "store",
             "seed",
             "port",
             "results"));
@@ -49,6 +52,7 @@ record TransferOptions(
         line.number("partitions", 5, 0),
         line.number("restarts", 2, 0),
         line.choice("calls", "reliable", "plain").equals("reliable"),
+        line.choice("store", "directories", "postgresql").equals("postgresql"),
         line.number("seed", 1, 0),
         line.number("port", 17_800, 1024),
         Path.of(line.text("results", "target/transfers")));

@@ -53,6 +53,9 @@ public final class Transfers {
         cluster.awaitAcknowledged(round * share + share / 4);
         inject(faults.get(round), cluster);
         cluster.recover();
+        if (options.database()) {
+          report(cluster.archived() + " children are in the database alone");
+        }
       }
       queue.release(options.transfers(), Duration.ZERO);
       cluster.awaitAcknowledged(options.transfers());

@@ -89,6 +89,9 @@ final class TableMigration {
       return true;
     });
     Thread.sleep(settling.toMillis());
+    if (marked) { // by the previous leader, or a slow check had missed the marker
+      return;
+    }
     while (step(STEP_LIMIT, this::indexPage)) {
       if (!responsible.getAsBoolean()) {
         return;

@@ -81,6 +81,8 @@ class StoredFormatsTest {
       List<String> due = new ArrayList<>();
       archive.forEachDue(7, 0, (key, entry) -> due.add(key));
       assertThat(due).containsExactly("due");
+      assertThat(archive.countPassivated(List.of("cart"))).isZero();
+      assertThat(archive.countPassivated(List.of("bill"))).isEqualTo(3);
     }
   }
 
