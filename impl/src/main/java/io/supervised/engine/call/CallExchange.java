@@ -3,6 +3,7 @@ package io.supervised.engine.call;
 import io.supervised.SerializationException;
 import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.call.CallFrame.Abandoned;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Bytes;
@@ -81,13 +82,13 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
     this.cluster = cluster;
     this.codec = codec;
     this.outcomes = new CallOutcomes(codec, cluster);
-    this.sessions =
-        new PeerSessions(cluster, to -> new SendQueue(channel, blockingExecutor, to), clock);
+    this.sessions = new PeerSessions(
+        cluster, to -> new SendQueue(channel, blockingExecutor, to, codec.formats()), clock);
     this.leaveNotice = new LeaveNotice(cluster, sessions);
     this.methods = new BeanMethods();
     LocalCallContext local =
         new LocalCallContext(children, methods, chains, codec, clock, options.propagation());
-    this.incoming = new IncomingCalls(cluster, local);
+    this.incoming = new IncomingCalls(cluster, local, scheduler);
     this.outgoing = new OutgoingCalls(
         cluster,
         sessions,
@@ -169,6 +170,7 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   /** Retries the waiting calls to a child that has started on this node. */
   public void onChildStarted(String child) {
+    incoming.onChildStarted(child);
     outgoing.retry(child);
   }
 
@@ -193,6 +195,10 @@ public final class CallExchange implements FrameChannel.Receiver, AutoCloseable 
 
   @Override
   public void receive(UUID from, byte[] bytes, int offset, int length) {
+    SendQueue.unpack(from, bytes, offset, length, this::receiveFrame);
+  }
+
+  private void receiveFrame(UUID from, byte[] bytes, int offset, int length) {
     Envelope envelope;
     try {
       envelope = FrameCodec.decode(bytes, offset, length);

@@ -2,6 +2,7 @@ package io.supervised.engine.call;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.call.BeanMethods.Target;
 import io.supervised.engine.child.Callee;
 import io.supervised.engine.child.CallerThread;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,13 +25,18 @@ import org.jspecify.annotations.Nullable;
 /** Dispatches remote and local calls to the children of this node, or refuses them. Thread-safe. */
 final class IncomingCalls {
 
+  private static final long MIN_NANOS_TO_WAIT =
+      TimeUnit.MILLISECONDS.toNanos(4 * EarlyCalls.MAX_HOLD_MILLIS);
+
   private final ChildLocations cluster;
   private final LocalCallContext local;
+  private final EarlyCalls early;
   private final BrokenStreams broken = new BrokenStreams();
   private final Map<CallKey, ReplyGuard> unanswered = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  IncomingCalls(ChildLocations cluster, LocalCallContext local) {
+  IncomingCalls(ChildLocations cluster, LocalCallContext local, Scheduler scheduler) {
+    this.early = new EarlyCalls(scheduler);
     this.cluster = cluster;
     this.local = local;
   }
@@ -74,18 +81,37 @@ final class IncomingCalls {
   void dispatch(Arrival call, ReplyTo replyTo) {
     ReplyGuard reply = new ReplyGuard(call, replyTo);
     unanswered.put(reply.caller(), reply);
+    if (call.caller().equals(cluster.self())) { // its outbox is notified of the start
+      tryDispatch(call, reply, false, false);
+      return;
+    }
+    EarlyCalls.Held held = mayWait -> tryDispatch(call, reply, mayWait, true);
+    if (!early.append(call.child(), held) && !tryDispatch(call, reply, true, false)) {
+      early.hold(call.child(), held);
+    }
+  }
+
+  void onChildStarted(String child) {
+    early.onChildStarted(child);
+  }
+
+  /** Enqueues or refuses a call; false if it should wait for its child's start instead. */
+  private boolean tryDispatch(Arrival call, ReplyGuard reply, boolean mayWait, boolean hasWaited) {
     if (closed || isBroken(call)) {
       reply.refused(RefusalReason.NOT_HERE, "");
-      return;
+      return true;
     }
     Callee child = local.children().find(call.child());
     if (child == null) {
-      refuse(
-          call.child(),
-          bean -> local.methods().accepts(bean, call.type(), call.method(), call.context()),
-          reply);
-      return;
+      // the refusal must reach the caller in time, or the outcome would be unknown to it
+      boolean hasTime = call.deadline() - local.clock().getAsLong() > MIN_NANOS_TO_WAIT;
+      return refuse(call, reply, mayWait && hasTime, hasWaited);
     }
+    enqueue(call, reply, child);
+    return true;
+  }
+
+  private void enqueue(Arrival call, ReplyGuard reply, Callee child) {
     Class<?> type = child.bean().type();
     Target target = local.methods().find(type, call.type(), call.method());
     if (target == null
@@ -120,7 +146,10 @@ final class IncomingCalls {
     return new IncomingCall.Invocation(values.receivers().find(message), new Object[] {message});
   }
 
-  private void refuse(String absent, Predicate<Class<?>> called, ReplyGuard reply) {
+  private boolean refuse(Arrival call, ReplyGuard reply, boolean mayWait, boolean hasWaited) {
+    String absent = call.child();
+    Predicate<Class<?>> called =
+        bean -> local.methods().accepts(bean, call.type(), call.method(), call.context());
     Optional<String> elsewhere = cluster.remoteLocation(absent);
     Optional<String> givenUp = cluster.givenUpReason(absent);
     Optional<Class<?>> otherType = cluster.passivatedType(absent).filter(called.negate());
@@ -135,13 +164,20 @@ final class IncomingCalls {
     } else {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
-      boolean noSuchChild = cluster.isKnownAbsent(absent)
-          && !cluster.startsOnDemand(
-              absent, CallRouter.mayCreate(reply.call.context()) ? called : bean -> false);
-      RefusalReason retryReason =
-          local.children().awaitsStore(absent) ? RefusalReason.NO_STORE : RefusalReason.NOT_HERE;
-      reply.refused(noSuchChild ? RefusalReason.NO_SUCH_CHILD : retryReason, failure);
+      boolean known = cluster.isKnownAbsent(absent);
+      if (known && !cluster.startsOnDemand(absent, called)) {
+        reply.refused(RefusalReason.NO_SUCH_CHILD, failure);
+      } else if (local.children().awaitsStore(absent)) {
+        reply.refused(RefusalReason.NO_STORE, failure);
+      } else if (mayWait
+          && failure.isEmpty()
+          && (known || local.children().isAboutToStart(absent))) {
+        return false;
+      } else {
+        reply.refused(RefusalReason.NOT_HERE, hasWaited ? "" : failure);
+      }
     }
+    return true;
   }
 
   /**

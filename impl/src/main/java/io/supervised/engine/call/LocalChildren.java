@@ -23,6 +23,11 @@ public interface LocalChildren {
     return false;
   }
 
+  /** Whether a child that is not running is expected to start here within moments. */
+  default boolean isAboutToStart(String name) {
+    return false;
+  }
+
   /** Whether no node has a current replica of the segment of a child or a registrar. */
   default boolean lacksReplica(String name) {
     return false;

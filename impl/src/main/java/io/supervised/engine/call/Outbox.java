@@ -285,6 +285,10 @@ final class Outbox {
     });
   }
 
+  synchronized int sentCount() {
+    return sent.size();
+  }
+
   synchronized boolean hasOneWayCalls() {
     return Stream.concat(waiting.values().stream(), sent.values().stream())
         .anyMatch(PendingCall::limitsDeliveryOnly);

@@ -248,7 +248,13 @@ final class OutgoingCalls implements CallTransport {
             deadline.getAsLong(),
             call.chain(),
             arguments,
-            call.context()));
+            call.context()),
+        hasSeveralInFlight(call.child()));
+  }
+
+  private boolean hasSeveralInFlight(String child) {
+    Outbox outbox = outboxes.get(child);
+    return outboxes.size() > 1 || (outbox != null && outbox.sentCount() > 1);
   }
 
   private static Arrival arrival(NodeId self, CallId id, PendingCall call) {

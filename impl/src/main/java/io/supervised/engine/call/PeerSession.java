@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.core.NodeId;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -47,10 +48,10 @@ final class PeerSession {
   }
 
   /** Sends a frame with the next sequence number; frames are sent in that order. */
-  boolean send(LongFunction<byte[]> numbered) {
+  boolean send(LongFunction<byte[]> numbered, boolean expectMore) {
     synchronized (sendLock) {
       sent++;
-      return queue.send(numbered.apply(sent));
+      return queue.send(numbered.apply(sent), expectMore);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.supervised.engine.call;
 
+import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.core.NodeId;
 import java.util.Collection;
@@ -66,9 +67,16 @@ final class PeerSessions {
 
   /** Sends a frame; false if it was definitely not sent. */
   boolean send(PeerSession session, CallFrame frame) {
+    return send(session, frame, false);
+  }
 
-    return session.send(number -> FrameCodec.encode(
-        new Envelope(session.self(), session.peer(), number, clock.getAsLong(), frame)));
+  /** As {@link SendQueue#send(byte[], boolean)}. */
+  boolean send(PeerSession session, CallFrame frame, boolean expectMore) {
+
+    return session.send(
+        number -> FrameCodec.encode(
+            new Envelope(session.self(), session.peer(), number, clock.getAsLong(), frame)),
+        expectMore);
   }
 
   /**

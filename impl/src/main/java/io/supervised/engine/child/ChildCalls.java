@@ -1,5 +1,6 @@
 package io.supervised.engine.child;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.RunningCalls.Running;
 import io.supervised.engine.child.bean.InstanceFactory.Instance;
 import io.supervised.engine.child.bean.ObservedInstance;
@@ -199,8 +200,12 @@ final class ChildCalls {
   }
 
   /** As {@link io.supervised.engine.child.commit.CommitContext#replyExecutor}. */
-  Executor replyExecutor(boolean keepTurn) {
-    Executor replies = host.threads().callbacks();
+  Executor replyExecutor(boolean keepTurn, boolean plain) {
+    Executor replies = reply -> {
+      if (!(plain && Batch.runAtEnd(reply))) {
+        host.threads().callbacks().execute(reply);
+      }
+    };
     if (!keepTurn) {
       return replies;
     }

@@ -147,7 +147,7 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
 
   @Override
   public boolean hasConcurrentWriters() {
-    return hasBackgroundWork() || !modes.methods(CallMode::writesConcurrently).isEmpty();
+    return hasBackgroundWork() || modes.hasConcurrentWriters();
   }
 
   @Override
@@ -250,8 +250,8 @@ final class CommittingInstance implements ForwardingInstance, CommitContext {
   }
 
   @Override
-  public Executor replyExecutor(boolean keepTurn) {
-    return child.calls().replyExecutor(keepTurn);
+  public Executor replyExecutor(boolean keepTurn, boolean plain) {
+    return child.calls().replyExecutor(keepTurn, plain);
   }
 
   @Override

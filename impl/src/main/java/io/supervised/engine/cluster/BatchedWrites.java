@@ -20,6 +20,7 @@ import org.infinispan.util.function.SerializableBiFunction;
 final class BatchedWrites {
 
   private static final String DONE = "";
+  private static final int MAX_ENTRY_BYTES = 4_096;
 
   private final ReadWriteMap<String, byte[]> map;
 
@@ -31,7 +32,7 @@ final class BatchedWrites {
   /** Blocks until the members have the entries, and returns the keys whose write is confirmed. */
   Set<String> write(Map<String, byte[]> entries) {
     Map<String, byte[]> small = new HashMap<>(entries);
-    small.values().removeIf(entry -> entry.length >= PartialWrites.LEAST);
+    small.values().removeIf(entry -> entry.length >= MAX_ENTRY_BYTES);
     if (small.isEmpty()) {
       return Set.of();
     }

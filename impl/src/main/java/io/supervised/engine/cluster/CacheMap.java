@@ -7,6 +7,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.registry.EntryArchive;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.SegmentListing;
+import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.store.Store;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.infinispan.AdvancedCache;
 import org.infinispan.Cache;
@@ -36,7 +38,7 @@ public final class CacheMap implements ReplicatedMap {
   private final boolean replicated;
   private final Optional<Store> store;
   private final Optional<EvictingContainer> evicting;
-  private final PartialWrites partial;
+  private final DirectWrites direct;
   private final BatchedWrites batched;
   private final RemoteReader remote;
 
@@ -51,13 +53,14 @@ public final class CacheMap implements ReplicatedMap {
    *
    * @param replicated whether every member has every entry
    */
-  CacheMap(Cache<String, byte[]> cache, boolean replicated, Optional<Store> store) {
+  CacheMap(
+      Cache<String, byte[]> cache, boolean replicated, Optional<Store> store, DirectWrites direct) {
 
     this.store = store;
     this.evicting = EvictingContainer.of(cache);
     this.cache = cache;
     this.replicated = replicated;
-    this.partial = new PartialWrites(cache.getAdvancedCache());
+    this.direct = direct;
     this.batched = new BatchedWrites(cache.getAdvancedCache());
     this.remote = new RemoteReader(
         () -> topology().getTopologyId(),
@@ -71,17 +74,25 @@ public final class CacheMap implements ReplicatedMap {
     if (expected == null) {
       return cache.putIfAbsentAsync(key, next).thenApply(Optional::ofNullable);
     }
-    return replicated
-        ? partial.replace(key, expected, next, this::replaceWhole)
-        : replaceWhole(key, expected, next);
-  }
-
-  private CompletionStage<Optional<byte[]>> replaceWhole(String key, byte[] expected, byte[] next) {
     return cache
         .replaceAsync(key, expected, next)
         .thenCompose(replaced -> replaced
             ? CompletableFuture.completedStage(Optional.empty())
             : replace(key, null, next));
+  }
+
+  /** The holder writes the row of a shared store: here unless {@link #confirm} does. */
+  @Override
+  public boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
+    return direct.write(
+        key,
+        entry,
+        confirmed -> store
+            .filter(
+                present -> confirmed && present.isShared() && !present.policy().refuses())
+            .ifPresentOrElse(
+                shared -> shared.write(key, entry).thenRun(() -> ended.accept(true)),
+                () -> ended.accept(confirmed)));
   }
 
   @Override

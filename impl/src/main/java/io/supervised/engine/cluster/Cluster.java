@@ -1,7 +1,9 @@
 package io.supervised.engine.cluster;
 
 import io.supervised.StartupException;
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.Scheduler;
 import io.supervised.engine.base.wire.FrameChannel;
 import io.supervised.engine.cluster.patch.GridTransport;
 import io.supervised.engine.cluster.patch.LibraryCheck;
@@ -15,6 +17,7 @@ import io.supervised.engine.registry.ReplicaGuard;
 import io.supervised.engine.registry.ReplicatedMap;
 import io.supervised.engine.registry.replica.CatchUpGuard;
 import io.supervised.engine.registry.replica.ImportTurns;
+import io.supervised.engine.registry.replica.DirectWrites;
 import io.supervised.engine.registry.replica.ReplicaContext;
 import io.supervised.engine.registry.replica.ReplicaManager;
 import java.time.Duration;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,6 +60,7 @@ public final class Cluster {
   private volatile @Nullable GridConnection connection;
   private volatile Optional<ReplicaManager> replicas = Optional.empty();
   private volatile Optional<CatchUpGuard> catchUp = Optional.empty();
+  private volatile Optional<DirectWrites> directWrites = Optional.empty();
 
   /**
    * Creates an unconnected instance.
@@ -200,20 +205,28 @@ public final class Cluster {
   /**
    * Starts the replicated data, and begins to report changes of the consistent hash.
    *
+   * @param senders runs tasks that may block on another node
    * @throws StartupException if the other nodes use different registry settings, or the libraries do not link
    */
-  public ReplicatedMap startData(ClusterEvents events) {
+  public ReplicatedMap startData(
+      ClusterEvents events, FormatGate formats, Scheduler scheduler, Executor senders) {
+    DirectWrites direct = grid()
+        .channel()
+        .openFrames(
+            "/states",
+            frames -> new DirectWrites(gridAddress(), frames, formats, scheduler, senders));
+    directWrites = Optional.of(direct);
     try {
-      return startCache(events);
+      return startCache(events, direct);
     } catch (LinkageError changed) {
       throw LibraryCheck.detect().incompatible(changed);
     }
   }
 
-  private ReplicatedMap startCache(ClusterEvents events) {
+  private ReplicatedMap startCache(ClusterEvents events, DirectWrites direct) {
     Cache<String, byte[]> cache = grid().start();
     check(cache);
-    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store());
+    ReplicatedMap map = new CacheMap(cache, !options.distributed(), options.store(), direct);
     options.store().ifPresent(store -> {
       WriteThroughStore.of(cache).forwardTo(store, cache.getAdvancedCache().getDataContainer());
       cache.addListener(new InheritedRowsListener(cache, map, store));
@@ -223,6 +236,7 @@ public final class Cluster {
       tracked.attach(new DistributedCache(cache, map));
     });
     catchUp.ifPresent(guard -> guard.attach(() -> GridViews.ifReadable(cache, map.view())));
+    new ContainerReplica(cache, options.store(), direct).attach();
     HashListener listener = new HashListener(cache, OwnCacheManager.factory(options), events);
     cache.addListener(listener);
     listener.reportTopology();
@@ -334,6 +348,7 @@ public final class Cluster {
   public void close() {
     GridConnection open = connection;
     if (open != null) {
+      directWrites.ifPresent(DirectWrites::close);
       replicas.ifPresent(tracked -> QuietCloser.closeQuietly("replicas", tracked::leave));
       catchUp.ifPresent(CatchUpGuard::close);
       open.close();

@@ -81,7 +81,7 @@ public final class Codec {
     return context;
   }
 
-  FormatGate formats() {
+  public FormatGate formats() {
     return formats;
   }
 

@@ -54,6 +54,11 @@ record NodeCallees(
   }
 
   @Override
+  public boolean isAboutToStart(String name) {
+    return !RegistrarNames.isRegistrar(name) && segments.isAboutToStart(name);
+  }
+
+  @Override
   public boolean lacksReplica(String name) {
     return segments.lacksReplica(name);
   }

@@ -109,7 +109,8 @@ final class RegistryStartup {
     progress.begin(
         "receiving the registry from the other nodes, and holds %d entries", cluster::localEntries);
     try {
-      ReplicatedMap data = cluster.startData(events);
+      ReplicatedMap data =
+          cluster.startData(events, parts.formats, parts.lifecycle.timer, parts.threads.senders());
       parts.events.release(); // before a child can start, so that node events come first
       parts.registry.open(data, parts.segments.writes());
       return data;

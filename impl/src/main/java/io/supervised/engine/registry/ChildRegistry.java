@@ -83,6 +83,14 @@ public final class ChildRegistry implements AutoCloseable {
     }
   }
 
+  /**
+   * As {@link #put}, but faster, for a state whose previous version this node has written through {@code put} while the child has been
+   * running. That write has waited for any removal of the key.
+   */
+  public void putNextState(String key, ChildEntry state) {
+    writer.putDirectly(key, state);
+  }
+
   /** The entry under a {@link RegistryKey}; empty if there is none, or if it is in the format of a newer version. */
   public Optional<ChildEntry> entry(String key) {
     return Optional.ofNullable(stateFrame(key)).flatMap(frame -> EntryCodec.read(key, frame));

@@ -112,6 +112,16 @@ public final class EntryCodec {
     return theirs.isPresent() && (ours.isEmpty() || ours.get().isNewerThan(theirs.get()));
   }
 
+  /** Whether a later holder than that of a state has written the child's entry. A late state of a previous holder must not intervene. */
+  public static boolean hasLaterHolder(byte @Nullable [] child, byte[] state) {
+    Optional<EntryVersions> holder = child == null ? Optional.empty() : EntryVersions.of(child);
+    return holder.isPresent()
+        && EntryVersions.of(state)
+            .filter(
+                own -> holder.get().written().grant().compareTo(own.written().grant()) > 0)
+            .isPresent();
+  }
+
   /**
    * Returns the older of two states if the newer one was started without it; empty in the usual case that the newer one descends from it,
    * or if there is no state.

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,25 @@ final class RegistryWriter implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Writes a state on the calling thread, straight to its owners. Queues it if they do not all confirm it. Never blocks. */
+  void putDirectly(String key, ChildEntry state) {
+    orRetry(key, state, () -> {
+      ReplicatedMap replicated = requireNonNull(map);
+      GridView before = replicated.view();
+      byte[] frame = EntryCodec.of(state);
+      Consumer<Boolean> ended = confirmed -> {
+        if (confirmed) {
+          orRetry(key, state, () -> confirm(key, state, frame, before, replicated.view()));
+        } else {
+          put(key, state);
+        }
+      };
+      if (!replicated.writeDirectly(key, frame, ended)) {
+        put(key, state);
+      }
+    });
   }
 
   /** Drops the pending writes. */
@@ -213,7 +233,7 @@ final class RegistryWriter implements AutoCloseable {
       batch.forEach((key, entry) -> {
         byte[] frame = EntryCodec.of(entry);
         if (!conflicts.containsKey(key)
-            && laterHolder(replicated, key, entry).isEmpty()
+            && laterHolder(replicated, key, frame).isEmpty()
             && inFlight.add(key)) {
           frames.put(key, frame);
         }
@@ -289,7 +309,7 @@ final class RegistryWriter implements AutoCloseable {
       return CompletableFuture.completedStage(() -> writeListener.superseded(
           child, entry.written(), EntryCodec.readOrUnreadable(child, present)));
     }
-    Optional<ChildEntry> later = laterHolder(replicated, child, entry);
+    Optional<ChildEntry> later = laterHolder(replicated, child, frame);
     if (later.isPresent()) {
       return CompletableFuture.completedStage(
           () -> writeListener.superseded(child, entry.written(), later.get()));
@@ -307,21 +327,14 @@ final class RegistryWriter implements AutoCloseable {
     put(child, entry);
   }
 
-  /**
-   * For a state key, returns the child's entry if a later holder has written it. A late state write of a previous holder must not intervene.
-   */
+  /** For a state key, returns the child's entry if a later holder has written it. */
   private static Optional<ChildEntry> laterHolder(
-      ReplicatedMap replicated, String key, ChildEntry entry) {
-    if (!RegistryKey.isState(key)) {
-      return Optional.empty();
-    }
+      ReplicatedMap replicated, String key, byte[] frame) {
     String child = RegistryKey.childOf(key);
-    byte[] childFrame = replicated.get(child);
-    return childFrame == null
-        ? Optional.empty()
-        : EntryVersions.of(childFrame)
-            .filter(now -> now.written().grant().compareTo(entry.written().grant()) > 0)
-            .flatMap(later -> EntryCodec.read(child, childFrame));
+    byte[] childFrame = RegistryKey.isState(key) ? replicated.get(child) : null;
+    return childFrame != null && EntryCodec.hasLaterHolder(childFrame, frame)
+        ? EntryCodec.read(child, childFrame)
+        : Optional.empty();
   }
 
   private void failed(String child, ChildEntry entry, Throwable problem) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The segmented map, available on every member, in which the registry stores its entries. Thread-safe. */
@@ -23,6 +24,17 @@ public interface ReplicatedMap {
    *     may not return yet; it fails if the outcome is unknown
    */
   CompletionStage<Optional<byte[]>> replace(String key, byte @Nullable [] expected, byte[] next);
+
+  /**
+   * Sends a state straight to its owners, which keep the newer version. Never blocks. Unlike {@link #replace}, it is not ordered after a
+   * {@link #remove} that is in flight.
+   *
+   * @param ended receives whether the members have the entry; must not block
+   * @return false, without calling {@code ended}, if that is not possible at present
+   */
+  default boolean writeDirectly(String key, byte[] entry, Consumer<Boolean> ended) {
+    return false;
+  }
 
   /**
    * Writes a batch of entries at a low cost per entry, except where newer ones exist. Blocks until the members have them.

@@ -66,6 +66,10 @@ public final class SegmentSupervisor {
     return phase == Phase.CLOSED;
   }
 
+  public boolean isLoading() {
+    return phase == Phase.LOADING;
+  }
+
   public boolean isOpen() {
     return phase == Phase.OPEN;
   }

@@ -3,6 +3,8 @@ package io.supervised.engine.call;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.core.NodeId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +29,8 @@ class PeerSessionsTest {
   private final PeerSessions sessions = new PeerSessions(new Members(), this::queue, () -> 0);
 
   private SendQueue queue(UUID to) {
-    return new SendQueue((address, frame) -> sent.add(frame), Runnable::run, to);
+    return new SendQueue(
+        (address, frame) -> sent.add(frame), Runnable::run, to, () -> FormatGate.CURRENT);
   }
 
   private boolean accepts(long number) {

@@ -46,7 +46,17 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
     this.calls = new CallExchange(
         OPTIONS,
         this,
-        this::running,
+        new LocalChildren() {
+          @Override
+          public @Nullable Callee find(String name) {
+            return running();
+          }
+
+          @Override
+          public boolean isAboutToStart(String name) {
+            return id.equals(hostOf(name));
+          }
+        },
         List.of(CallSimulation.Diary.class),
         new CallChains(),
         new Codec(
@@ -85,7 +95,7 @@ final class SimulatedNode implements ChildLocations, FrameChannel {
 
   // ---- the child
 
-  private @Nullable Callee running(String name) {
+  private @Nullable Callee running() {
     SimulatedChild here = child;
     return here != null && here.isRunning() ? here : null;
   }

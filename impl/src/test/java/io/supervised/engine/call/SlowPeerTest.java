@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.supervised.NotExecutedException;
 import io.supervised.OutcomeUnknownException;
 import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.base.wire.SendQueue;
 import io.supervised.engine.call.CallFrame.Beacon;
 import io.supervised.engine.call.CallFrame.Request;
 import io.supervised.engine.child.CallChains;
@@ -81,8 +82,13 @@ class SlowPeerTest {
       if (to.equals(HUNG.incarnation())) {
         awaitResume();
       }
+      SendQueue.unpack(to, frame, 0, frame.length, this::receive);
+      return true;
+    }
+
+    private void receive(UUID from, byte[] bytes, int offset, int length) {
       try {
-        return arrived.add(FrameCodec.decode(frame, 0, frame.length));
+        arrived.add(FrameCodec.decode(bytes, offset, length));
       } catch (IOException impossible) {
         throw new AssertionError(impossible);
       }

@@ -3,6 +3,7 @@ package io.supervised.engine.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.supervised.engine.base.format.GoldenFile;
+import io.supervised.engine.registry.replica.BinaryDelta;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;

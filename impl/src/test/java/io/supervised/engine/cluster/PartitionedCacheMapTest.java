@@ -72,7 +72,7 @@ class PartitionedCacheMapTest {
 
   private static Set<String> observe(Cache<String, byte[]> cache) {
     Set<String> keys = ConcurrentHashMap.newKeySet();
-    new CacheMap(cache, false, Optional.empty()).observe((key, entry) -> keys.add(key));
+    TestGrid.map(cache).observe((key, entry) -> keys.add(key));
     return keys;
   }
 

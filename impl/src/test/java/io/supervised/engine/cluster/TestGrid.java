@@ -1,5 +1,6 @@
 package io.supervised.engine.cluster;
 
+import io.supervised.engine.base.format.FormatGate;
 import io.supervised.engine.cluster.jgroups.GroupChannel;
 import io.supervised.engine.cluster.peer.HostsDiscovery;
 import io.supervised.engine.cluster.peer.NodePorts;
@@ -10,6 +11,7 @@ import io.supervised.engine.core.GridView;
 import io.supervised.engine.core.Member;
 import io.supervised.engine.core.NodeId;
 import io.supervised.engine.core.Placement;
+import io.supervised.engine.registry.replica.DirectWrites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -107,7 +109,16 @@ public final class TestGrid implements ClusterEvents, AutoCloseable {
 
   public static CacheMap map(Cache<String, byte[]> cache) {
     boolean replicated = !cache.getCacheConfiguration().clustering().cacheMode().isDistributed();
-    return new CacheMap(cache, replicated, Optional.empty());
+    return new CacheMap(
+        cache,
+        replicated,
+        Optional.empty(),
+        new DirectWrites(
+            UUID.randomUUID(),
+            (to, frame) -> false,
+            () -> FormatGate.BASELINE,
+            (millis, task) -> {},
+            Runnable::run));
   }
 
   public Member member() {

@@ -31,6 +31,16 @@ public final class TestEntries {
     return declared(written(grant, 2), child(name, grant, ChildState.RESTARTING));
   }
 
+  /** An encoded state, written under that grant. */
+  public static byte[] state(long grant, long sequence, byte[] content) {
+    Version version = written(grant, sequence);
+    return EntryCodec.of(new ChildEntry(
+        new DesiredState.SavedState(DesiredState.NO_OPERATION, new Snapshot(0, content)),
+        version,
+        version,
+        null));
+  }
+
   private static ChildEntry declared(Version written, ChildInfo report) {
     return new ChildEntry(new DesiredState.AsDeclared(), Version.NONE, written, report);
   }

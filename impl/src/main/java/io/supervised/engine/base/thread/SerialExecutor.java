@@ -1,5 +1,8 @@
 package io.supervised.engine.base.thread;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
@@ -11,6 +14,7 @@ public final class SerialExecutor {
   private final ExecutorService thread;
   private final Lock running = new ReentrantLock();
   private final AtomicInteger unfinished = new AtomicInteger();
+  private final Set<Runnable> flushes = new HashSet<>();
 
   /** {@code thread} must have a single thread and an unbounded queue, and no other user. */
   public SerialExecutor(ExecutorService thread) {
@@ -24,10 +28,28 @@ public final class SerialExecutor {
    */
   public void execute(Runnable task) {
     unfinished.incrementAndGet();
-    thread.execute(() -> {
+    thread.execute(() -> Batch.within(this::defer, () -> Batch.run(() -> {
       running.lock();
       runAndUnlock(task);
-    });
+    })));
+  }
+
+  /** The queued tasks form a batch. Called only on the thread. */
+  private boolean defer(Runnable flush) {
+    if (unfinished.get() == 0 || thread.isShutdown()) {
+      return false;
+    }
+    try {
+      if (flushes.add(flush)) {
+        thread.execute(() -> {
+          flushes.remove(flush);
+          flush.run();
+        });
+      }
+      return true;
+    } catch (RejectedExecutionException stopped) {
+      return false;
+    }
   }
 
   /**
@@ -35,6 +57,10 @@ public final class SerialExecutor {
    * never waits for another task. The task must not block, or need a lock that is held while one of the caller's is acquired.
    */
   public void dispatch(Runnable task) {
+    Batch.run(() -> runOrQueue(task));
+  }
+
+  private void runOrQueue(Runnable task) {
     if (!thread.isShutdown() && unfinished.get() == 0 && running.tryLock()) {
       if (unfinished.compareAndSet(0, 1)) {
         runAndUnlock(task);

@@ -13,6 +13,11 @@ public interface FrameChannel {
    */
   boolean send(UUID to, byte[] frame);
 
+  /** Whether frames to the process can be sent at present. */
+  default boolean reaches(UUID to) {
+    return true;
+  }
+
   /** Whether sending this many bytes is expected to block on the receiver. */
   default boolean isBehind(UUID to, int bytes) {
     return false;

@@ -1,5 +1,6 @@
 package io.supervised.engine.child.commit;
 
+import org.jspecify.annotations.Nullable;
 import io.supervised.Stateful;
 import io.supervised.engine.base.stub.MethodTable;
 import java.lang.reflect.Method;
@@ -14,6 +15,8 @@ public final class CallModes {
   private final Class<?> bean;
   private final Map<Method, CallMode> modes = new ConcurrentHashMap<>();
 
+  private volatile @Nullable Boolean concurrentWriters;
+
   public CallModes(Class<?> bean) {
     this.bean = bean;
   }
@@ -21,6 +24,16 @@ public final class CallModes {
   public CallMode of(Method method) {
     CallMode known = modes.get(method);
     return known != null ? known : modes.computeIfAbsent(method, first -> CallMode.of(bean, first));
+  }
+
+  /** Whether a method may change the state beside other calls. Asked at every checkpoint. */
+  public boolean hasConcurrentWriters() {
+    Boolean known = concurrentWriters;
+    if (known == null) {
+      known = !methods(CallMode::writesConcurrently).isEmpty();
+      concurrentWriters = known;
+    }
+    return known;
   }
 
   /** The names of the callable methods with a matching mode, sorted. */

@@ -73,8 +73,13 @@ public interface CommitContext {
   /** Whether the caller of the call that has the turn accepts a {@link HeldReply}. */
   boolean mayHoldReply();
 
-  /** Accepts one task, which sends a held reply; with {@code keepTurn} the next call starts after it. */
-  Executor replyExecutor(boolean keepTurn);
+  /**
+   * Accepts one task, which sends a held reply.
+   *
+   * @param keepTurn whether the next call starts only after it
+   * @param plain whether the result is sent without running application code, so that a thread that must not block can do it
+   */
+  Executor replyExecutor(boolean keepTurn, boolean plain);
 
   /** Blocks until the state of earlier pipelined calls is replicated, and throws if that fails. */
   void awaitOutput();

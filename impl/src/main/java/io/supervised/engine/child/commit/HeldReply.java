@@ -3,6 +3,8 @@ package io.supervised.engine.child.commit;
 import io.supervised.SerializationException;
 import io.supervised.engine.child.ChildLog;
 import io.supervised.engine.child.state.WriteOutcome;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -10,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The result of a method that has returned, held back until its state is replicated. No code of the bean is pending. */
 public final class HeldReply extends CompletableFuture<@Nullable Object> {
+  private static final Set<Class<?>> PLAIN =
+      Set.of(Boolean.class, Integer.class, Long.class, Double.class, String.class, UUID.class);
+
   private HeldReply() {}
 
   /**
@@ -23,12 +28,17 @@ public final class HeldReply extends CompletableFuture<@Nullable Object> {
       CommitContext child) {
     if (pipelined) {
       try {
-        return of(keeper.copyOf(result), write, keeper, child.replyExecutor(false));
+        return of(
+            keeper.copyOf(result), write, keeper, child.replyExecutor(false, isPlain(result)));
       } catch (SerializationException shared) {
         ChildLog.LOG.trace("the next call waits, because it could change this result", shared);
       }
     }
-    return of(result, write, keeper, child.replyExecutor(true));
+    return of(result, write, keeper, child.replyExecutor(true, isPlain(result)));
+  }
+
+  private static boolean isPlain(@Nullable Object result) {
+    return result == null || PLAIN.contains(result.getClass());
   }
 
   private static HeldReply of(

@@ -1,6 +1,9 @@
 package io.supervised.engine.child.executor;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.ChildLog;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -15,11 +18,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>While a task is queued, a spare worker is starting. A worker that takes a task and leaves others queued requests the next spare
  * first, so no task depends on the end of another one. Blocking tasks therefore get a thread each, whereas running workers drain short
- * tasks before the spare arrives. At the thread limit, tasks wait in the queue. Thread-safe.
+ * tasks before the spare arrives. At the thread limit, tasks wait in the queue.
+ *
+ * <p>The tasks that are queued together form a {@link Batch}: what they send is flushed once the last of them has been taken. Thread-safe.
  */
 final class ElasticPool implements Executor {
 
   private static final long RETRY_MILLIS = 10;
+  private static final long MAX_FLUSH_DELAY_MILLIS = 5;
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final int maxSpares;
@@ -28,6 +34,9 @@ final class ElasticPool implements Executor {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicInteger spares = new AtomicInteger();
   private final AtomicBoolean retryScheduled = new AtomicBoolean();
+  private final List<Runnable> flushes = new ArrayList<>(); // guarded by itself
+  private final AtomicBoolean flushScheduled = new AtomicBoolean();
+  private final Runnable wakeUp = this::requestSpare;
   private volatile long lastTaken = System.nanoTime() - STALL_NANOS;
   private volatile boolean closed;
 
@@ -51,6 +60,9 @@ final class ElasticPool implements Executor {
   @Override
   public void execute(Runnable task) {
     enqueue(task);
+    if (!retryScheduled.get() && Batch.deferOnThisThread(wakeUp)) {
+      return;
+    }
     if (!requestSpare() && isStalled() && tasks.remove(task)) {
       throw new RejectedExecutionException("all threads are blocked");
     }
@@ -59,7 +71,52 @@ final class ElasticPool implements Executor {
   /** Like {@link #execute}, but only a closed pool rejects the task. */
   void executeLater(Runnable task) {
     enqueue(task);
+    if (!Batch.deferOnThisThread(wakeUp)) {
+      requestSpare();
+    }
+  }
+
+  /** The flush is a task of its own, so it does not wait for a task that blocks. */
+  private boolean defer(Runnable flush) {
+    if (tasks.isEmpty() || closed) {
+      return false;
+    }
+    synchronized (flushes) {
+      if (flushes.contains(flush) || (flushes.add(flush) && flushes.size() > 1)) {
+        return true;
+      }
+    }
+    tasks.add(this::flush);
     requestSpare();
+    return scheduleFlush();
+  }
+
+  /** Bounds the delay if the queue is long, or if no thread is available to drain it. */
+  private boolean scheduleFlush() {
+    try {
+      if (!flushScheduled.get() && flushScheduled.compareAndSet(false, true)) {
+        var unused =
+            timer.schedule(this::flushOverdue, MAX_FLUSH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+      }
+      return true;
+    } catch (RejectedExecutionException stopping) {
+      flushScheduled.set(false);
+      return false;
+    }
+  }
+
+  private void flushOverdue() {
+    flushScheduled.set(false);
+    flush();
+  }
+
+  private void flush() {
+    List<Runnable> due;
+    synchronized (flushes) {
+      due = List.copyOf(flushes);
+      flushes.clear();
+    }
+    due.forEach(ElasticPool::run);
   }
 
   private void enqueue(Runnable task) {
@@ -118,7 +175,7 @@ final class ElasticPool implements Executor {
   private void work() {
     // before the first poll, so that this worker sees every task whose submitter relied on it
     spares.decrementAndGet();
-    drain();
+    Batch.within(this::defer, this::drain);
   }
 
   private void drain() {

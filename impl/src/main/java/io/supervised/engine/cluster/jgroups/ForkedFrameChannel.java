@@ -74,6 +74,11 @@ public final class ForkedFrameChannel implements FrameChannel {
     }
   }
 
+  @Override
+  public boolean reaches(UUID to) {
+    return address(to) != null;
+  }
+
   /** Leaves a reserve of flow control credits, because other senders may use them for the same member concurrently. */
   @Override
   public boolean isBehind(UUID to, int bytes) {

@@ -6,8 +6,7 @@ import org.jgroups.protocols.TransferQueueBundler;
 import org.jgroups.util.ByteArrayDataOutputStream;
 
 /**
- * Hands messages to the thread of their connection. A message goes there directly unless others are queued or the {@link BatchingPolicy}
- * expects more. The rest pass through the bundler thread, as all do in JGroups, which costs a thread switch. Public for JGroups, which creates it.
+ * Hands messages to the thread of their connection. A message goes there directly unless others are queued. The rest pass through the bundler thread, as all do in JGroups, which costs a thread switch. Public for JGroups, which creates it.
  *
  * <p>Can be removed once a bundler of JGroups sends a lone message on the calling thread and still batches under load.
  */
@@ -18,25 +17,12 @@ public final class DirectBundler extends TransferQueueBundler {
   private final ReentrantLock sending = new ReentrantLock();
   private final ByteArrayDataOutputStream buffer =
       new ByteArrayDataOutputStream(INITIAL_BUFFER_BYTES);
-  private final BatchingPolicy policy = new BatchingPolicy(System.nanoTime());
 
   @Override
   public void send(Message message) throws Exception {
-    boolean replicates = message.isFlagSet(Message.Flag.OOB) && message.hasPayload();
-    policy.count(replicates, System.nanoTime());
-    if (policy.isBatching() || !trySendDirectly(message)) {
+    if (!trySendDirectly(message)) {
       super.send(message);
     }
-  }
-
-  /** On a busy processor, the bundler thread preempts the sender that woke it, and would find a single message. */
-  @Override
-  @SuppressWarnings("ThreadPriorityCheck") // yielding affects only throughput
-  protected void addAndSendIfSizeExceeded(Message message) {
-    if (count == 0 && policy.isBatching()) {
-      Thread.yield();
-    }
-    super.addAndSendIfSizeExceeded(message);
   }
 
   private boolean trySendDirectly(Message message) throws Exception {

@@ -81,7 +81,12 @@ public final class EvictingSegment extends AbstractMap<Object, InternalCacheEntr
 
   @Override
   public void putNoReturn(Object key, InternalCacheEntry<Object, Object> entry) {
-    segment.put((String) key, WriteThroughStore.frame(entry.getValue()));
+    byte[] next = WriteThroughStore.frame(entry.getValue());
+    synchronized (entries) {
+      if (!NewestStateSegment.isOutdated(key, next, () -> entries.get(key))) {
+        segment.put((String) key, next);
+      }
+    }
   }
 
   /** Writes an entry, or removes it if it is null, provided that the present one passes a test. Returns the present one. */

@@ -1,6 +1,7 @@
 package io.supervised.engine.registry.store;
 
 import io.supervised.engine.base.text.Durations;
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.base.thread.DaemonThreads;
 import io.supervised.engine.problem.Problem;
 import io.supervised.engine.registry.EntryCodec;
@@ -243,7 +244,7 @@ final class StoreWriter {
       }
     }
     batchEnds();
-    backlog.written(written);
+    Batch.run(() -> backlog.written(written));
     if (!backlog.isBehind()) {
       status.caughtUp();
     }

@@ -26,6 +26,9 @@ public final class PendingStateWrites {
     /** Answered by {@link PendingStateWrites#written} or {@link PendingStateWrites#superseded}. */
     void put(String child, ChildEntry state);
 
+    /** Called when all members have a state of the child. */
+    default void acknowledged(String child) {}
+
     /** Answered by {@link PendingStateWrites#retryWrite}, after a short delay. */
     void retryLater(String child);
 
@@ -86,6 +89,7 @@ public final class PendingStateWrites {
 
   private void replicated(String child, Version version, boolean toAll, WriteOutcome outcome) {
     if (toAll) {
+      context.acknowledged(child);
       answer(child, version, outcome);
       writes.done(child, version);
     } else if (!context.mayWrite()) {

@@ -2,6 +2,7 @@ package io.supervised.engine.segment.hosting;
 
 import static java.util.Objects.requireNonNull;
 
+import io.supervised.ChildState;
 import io.supervised.Token;
 import io.supervised.engine.child.ActivationListener;
 import io.supervised.engine.child.ActivationOutcome;
@@ -242,6 +243,17 @@ public final class SegmentHost implements AutoCloseable {
   /** The entry of a name in a segment that is open on this node; empty for an evicted child. */
   public Optional<ChildEntry> entry(String child) {
     return openFor(child).map(segment -> segment.known(child));
+  }
+
+  /** Whether this node is opening the segment of a name, or starting its child. */
+  public boolean isAboutToStart(String child) {
+    SegmentSupervisor segment = find(reader.segmentOf(child));
+    return segment != null
+        && (segment.isLoading()
+            || entry(child)
+                .flatMap(ChildEntry::child)
+                .filter(info -> info.state() == ChildState.STARTING)
+                .isPresent());
   }
 
   /** The segment of a name, if it is open on this node. */

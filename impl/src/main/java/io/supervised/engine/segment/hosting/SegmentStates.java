@@ -1,5 +1,6 @@
 package io.supervised.engine.segment.hosting;
 
+import io.supervised.engine.base.thread.Batch;
 import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.child.ledger.Ledger;
 import io.supervised.engine.child.ledger.LedgerLog;
@@ -17,8 +18,10 @@ import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
 import io.supervised.engine.segment.StartRequest;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +43,9 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   /** The last record that each running activation has read or written. */
   private final Map<String, Snapshot> running = new ConcurrentHashMap<>();
+
+  /** The running children of which a state has been acknowledged since they started. */
+  private final Set<String> established = new HashSet<>();
 
   SegmentStates(int segment, SegmentHost host) {
     this.segment = segment;
@@ -118,6 +124,7 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
   /** Records that the child currently has no activation here. */
   void onChildStopped(String child) {
     running.remove(child);
+    established.remove(child);
   }
 
   private boolean isStateless(StoredSpec spec) {
@@ -202,7 +209,22 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
 
   @Override
   public void put(String child, ChildEntry state) {
-    host.registry().put(RegistryKey.stateOf(host.reader().key(segment, child)), state);
+    String key = RegistryKey.stateOf(host.reader().key(segment, child));
+    if (established.contains(child)) {
+      Runnable write = () -> host.registry().putNextState(key, state);
+      if (!Batch.runAtEnd(write)) { // without holding up the other segments
+        write.run();
+      }
+    } else {
+      host.registry().put(key, state);
+    }
+  }
+
+  @Override
+  public void acknowledged(String child) {
+    if (running.containsKey(child)) {
+      established.add(child);
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.supervised.engine.base.thread.Batch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -63,6 +64,30 @@ class ElasticPoolTest {
     }
     pool.execute(last::countDown);
     await().atMost(SOON).until(() -> last.getCount() == 0);
+  }
+
+  @Test
+  void tasks_that_are_queued_together_share_a_flush() {
+    ElasticPool pool = new ElasticPool(1, started::add, timer);
+    timer.execute(() -> FakeServer.waitFor(new CountDownLatch(1))); // no flush becomes overdue
+    Runnable flush = () -> done.add(0);
+    for (int number = 1; number <= 3; number++) {
+      int task = number;
+      pool.execute(() -> done.add(Batch.defer(flush) ? task : -task));
+    }
+    started.get(0).run();
+    assertThat(done).containsExactly(1, 2, 3, 0);
+  }
+
+  @Test
+  void a_flush_does_not_wait_for_a_blocked_task_even_without_a_spare() {
+    CountDownLatch flushed = new CountDownLatch(1);
+    ElasticPool pool = new ElasticPool(1, started::add, timer);
+    pool.execute(() -> done.add(Batch.defer(flushed::countDown) ? 1 : -1));
+    pool.execute(() -> FakeServer.waitFor(flushed));
+    started.get(0).run();
+    assertThat(done).containsExactly(1);
+    assertThat(flushed.getCount()).isZero();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.supervised.engine.cluster;
+package io.supervised.engine.registry.replica;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes a byte array as ranges copied from another array and the new bytes between them. Efficient for a few
  * insertions, deletions and replacements, but not for reordered content.
  */
-final class BinaryDelta {
+public final class BinaryDelta {
 
   /** The length from which a run of matching bytes is not considered a coincidence. */
   private static final int MIN_MATCH_LENGTH = 16;
@@ -38,7 +38,7 @@ final class BinaryDelta {
   }
 
   /** Computes the delta between two arrays; empty unless it is much shorter than the target. */
-  static Optional<byte[]> between(byte[] from, byte[] to) {
+  public static Optional<byte[]> between(byte[] from, byte[] to) {
     try {
       return new BinaryDelta(from, to).encode();
     } catch (IOException impossible) {
@@ -52,7 +52,7 @@ final class BinaryDelta {
    * @param from the base, or the result if the delta is already applied
    * @throws IllegalStateException if the delta was computed from another base
    */
-  static byte[] apply(byte[] delta, byte[] from) {
+  public static byte[] apply(byte[] delta, byte[] from) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(delta))) {
       long before = in.readLong();
       long after = in.readLong();

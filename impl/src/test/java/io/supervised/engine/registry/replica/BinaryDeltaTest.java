@@ -1,4 +1,4 @@
-package io.supervised.engine.cluster;
+package io.supervised.engine.registry.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,9 +1,9 @@
-package io.supervised.engine.call;
+package io.supervised.engine.base.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.supervised.engine.base.wire.FrameChannel;
+import io.supervised.engine.base.format.FormatGate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,8 @@ class SendQueueTest {
   private final Queue<Runnable> drains = new ArrayDeque<>();
   private boolean behind;
   private boolean outOfThreads;
-  private final SendQueue queue = new SendQueue(new Channel(), this::execute, new UUID(0, 1));
+  private final SendQueue queue =
+      new SendQueue(new Channel(), this::execute, new UUID(0, 1), () -> FormatGate.BASELINE);
 
   private final class Channel implements FrameChannel {
 

@@ -1,0 +1,162 @@
+package io.supervised.engine.base.wire;
+
+import io.supervised.engine.base.format.FormatGate;
+import io.supervised.engine.base.thread.Batch;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends frames to one process in order, and packs those that are ready together into one message. If the process does not keep up, a
+ * thread that may block sends them, so that threads that make, answer or replicate calls never do. Thread-safe.
+ */
+public final class SendQueue {
+  /** The format level whose nodes unpack messages. */
+  private static final int PACKING_LEVEL = 3;
+
+  /** The first byte of a message with several frames, each after its length. No frame begins with it. */
+  private static final byte PACKED = (byte) 0xFE;
+
+  /** Stays below the size at which JGroups fragments a message. */
+  private static final int MAX_PACKED_BYTES = 56_000;
+
+  private static final long MAX_BYTES = 8L << 20;
+
+  private final FrameChannel channel;
+  private final Executor blockingExecutor;
+  private final UUID to;
+  private final FormatGate formats;
+  private final Deque<byte[]> frames = new ArrayDeque<>();
+  private final Runnable flush = this::flush;
+  private long bytes;
+  private boolean draining;
+
+  /**
+   * A queue to one process.
+   *
+   * @param blockingExecutor runs the task that may block on the process
+   */
+  public SendQueue(FrameChannel channel, Executor blockingExecutor, UUID to, FormatGate formats) {
+    this.channel = channel;
+    this.blockingExecutor = blockingExecutor;
+    this.to = to;
+    this.formats = formats;
+  }
+
+  /** Passes the frames of a message to a receiver, as one {@link Batch}. */
+  public static void unpack(
+      UUID from, byte[] message, int offset, int length, FrameChannel.Receiver receiver) {
+    Batch.run(() -> {
+      if (length == 0 || message[offset] != PACKED) {
+        receiver.receive(from, message, offset, length);
+        return;
+      }
+      ByteBuffer in = ByteBuffer.wrap(message, offset + 1, length - 1);
+      while (in.hasRemaining()) {
+        int size = in.getInt();
+        int start = in.position();
+        in.position(start + size);
+        Batch.runAtEnd(
+            () -> receiver.receive(from, message, start, size)); // a failure drops no later frame
+      }
+    });
+  }
+
+  /** Whether the queue is so full that frames that can be retried should not be added. */
+  public synchronized boolean isFull() {
+    return bytes > MAX_BYTES;
+  }
+
+  /** Sends a frame after all earlier ones; false if it was definitely not sent. */
+  public boolean send(byte[] frame) {
+    return send(frame, false);
+  }
+
+  /**
+   * As {@link #send(byte[])}.
+   *
+   * @param expectMore whether further frames are likely to follow at once. Outside of a {@link Batch}, another thread then sends the frame,
+   *     with those that arrive while it wakes up.
+   */
+  public synchronized boolean send(byte[] frame, boolean expectMore) {
+    boolean packs = formats.allows(PACKING_LEVEL);
+    boolean later = draining || (packs && Batch.defer(flush));
+    boolean handOff = !later && packs && expectMore;
+    if (!later && !handOff && frames.isEmpty() && !channel.isBehind(to, frame.length)) {
+      return channel.send(to, frame);
+    } else if (!channel.reaches(to)) {
+      return false;
+    }
+    frames.add(frame);
+    bytes += frame.length;
+    try {
+      if (handOff) {
+        beginDraining();
+      } else if (!later) {
+        flush();
+      }
+    } catch (Error noThread) {
+      bytes -= frames.removeLast().length; // its sender treats it as not sent
+      throw noThread;
+    }
+    return true;
+  }
+
+  private synchronized void flush() {
+    while (!draining && !frames.isEmpty()) {
+      if (channel.isBehind(to, (int) Math.min(bytes, Integer.MAX_VALUE / 2))) {
+        beginDraining();
+      } else {
+        channel.send(
+            to, nextMessage()); // on failure the process is gone, and the frames are obsolete
+      }
+    }
+  }
+
+  private void beginDraining() {
+    draining = true;
+    try {
+      blockingExecutor.execute(this::drain);
+    } catch (Error noThread) {
+      draining = false; // the next frame tries again
+      throw noThread;
+    }
+  }
+
+  private void drain() {
+    for (byte[] next = nextToDrain(); next != null; next = nextToDrain()) {
+      channel.send(to, next);
+    }
+  }
+
+  private synchronized byte @Nullable [] nextToDrain() {
+    draining = !frames.isEmpty();
+    return draining ? nextMessage() : null;
+  }
+
+  private byte[] nextMessage() {
+    int count = 0;
+    int size = 1;
+    for (byte[] frame : frames) {
+      if (size + Integer.BYTES + frame.length > MAX_PACKED_BYTES) {
+        break;
+      }
+      count++;
+      size += Integer.BYTES + frame.length;
+    }
+    if (count < 2 || !formats.allows(PACKING_LEVEL)) {
+      bytes -= frames.element().length;
+      return frames.remove();
+    }
+    ByteBuffer message = ByteBuffer.allocate(size).put(PACKED);
+    while (message.hasRemaining()) {
+      byte[] frame = frames.remove();
+      message.putInt(frame.length).put(frame);
+    }
+    bytes -= size - 1L - (long) count * Integer.BYTES;
+    return message.array();
+  }
+}

@@ -1,0 +1,114 @@
+package io.supervised.engine.call;
+
+import io.supervised.engine.base.thread.Scheduler;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds remote calls to children that are about to start on this node, so that their callers need not poll. Calls to one child leave in
+ * the order of their arrival. Thread-safe; it dispatches no call under a lock.
+ */
+final class EarlyCalls {
+  /** A start that takes longer is left to the caller's retries, which also follow a child that starts elsewhere. */
+  static final long MAX_HOLD_MILLIS = 254;
+
+  private static final long FIRST_CHECK_MILLIS = 2;
+
+  /** A call that is held. */
+  @FunctionalInterface
+  interface Held {
+    /** Dispatches or refuses the call. Returns false instead if {@code mayWait} and its child is still about to start. */
+    boolean release(boolean mayWait);
+  }
+
+  private final Map<String, Line> lines = new ConcurrentHashMap<>();
+  private final Scheduler scheduler;
+
+  EarlyCalls(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Holds a call if earlier ones to its child are held. */
+  boolean append(String child, Held call) {
+    Line line = lines.get(child);
+    return line != null && line.add(call);
+  }
+
+  void hold(String child, Held call) {
+    Line created = new Line(child, call);
+    for (Line line = lines.putIfAbsent(child, created);
+        line != null;
+        line = lines.putIfAbsent(child, created)) {
+      if (line.add(call)) {
+        return;
+      }
+    }
+    created.checkAfter(FIRST_CHECK_MILLIS, 0);
+  }
+
+  void onChildStarted(String child) {
+    Line line = lines.get(child);
+    if (line != null) {
+      line.release(true);
+    }
+  }
+
+  private final class Line {
+    private final String child;
+    private final Deque<Held> calls = new ArrayDeque<>(1);
+    private boolean releasing;
+
+    Line(String child, Held first) {
+      this.child = child;
+      calls.add(first);
+    }
+
+    /** False if the line has ended. */
+    synchronized boolean add(Held call) {
+      return !calls.isEmpty() && calls.add(call);
+    }
+
+    /** A start that fails or finds no child is not reported, so the line checks with exponential backoff. */
+    void checkAfter(long millis, long waited) {
+      scheduler.after(millis, () -> {
+        release(waited + millis < MAX_HOLD_MILLIS);
+        if (first() != null) {
+          checkAfter(Math.min(2 * millis, MAX_HOLD_MILLIS), waited + millis);
+        }
+      });
+    }
+
+    private synchronized @Nullable Held first() {
+      return calls.peek();
+    }
+
+    void release(boolean mayWait) {
+      synchronized (this) {
+        if (releasing) {
+          return;
+        }
+        releasing = true;
+      }
+      try {
+        // a call stays in the line while it is dispatched, so that a new one cannot overtake it
+        for (Held next = first(); next != null && next.release(mayWait); next = first()) {
+          removeFirst();
+        }
+      } finally {
+        synchronized (this) {
+          releasing = false;
+        }
+      }
+    }
+
+    private synchronized void removeFirst() {
+      calls.remove();
+      if (calls.isEmpty()) {
+        lines.remove(child, this);
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.supervised.engine.cluster.patch;
+
+import io.supervised.engine.cluster.WriteThroughStore;
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Supplier;
+import org.infinispan.container.entries.InternalCacheEntry;
+import org.infinispan.container.impl.InternalDataContainer;
+import org.infinispan.container.impl.PeekableTouchableContainerMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One segment of Infinispan's data container that never replaces a child's state by an older one. Infinispan evaluates the condition of a
+ * write only on the primary owner and before it commits, so a delayed write would overwrite a state that was sent directly. Thread-safe.
+ *
+ * <p>Can be removed once the maps of a data container are configurable.
+ */
+public final class NewestStateSegment extends PeekableTouchableContainerMap<Object, Object> {
+
+  private NewestStateSegment(ConcurrentMap<Object, InternalCacheEntry<Object, Object>> entries) {
+    super(entries);
+  }
+
+  /** Wraps the present and future segments of a running container. {@link EvictingSegment}s need no wrapper. */
+  @SuppressWarnings("unchecked") // the declared types of these fields
+  public static void install(InternalDataContainer<Object, Object> container) {
+    var segments =
+        (AtomicReferenceArray<@Nullable ConcurrentMap<Object, InternalCacheEntry<Object, Object>>>)
+            PrivateField.SEGMENTS.get(container);
+    Supplier<Object> supplier = () -> new NewestStateSegment(new ConcurrentHashMap<>());
+    PrivateField.SEGMENT_SUPPLIER.set(container, supplier);
+    for (int segment = 0; segment < segments.length(); segment++) {
+      segments.updateAndGet(
+          segment, entries -> entries == null ? null : new NewestStateSegment(entries));
+    }
+  }
+
+  private static boolean isStateOfChild(Object key) {
+    return key instanceof String text && RegistryKey.isState(text) && !RegistryKey.isInternal(text);
+  }
+
+  /** Whether a write must leave the present entry in place. */
+  static boolean isOutdated(Object key, byte[] next, Supplier<byte @Nullable []> present) {
+    byte[] entry = isStateOfChild(key) ? present.get() : null;
+    return entry != null && EntryCodec.isNewer(entry, next);
+  }
+
+  /** Returns a copy of a state, because the container changes an entry in place before it puts it back. */
+  @Override
+  public @Nullable InternalCacheEntry<Object, Object> get(Object key) {
+    InternalCacheEntry<Object, Object> entry = peek(key);
+    return entry != null && isStateOfChild(key) ? entry.clone() : entry;
+  }
+
+  @Override
+  public void putNoReturn(Object key, InternalCacheEntry<Object, Object> entry) {
+    delegate()
+        .merge(
+            key,
+            entry,
+            (present, next) -> isOutdated(key, frame(next), () -> frame(present)) ? present : next);
+  }
+
+  private static byte[] frame(InternalCacheEntry<Object, Object> entry) {
+    return WriteThroughStore.frame(entry.getValue());
+  }
+}

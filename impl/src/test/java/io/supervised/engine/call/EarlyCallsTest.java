@@ -1,0 +1,47 @@
+package io.supervised.engine.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+class EarlyCallsTest {
+  private final Queue<Runnable> checks = new ArrayDeque<>();
+  private final List<String> released = new ArrayList<>();
+  private long waited;
+  private final EarlyCalls early = new EarlyCalls((millis, task) -> checks.add(() -> {
+    waited += millis;
+    task.run();
+  }));
+  private boolean started;
+
+  private EarlyCalls.Held call(String name) {
+    return mayWait -> (started || !mayWait) && released.add(name);
+  }
+
+  @Test
+  void calls_run_in_order_as_soon_as_their_child_has_started() {
+    early.hold("order", mayWait -> early.append("order", call("third")) && released.add("first"));
+    assertThat(early.append("order", call("second"))).isTrue();
+    assertThat(early.append("other", call("other"))).isFalse();
+
+    started = true;
+    early.onChildStarted("order");
+    assertThat(released).containsExactly("first", "second", "third");
+    assertThat(early.append("order", call("fourth"))).isFalse();
+  }
+
+  @Test
+  void calls_are_released_if_their_child_does_not_start_in_time() {
+    early.hold("order", call("first"));
+    early.hold("order", call("second"));
+    while (!checks.isEmpty()) {
+      checks.remove().run();
+    }
+    assertThat(released).containsExactly("first", "second");
+    assertThat(waited).isEqualTo(EarlyCalls.MAX_HOLD_MILLIS);
+  }
+}

@@ -1,0 +1,154 @@
+package io.supervised.engine.registry.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.supervised.engine.registry.EntryCodec;
+import io.supervised.engine.registry.RegistryKey;
+import io.supervised.engine.registry.TestEntries;
+import io.supervised.engine.registry.replica.SimulatedOwners.Owner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class DirectWritesTest {
+  private static final String CHILD = "order/\ud800";
+  private static final String KEY = RegistryKey.stateOf(CHILD);
+  private static final byte[] STATE = TestEntries.state(5, 2, new byte[] {1});
+
+  private final SimulatedOwners grid = new SimulatedOwners();
+  private final List<Boolean> outcomes = new ArrayList<>();
+
+  private void write(byte[] state) {
+    assertThat(grid.holder().writes.write(KEY, state, outcomes::add)).isTrue();
+  }
+
+  @Test
+  void a_write_is_confirmed_once_all_owners_have_journaled_it() {
+    Owner slow = grid.owners.get(2);
+    slow.journalIsSlow = true;
+    write(STATE);
+    grid.deliverAll();
+    assertThat(outcomes).isEmpty();
+
+    slow.unjournaled.remove().run();
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true);
+    assertThat(grid.owners)
+        .allSatisfy(owner -> assertThat(owner.entries.get(KEY)).isEqualTo(STATE));
+  }
+
+  @Test
+  void a_confirmed_write_is_part_of_a_state_transfer_that_begins_at_any_step() {
+    assertThat(stepsThatLoseAWrite(false)).isEmpty();
+  }
+
+  @Test
+  void an_owner_that_checks_its_topology_only_before_the_write_loses_it() {
+    assertThat(stepsThatLoseAWrite(true)).isNotEmpty();
+  }
+
+  /** Lets each owner begin a transfer before each step of a write, or after the last. */
+  private static List<String> stepsThatLoseAWrite(boolean mutant) {
+    List<String> lost = new ArrayList<>();
+    for (int source = 0; source < SimulatedOwners.IDS.size(); source++) {
+      boolean interrupted = true;
+      for (int step = 0; interrupted; step++) {
+        SimulatedOwners run = new SimulatedOwners();
+        Owner sender = run.owners.get(source);
+        AtomicInteger stepsLeft = new AtomicInteger(step);
+        Map<String, byte[]> transferred = new HashMap<>();
+        AtomicBoolean confirmed = new AtomicBoolean();
+        run.checksOnlyBefore = mutant;
+        run.onStep = () -> {
+          if (stepsLeft.getAndDecrement() == 0) {
+            transferred.putAll(sender.transfer());
+          }
+        };
+        run.holder().writes.write(KEY, STATE, confirmed::set);
+        run.deliverAll();
+        interrupted = stepsLeft.get() < 0;
+        assertThat(interrupted || confirmed.get()).isTrue();
+        if (interrupted && confirmed.get() && !transferred.containsKey(KEY)) {
+          lost.add("owner " + source + ", step " + step);
+        }
+      }
+    }
+    return lost;
+  }
+
+  @Test
+  void an_owner_in_another_topology_does_not_apply_the_write() {
+    Owner other = grid.owners.get(1);
+    other.topology = new DirectWrites.Topology(2, key -> SimulatedOwners.IDS);
+    write(STATE);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(false);
+    assertThat(other.entries).isEmpty();
+  }
+
+  @Test
+  void an_owner_refuses_the_state_of_a_previous_holder() {
+    byte[] newer = TestEntries.state(6, 1, new byte[] {2});
+    grid.owners.get(1).entries.put(KEY, newer);
+    write(STATE);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(false);
+    assertThat(grid.owners.get(1).entries.get(KEY)).isEqualTo(newer);
+  }
+
+  @Test
+  void an_owner_refuses_a_state_once_a_later_holder_has_started_the_child() {
+    grid.owners.get(1).entries.put(CHILD, EntryCodec.of(TestEntries.active("order", 6)));
+    write(STATE);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(false);
+    assertThat(grid.owners.get(1).entries).doesNotContainKey(KEY);
+  }
+
+  @Test
+  void a_leaving_owner_confirms_nothing() {
+    grid.owners.get(1).writes.close();
+    write(STATE);
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(false);
+  }
+
+  @Test
+  void a_write_without_a_reply_ends_with_a_sweep_or_a_topology_change() {
+    write(STATE);
+    while (outcomes.isEmpty()) {
+      grid.timers.remove().run();
+    }
+    write(STATE);
+    grid.holder().writes.topologyChanged();
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(false, false);
+  }
+
+  @Test
+  void a_large_state_is_sent_as_a_delta_that_needs_the_same_base() {
+    byte[] content = new byte[100_000];
+    new Random(1).nextBytes(content);
+    write(TestEntries.state(5, 1, content.clone()));
+    grid.deliverAll();
+
+    grid.bytesSent = 0;
+    content[500]++;
+    byte[] changed = TestEntries.state(5, 2, content.clone());
+    write(changed);
+    grid.deliverAll();
+    assertThat(grid.bytesSent).isLessThan(1_000);
+    assertThat(grid.owners)
+        .allSatisfy(owner -> assertThat(owner.entries.get(KEY)).isEqualTo(changed));
+
+    grid.owners.get(2).entries.put(KEY, STATE);
+    write(TestEntries.state(5, 3, content));
+    grid.deliverAll();
+    assertThat(outcomes).containsExactly(true, true, false);
+  }
+}
