@@ -16,12 +16,21 @@ public final class Comparison {
       new WorkloadCalls(
           "durable-order", new Workload(Workload.Work.ORDER, true, ""), Product.HAZELCAST),
       new WorkloadCalls(
+          "partitioned-order",
+          new Workload(Workload.Work.ORDER, true, "", Workload.Setup.PARTITIONED),
+          Product.HAZELCAST),
+      new WorkloadCalls(
+          "production-order",
+          new Workload(Workload.Work.ORDER, true, DATABASE, Workload.Setup.PARTITIONED_TLS),
+          Product.JDBC),
+      new WorkloadCalls(
           "stored-counter", new Workload(Workload.Work.COUNTER, true, DATABASE), Product.JDBC),
       new WorkloadCalls(
           "stored-order", new Workload(Workload.Work.ORDER, true, DATABASE), Product.JDBC),
       new WorkloadCalls(
           "blocking", new Workload(Workload.Work.BLOCKING, false, ""), Product.THREAD_POOL),
       new Events(),
+      new WakeUps(),
       new Starts(),
       new Idleness(),
       new Crashes(),

@@ -81,6 +81,7 @@ final class NodeMain {
       case "compilation" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
       case "heap" -> heap();
       case "latency" -> latency(Integer.parseInt(question[1]), counters(question[2]));
+      case "each" -> medianOfOneCallEach(counters(question[1]));
       case "recovery" -> Recovery.millis(contender, counters(question[1]));
       case "throughput-of-ticks" -> requireNonNull(ticks).throughput();
       case "latency-of-ticks" -> requireNonNull(ticks).latency();
@@ -110,6 +111,18 @@ final class NodeMain {
           : contender.add(counter, 1);
     });
     return seen.p50() + " " + seen.p99() + " " + seen.perSecond();
+  }
+
+  private double medianOfOneCallEach(BitSet counters) {
+    long[] nanos = counters.stream()
+        .mapToLong(counter -> {
+          long begun = System.nanoTime();
+          addNow(counter);
+          return System.nanoTime() - begun;
+        })
+        .sorted()
+        .toArray();
+    return nanos[nanos.length / 2] / 1e3;
   }
 
   private long addNow(int counter) {

@@ -87,6 +87,9 @@ final class SupervisedContender implements Contender {
     }
   }
 
+  @Supervised(onDemand = true, passivateAfter = "1s")
+  public static class OrderEntity extends OrderChild {}
+
   @Pipelined
   @Supervised(autoStart = false)
   public static class HotCounter extends Counter {}
@@ -127,7 +130,9 @@ final class SupervisedContender implements Contender {
 
   private static Class<? extends Numbered> bean(int counter) {
     boolean hot = WORKLOAD.durable() && counter >= WorkloadCalls.FIRST_HOT;
-    if (WORKLOAD.work() == Workload.Work.ORDER) {
+    if (WORKLOAD.work() == Workload.Work.ENTITY) {
+      return OrderEntity.class;
+    } else if (WORKLOAD.work() == Workload.Work.ORDER) {
       return hot ? HotOrder.class : OrderChild.class;
     }
     return hot ? HotCounter.class : Counter.class;
@@ -138,6 +143,12 @@ final class SupervisedContender implements Contender {
     System.setProperty("supervised.transport.port", "19300");
     if (WORKLOAD.durable()) {
       System.setProperty("supervised.defaults.durability", "each-call");
+    }
+    if (WORKLOAD.setup() != Workload.Setup.REPLICATED) {
+      System.setProperty("supervised.registry", "distributed");
+    }
+    if (WORKLOAD.setup() == Workload.Setup.PARTITIONED_TLS) {
+      System.setProperty("supervised.transport.secret", "only-for-the-comparison-on-loopback");
     }
     if (!WORKLOAD.database().isEmpty()) {
       System.setProperty("supervised.store.data-source", "store");

@@ -12,13 +12,26 @@ import javax.sql.DataSource;
  * @param durable whether three nodes have the state before the reply
  * @param database the JDBC URL of a PostgreSQL database that must also have it; empty for none
  */
-record Workload(Work work, boolean durable, String database) {
+record Workload(Work work, boolean durable, String database, Setup setup) {
   static final Workload PLAIN = new Workload(Work.COUNTER, false, "");
   static final int IN_FLIGHT = 64;
+
+  /** How Supervised is configured. */
+  enum Setup {
+    REPLICATED,
+    PARTITIONED,
+    PARTITIONED_TLS
+  }
+
+  Workload(Work work, boolean durable, String database) {
+    this(work, durable, database, Setup.REPLICATED);
+  }
 
   enum Work {
     COUNTER,
     ORDER,
+    /** An order that is passivated after a second. */
+    ENTITY,
     BLOCKING
   }
 
@@ -26,14 +39,16 @@ record Workload(Work work, boolean durable, String database) {
     return new Workload(
         Work.valueOf(System.getProperty("workload.work")),
         Boolean.getBoolean("workload.durable"),
-        System.getProperty("workload.database"));
+        System.getProperty("workload.database"),
+        Setup.valueOf(System.getProperty("workload.setup")));
   }
 
   List<String> options() {
     return List.of(
         "-Dworkload.work=" + work,
         "-Dworkload.durable=" + durable,
-        "-Dworkload.database=" + database);
+        "-Dworkload.database=" + database,
+        "-Dworkload.setup=" + setup);
   }
 
   /** Stands for a database query. */

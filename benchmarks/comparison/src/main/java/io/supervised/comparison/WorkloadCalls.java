@@ -39,6 +39,8 @@ record WorkloadCalls(String name, Workload workload, Product peer) implements Ro
       if (peer == Product.HAZELCAST) {
         Turn.warm(cluster, 1, remote.get(0, FIRST_HOT))
             .reportLatency(name + ", one at a time", figures);
+      }
+      if (peer == Product.HAZELCAST && workload.work() == Workload.Work.COUNTER) {
         BitSet hot = new BitSet();
         hot.set(remote.nextSetBit(FIRST_HOT));
         Turn.warm(cluster, Workload.IN_FLIGHT, hot)

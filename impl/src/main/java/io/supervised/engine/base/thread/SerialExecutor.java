@@ -2,8 +2,8 @@ package io.supervised.engine.base.thread;
 
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,10 +28,12 @@ public final class SerialExecutor {
    */
   public void execute(Runnable task) {
     unfinished.incrementAndGet();
-    thread.execute(() -> Batch.within(this::defer, () -> Batch.run(() -> {
-      running.lock();
-      runAndUnlock(task);
-    })));
+    thread.execute(() -> Batch.within(
+        this::defer,
+        () -> Batch.run(() -> {
+          running.lock();
+          runAndUnlock(task);
+        })));
   }
 
   /** The queued tasks form a batch. Called only on the thread. */

@@ -1,6 +1,5 @@
 package io.supervised.engine.child.commit;
 
-import org.jspecify.annotations.Nullable;
 import io.supervised.Stateful;
 import io.supervised.engine.base.stub.MethodTable;
 import java.lang.reflect.Method;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link CallMode}s of one bean, each computed once. Thread-safe. */
 public final class CallModes {
