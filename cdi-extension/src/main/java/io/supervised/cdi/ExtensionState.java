@@ -104,13 +104,16 @@ final class ExtensionState {
   /** Reads the configuration and reports all problems in one error. */
   void configure(AfterBeanDiscovery event) {
     runtime.configure(container(), requireNonNull(loader), event::addDefinitionError);
-    runtime.childPoints().publish(event, runtime.beans(), this::supervisor);
+    runtime.childPoints().publish(event, container(), runtime.beans(), this::supervisor);
     SupervisorPoints.publish(
         event, runtime.supervisorNames(), name -> supervisor().named(name));
     startupAndShutdown.publish(event, runtime::start);
     publishHealth(event, runtime.beans());
-    event.addObserverMethod(new ForwardingObserver(runtime, false));
-    event.addObserverMethod(new ForwardingObserver(runtime, true));
+    event.addObserverMethod(new ForwardingObserver(runtime));
+  }
+
+  void firedAsync(Object event, EventMetadata metadata) {
+    runtime.forward(event, metadata, true);
   }
 
   /** Adds the health probes if the runtime has MicroProfile Health. */

@@ -13,8 +13,7 @@ import java.util.Set;
  * Observes every {@link ClusterWide} event before all other observers, and passes it to the cluster. It is not built with a configurator,
  * because Weld would then wrap its exceptions.
  */
-record ForwardingObserver(SupervisedRuntime runtime, boolean isAsync)
-    implements ObserverMethod<Object> {
+record ForwardingObserver(SupervisedRuntime runtime) implements ObserverMethod<Object> {
 
   @Override
   public Class<?> getBeanClass() {
@@ -48,6 +47,6 @@ record ForwardingObserver(SupervisedRuntime runtime, boolean isAsync)
 
   @Override
   public void notify(EventContext<Object> fired) {
-    runtime.forward(fired.getEvent(), fired.getMetadata(), isAsync);
+    runtime.forward(fired.getEvent(), fired.getMetadata(), false);
   }
 }

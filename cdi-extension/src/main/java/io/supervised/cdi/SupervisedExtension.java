@@ -11,15 +11,18 @@ import io.supervised.cdi.inject.ChildScoped;
 import io.supervised.cdi.transaction.TransactionInterceptor;
 import io.supervised.cdi.transaction.TransactionalBeans;
 import io.supervised.engine.ClusterSupervisor;
+import io.supervised.event.ClusterWide;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.ObservesAsync;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
@@ -104,6 +107,11 @@ public class SupervisedExtension implements Extension, ApplicationEvents.Forward
 
   public void validate(@Observes AfterDeploymentValidation event) {
     state.validate(event);
+  }
+
+  /** Not a synthetic observer, because OpenWebBeans never completes the stage of {@code fireAsync} if one of those throws. */
+  public void refuse(@ObservesAsync @ClusterWide Object event, EventMetadata metadata) {
+    state.firedAsync(event, metadata);
   }
 
   public void end(@Observes BeforeShutdown event) {

@@ -13,11 +13,13 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.util.AnnotationLiteral;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Member;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -165,7 +167,10 @@ public final class ChildPoints {
 
   /** Adds a bean for each requested type and qualifier. */
   public void publish(
-      AfterBeanDiscovery event, Collection<SupervisedBean> beans, Supplier<Supervisor> supervisor) {
+      AfterBeanDiscovery event,
+      BeanManager container,
+      Collection<SupervisedBean> beans,
+      Supplier<Supervisor> supervisor) {
     Set<Asked> asked = new LinkedHashSet<>();
     points.forEach(point -> asked.add(new Asked(point.getType(), named(point) != null)));
     for (Asked each : asked) {
@@ -175,8 +180,10 @@ public final class ChildPoints {
           .qualifiers(each.named() ? new AnyName() : Default.Literal.INSTANCE)
           .scope(Dependent.class)
           .id(ChildPoints.class.getName() + " " + each)
-          .produceWith(instance ->
-              produce(instance.select(InjectionPoint.class).get(), beans, supervisor.get()));
+          .createWith(context -> produce(
+              (InjectionPoint) container.getInjectableReference(new MetadataPoint(), context),
+              beans,
+              supervisor.get()));
     }
   }
 
@@ -225,6 +232,44 @@ public final class ChildPoints {
       }
     }
     return null;
+  }
+
+  /** Asks the container for the point that it is injecting. The {@code Instance} of a synthetic bean cannot: on OpenWebBeans, it has the bean's qualifiers. */
+  private static final class MetadataPoint implements InjectionPoint {
+    @Override
+    public Type getType() {
+      return InjectionPoint.class;
+    }
+
+    @Override
+    public Set<Annotation> getQualifiers() {
+      return Set.of(Default.Literal.INSTANCE);
+    }
+
+    @Override
+    public @Nullable Bean<?> getBean() {
+      return null;
+    }
+
+    @Override
+    public @Nullable Member getMember() {
+      return null;
+    }
+
+    @Override
+    public @Nullable Annotated getAnnotated() {
+      return null;
+    }
+
+    @Override
+    public boolean isDelegate() {
+      return false;
+    }
+
+    @Override
+    public boolean isTransient() {
+      return false;
+    }
   }
 
   /** The qualifier of a bean that matches every name. */
