@@ -284,6 +284,9 @@
               <skip>false</skip>
               <includes>
                 <include>META-INF/services/org.junit.jupiter.api.extension.Extension</include>
+                <include>io/supervised/engine/ArchiveProbe*.class</include>
+                <include>io/supervised/engine/admin/Chromium*.class</include>
+                <include>io/supervised/engine/node/RegistryInspector*.class</include>
                 <include>io/supervised/engine/testing/FailureLog*.class</include>
                 <include>io/supervised/engine/testing/TestPorts.class</include>
                 <include>io/supervised/engine/testing/WithoutLibrary.class</include>
