@@ -11,6 +11,16 @@ import java.lang.annotation.Target;
 /**
  * Makes a call change the kept state of its child completely or not at all.
  *
+ * <pre>{@code
+ * @Atomic
+ * public void withdraw(long cents) {
+ *   balance -= cents;
+ *   if (balance < 0) {
+ *     throw new IllegalStateException("overdrawn");   // the kept balance is restored
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>If the method throws any {@link Exception}, or the stage that it returned fails, the state is rolled back to its value before the call
  * and the caller gets the exception. The child is not restarted and keeps its {@link Token}. An {@link Error} is still a crash. Fields that are
  * not kept, calls to other children and I/O are not rolled back. If the method is {@code @Transactional}, any exception also rolls its

@@ -11,6 +11,13 @@ import java.lang.annotation.Target;
 /**
  * Passes the arguments, results and exceptions of local calls by reference.
  *
+ * <pre>{@code
+ * @ByReference
+ * public int checksum(byte[] document) {
+ *   return Arrays.hashCode(document);
+ * }
+ * }</pre>
+ *
  * <p>By default, mutable objects are copied even when caller and child are on the same node, so
  * that a call behaves the same wherever the child runs. With this annotation a local call is
  * cheaper and accepts objects that are not serializable, but caller and child share those objects.

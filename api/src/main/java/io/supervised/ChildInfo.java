@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The status of a child, as last published by its node. It may already be stale when it is read.
  * Immutable. Equality ignores {@link #spec()}.
+ *
+ * <p>Applications get instances from {@link Supervisor#find} and {@link Supervisor#children()}. The
+ * constructor and the methods that are marked as internal are public only so that the implementation
+ * can build them.
  */
 public final class ChildInfo {
 
@@ -23,7 +27,7 @@ public final class ChildInfo {
   private final Supplier<Optional<ChildSpec<?>>> spec;
 
   /**
-   * Creates a status without a specification or failure reason.
+   * <b>Internal:</b> creates a status without a specification or failure reason.
    *
    * @param name the child's name
    * @param bean the name of its bean
@@ -129,36 +133,40 @@ public final class ChildInfo {
   }
 
   /**
-   * {@return a copy with a different state}
+   * <b>Internal:</b> returns a copy with a different state.
    *
    * @param other the state
+   * @return the copy
    */
   public ChildInfo in(ChildState other) {
     return new ChildInfo(name, bean, other, node, token, restarts, since, reason, spec);
   }
 
   /**
-   * {@return a copy with a different {@link #reason()}}
+   * <b>Internal:</b> returns a copy with a different {@link #reason()}.
    *
    * @param text the reason, or the empty string for none
+   * @return the copy
    */
   public ChildInfo because(String text) {
     return new ChildInfo(name, bean, state, node, token, restarts, since, text, spec);
   }
 
   /**
-   * {@return a copy with a different name}
+   * <b>Internal:</b> returns a copy with a different name.
    *
    * @param other the name
+   * @return the copy
    */
   public ChildInfo named(String other) {
     return new ChildInfo(other, bean, state, node, token, restarts, since, reason, spec);
   }
 
   /**
-   * {@return a copy with a specification}
+   * <b>Internal:</b> returns a copy with a specification.
    *
    * @param from invoked each time {@link #spec()} is called
+   * @return the copy
    */
   public ChildInfo startedFrom(Supplier<Optional<ChildSpec<?>>> from) {
     return new ChildInfo(name, bean, state, node, token, restarts, since, reason, from);

@@ -12,11 +12,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Selects the child to inject. {@code @Inject @ChildName("cart-42") Cart cart} injects a
- * {@linkplain Child#proxy proxy}, and {@code @Inject @ChildName("cart-42") Child<Cart> cart}
- * injects a {@link Child} reference. The type is the bean class or one of its interfaces. Injection
- * does not check that the child exists; a call to a missing child throws
- * {@link NoSuchChildException}.
+ * Selects the child to inject, as a {@linkplain Child#proxy proxy} or as a {@link Child} reference.
+ * The type is the bean class or one of its interfaces. Injection does not check that the child
+ * exists; a call to a missing child throws {@link NoSuchChildException}.
+ *
+ * <pre>{@code
+ * @Inject @ChildName("cart-42") Cart cart;
+ * @Inject @ChildName("cart-42") Child<Cart> reference;
+ * }</pre>
  *
  * <p>For a {@link SupervisedEntity}, the value is the id: {@code @Inject @ChildName("main") Stock stock} is the same as
  * {@code stocks.get("main")}.

@@ -12,6 +12,15 @@ import java.lang.annotation.Target;
  * Lets a method, or all methods of a type, run concurrently with other calls to the same child. The
  * code must be thread-safe.
  *
+ * <pre>{@code
+ * private volatile int percent;
+ *
+ * @Concurrent @ReadOnly
+ * public int progress() {   // answers while a long call is running
+ *   return percent;
+ * }
+ * }</pre>
+ *
  * <p>Concurrent calls neither wait for nor block other calls, so they can overtake earlier calls
  * from the same thread. They count towards {@code supervised.mailbox.capacity}, and a stopping
  * child waits for them as for any running call. An annotation on an interface method also applies

@@ -10,6 +10,11 @@ import java.lang.annotation.Target;
 /**
  * Runs a method of a supervised bean on a cron schedule, on the node that hosts the child. Each tick runs at most once in the cluster.
  *
+ * <pre>{@code
+ * @Cron(value = "0 3 * * *", zone = "Europe/Berlin")
+ * void deleteOldReports() { ... }
+ * }</pre>
+ *
  * <p>The node replicates a tick before it runs the method, so no other node repeats it. If the node fails during the run, the work may be
  * incomplete. A tick waits in the mailbox like a call; ticks that become due meanwhile are combined into one run. An exception crashes the
  * child unless {@link Supervised#keepOn()} exempts it, in which case it is logged and the schedule continues. Nodes use their wall clocks,

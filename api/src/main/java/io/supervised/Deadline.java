@@ -13,6 +13,11 @@ import java.lang.annotation.Target;
  * {@link NotExecutedException} or {@link OutcomeUnknownException}; see {@link Child}. Default:
  * {@code supervised.call.deadline} (5 seconds).
  *
+ * <pre>{@code
+ * @Deadline("10m")
+ * public void rebuildIndex() { ... }
+ * }</pre>
+ *
  * <p>On a bean class or interface, the annotation applies to all methods that the type declares. A
  * method's annotation overrides that of a type, a class overrides its interfaces, and
  * {@link Child#within} overrides all of them. It takes effect whether the child is called through

@@ -11,6 +11,12 @@ import java.lang.annotation.Target;
 /**
  * Sets the limits of a bean's reminders, outgoing reliable messages and idempotency keys. A bean without this annotation has the
  * defaults. Durations are written as {@code 30s} or {@code PT30S}, and range from 1 ms to 365 days. An invalid value fails the deployment.
+ *
+ * <pre>{@code
+ * @SupervisedEntity
+ * @DeliveryPolicy(maxAttempts = 5, backoff = "10s", keyRetention = "7d")
+ * public class Payment { ... }
+ * }</pre>
  */
 @Documented
 @Inherited

@@ -12,6 +12,11 @@ import java.lang.annotation.Target;
  * period after each run has ended. A run waits in the mailbox like a call, and is skipped if the mailbox is full. An exception crashes the
  * child unless {@link Supervised#keepOn()} exempts it, in which case it is logged and the schedule continues.
  *
+ * <pre>{@code
+ * @Every("1m")
+ * void pollInbox() { ... }
+ * }</pre>
+ *
  * <p>The method must be a non-private instance method without parameters. Its result is ignored. A bean may have several such methods. An
  * overriding method does not inherit the annotation.
  */

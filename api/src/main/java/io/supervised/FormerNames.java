@@ -12,6 +12,12 @@ import java.lang.annotation.Target;
  * Lists the names that earlier releases used for a field, record component, enum constant or class in a child's state, or for a
  * {@link Supervised} bean.
  *
+ * <pre>{@code
+ * @Keep @FormerNames("sum") private long total;
+ *
+ * enum Step { NEW, @FormerNames("HELD") PAUSED }
+ * }</pre>
+ *
  * <p>A value stored under a former name is read under the current one. The former names are stored with the state, so the earlier
  * release still finds the value after a rollback.
  *

@@ -11,6 +11,12 @@ import java.lang.annotation.Target;
  * Marks the parameter that is the idempotency key of a call, with the guarantees of {@link Child#withIdempotencyKey}. It applies to
  * injected stubs, proxies and {@link Child} references; a key set on the reference takes precedence. If the argument is null, the call has no key.
  *
+ * <pre>{@code
+ * public void deposit(@IdempotencyKey String transferId, long cents) {
+ *   balance += cents;   // once for each transfer, however often the call is repeated
+ * }
+ * }</pre>
+ *
  * <p>A method may have one such parameter, of type {@code String}, {@code UUID}, {@code long} or {@code int}, or their wrappers; otherwise
  * the deployment fails. If several beans implement the interface by which a child is called, annotate the interface.
  */

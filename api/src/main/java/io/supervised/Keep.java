@@ -13,6 +13,17 @@ import java.lang.annotation.Target;
  * {@code @PostConstruct} and before the first call. For custom snapshots implement {@link Stateful}
  * instead; a bean cannot use both.
  *
+ * <pre>{@code
+ * @Supervised(durability = Durability.EACH_CALL)
+ * public class Counter {
+ *   @Keep private int count;
+ *
+ *   public int next() {
+ *     return ++count;
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>The field must be neither static nor final. Primitives, JDK value types, collections, enums,
  * records, plain classes and serializable types are supported, with inherited fields, shared
  * references and cycles. A call that leaves any other value in the state fails. The whole state is

@@ -11,6 +11,19 @@ import java.lang.annotation.Target;
  * Marks the method of a bean that converts a state with a lower {@link Supervised#stateVersion()} before it is restored. A bean has at most
  * one, of the form {@code static void migrate(int version, Map<String, Object> state)}.
  *
+ * <pre>{@code
+ * @Supervised(stateVersion = 1)
+ * public class Invoice {
+ *   @Keep private BigDecimal euros;   // version 0 had: long cents
+ *
+ *   @Migration
+ *   static void migrate(int version, Map<String, Object> state) {
+ *     long cents = ((Number) state.remove("cents")).longValue();
+ *     state.put("euros", BigDecimal.valueOf(cents, 2));
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>The method changes the tree in place. The root maps the names of the {@link Keep} fields to their values; for a {@link Stateful} bean
  * it has the one key {@code "snapshot"}. An object is a {@code Map} of its fields, with its class name under {@code "@type"}; a collection or
  * array is a {@code List}; an enum constant is its name; an {@code Optional} is its content or null. Maps are maps, and numbers, strings and JDK

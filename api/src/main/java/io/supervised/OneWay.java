@@ -13,6 +13,11 @@ import java.lang.annotation.Target;
  * An accepted call waits in the mailbox for any time, unless a {@link Deadline} or {@link Child#within} applies.
  * The method must return {@code void}; otherwise the deployment fails.
  *
+ * <pre>{@code
+ * @OneWay
+ * public void welcome(String address) { ... }
+ * }</pre>
+ *
  * <p>The annotation can be on the bean class's method or on an interface's. It takes effect whether
  * the child is called through its class or an interface. Calls through an interface that several
  * supervised beans implement use only the annotations of that interface.

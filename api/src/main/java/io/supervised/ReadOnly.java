@@ -10,6 +10,13 @@ import java.lang.annotation.Target;
 /**
  * Declares that a method does not change the kept state of its child, so that no snapshot is taken after it.
  *
+ * <pre>{@code
+ * @ReadOnly
+ * public long balance() {
+ *   return balance;
+ * }
+ * }</pre>
+ *
  * <p>The declaration is not checked. A change that the method makes anyway is saved with the next snapshot, and lost by a crash or rollback
  * before that. With {@link Durability#EACH_CALL} the reply still waits until the last snapshot is replicated. An annotation on a method of an
  * interface also applies to the class.

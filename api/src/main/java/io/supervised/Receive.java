@@ -12,6 +12,15 @@ import java.lang.annotation.Target;
  * most specific parameter type that accepts the message, and ignores its result. So do
  * reminders and {@link ChildContext#sendReliably}, for which the handler runs as if it were {@link Atomic}.
  *
+ * <pre>{@code
+ * public record Credit(long cents) {}
+ *
+ * @Receive
+ * public void on(Credit credit) {
+ *   balance += credit.cents();
+ * }
+ * }</pre>
+ *
  * <p>The method must have exactly one parameter and be neither private nor static; otherwise the
  * deployment fails. An annotation on an interface method also applies to the implementing method,
  * and vice versa.

@@ -11,6 +11,17 @@ import java.lang.annotation.Target;
  * Marks the work loop of a supervised bean. The method runs on a dedicated thread on the child's
  * node, concurrently with calls, from the end of initialization until the child stops.
  *
+ * <pre>{@code
+ * @Inject ChildContext self;
+ *
+ * @Run
+ * void work() throws InterruptedException {
+ *   while (self.isActive()) {
+ *     process(queue.take());
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>To stop the child, the supervisor interrupts the thread and waits up to
  * {@link Supervised#shutdownTimeout()} (default: 10 seconds) for the method to return, then invokes
  * {@code @PreDestroy}. On timeout it abandons the instance without {@code @PreDestroy} and logs the

@@ -13,6 +13,15 @@ import java.lang.annotation.Target;
  * supervisor creates each child, restarts it after a crash, and fails it over when its node leaves
  * or fails. With the default attributes, the bean is a cluster singleton.
  *
+ * <pre>{@code
+ * @Supervised
+ * public class ReportMailer {
+ *   public void mail(String address) { ... }
+ * }
+ *
+ * @Inject ReportMailer mailer;   // in any bean, on any node
+ * }</pre>
+ *
  * <p>On every node, the container injects a stub that routes calls to the child with the guarantees
  * described at {@link Child}. The constructor, injection and lifecycle callbacks of the real
  * instance run only on the child's node.

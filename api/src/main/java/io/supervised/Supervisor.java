@@ -10,8 +10,43 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, stops and locates children, and reports the state of the cluster. Inject it, or use
- * {@code ClusterSupervisor} without CDI. Thread-safe.
+ * Starts, stops and locates children, and reports the state of the cluster. Inject it into any bean.
+ * Thread-safe.
+ *
+ * <pre>{@code
+ * @Inject Supervisor supervisor;
+ *
+ * supervisor.startChild(ChildSpec.of(Importer.class).named("import-7").build());
+ * Optional<ClusterNode> host = supervisor.whereIs("import-7");
+ * supervisor.terminateChild("import-7");
+ * }</pre>
+ *
+ * <h2>Methods by task</h2>
+ *
+ * <dl>
+ *   <dt>Call children
+ *   <dd>{@link #child}, {@link #entities}
+ *   <dt>Start, stop and move children
+ *   <dd>{@link #startChild}, {@link #startChildAsync}, {@link #startChildren},
+ *       {@link #terminateChild}, {@link #restartChild}, {@link #move}
+ *   <dt>Look up one child
+ *   <dd>{@link #exists}, {@link #isPassivated}, {@link #find}, {@link #specOf}, {@link #whois}
+ *   <dt>List children
+ *   <dd>{@link #children()}, {@link #children(String, int)}, {@link #streamChildren},
+ *       {@link #countChildren}, {@link #localChildren}, {@link #passivatedChildren},
+ *       {@link #countPassivatedChildren}
+ *   <dt>Locate a child
+ *   <dd>{@link #whereIs}, {@link #nodeFor}, {@link #responsibleFor}, {@link #isMine},
+ *       {@link #explain}
+ *   <dt>Query the membership
+ *   <dd>{@link #nodes}, {@link #localNode}, {@link #hasQuorum}
+ *   <dt>Drain and rebalance nodes
+ *   <dd>{@link #drain}, {@link #resume}, {@link #planRebalance}, {@link #rebalance}
+ *   <dt>Support libraries
+ *   <dd>{@link #currentActivation}
+ * </dl>
+ *
+ * <h2>Consistency</h2>
  *
  * <p>Operations can be invoked on any node, and are replicated before they are acknowledged. With
  * the default registry, an acknowledged operation survives the failure of all members but one. An
@@ -21,54 +56,41 @@ import org.jspecify.annotations.Nullable;
  * <p>Queries read this node's memory and can lag by the replication delay. With
  * {@code supervised.registry=distributed}, {@link #whereIs} and the lists of children may query
  * other nodes. Without {@linkplain #hasQuorum quorum}, queries return the last known information.
- * Before the node has joined and after it has left, they return empty results.
+ * Before the node has joined and after it has left, they return empty results. If a database store
+ * is the only place that has the passivated children, queries about them read it, and throw
+ * {@link StateUnavailableException} while it is unreachable.
  */
 public interface Supervisor {
 
-  /** {@return an immutable list of the cluster members, including this node, oldest first} */
-  List<ClusterNode> nodes();
+  // Call children
 
   /**
-   * {@return the local node}
+   * Returns a reference to a child, without any remote call and without checking that the child
+   * exists.
    *
-   * @throws IllegalStateException if the node has not joined yet
-   */
-  ClusterNode localNode();
-
-  /**
-   * Returns the node that is responsible for a name, whether or not the child exists. This is the
-   * owner of the segment selected by the name's hash or {@link Constraint}. For an
-   * {@link Supervised#everyNode() everyNode} child, {@code bean@node}, it is that node.
-   *
+   * @param <T> the type through which the child is called
+   * @param type the bean class or one of its interfaces
    * @param name the child's name
-   * @return the node; empty during a handoff or failover
+   * @return the reference
+   * @throws IllegalArgumentException if the name is null, empty or longer than 500 characters, or
+   *     contains control characters or unpaired surrogates
+   * @throws SupervisedException if no stub can be created for the type; the message states why
    */
-  Optional<ClusterNode> nodeFor(String name);
+  <T> Child<T> child(Class<T> type, String name);
 
   /**
-   * Returns the result of {@link #nodeFor} together with whether it is authoritative.
+   * Returns the entities of a type in this supervisor, without any remote call.
    *
-   * @param name the child's name
-   * @return the responsibility; empty during a handoff or failover
+   * @param <T> the type through which the entities are called
+   * @param type a {@link SupervisedEntity} class, or an interface that one such bean and no other supervised bean implements
+   * @return the entities
+   * @throws IllegalArgumentException if the type does not identify one entity type
    */
-  Optional<Responsibility> responsibleFor(String name);
+  default <T> Entities<T> entities(Class<T> type) {
+    throw new UnsupportedOperationException("entities");
+  }
 
-  /**
-   * Checks whether this node holds a lease from a quorum of the cluster. Only then may it run
-   * children, and only then is its view current apart from the replication delay.
-   *
-   * @return true if this node has quorum; false also before it has joined and after it has left
-   */
-  boolean hasQuorum();
-
-  /**
-   * Checks whether this node is responsible for a name, which is equivalent to comparing
-   * {@link #nodeFor} with {@link #localNode}.
-   *
-   * @param name the child's name
-   * @return true if this node owns the name's segment
-   */
-  boolean isMine(String name);
+  // Start, stop and move children
 
   /**
    * Starts a child unless it already exists with an equal specification. A passivated child counts
@@ -188,13 +210,27 @@ public interface Supervisor {
    */
   void move(String name, String node);
 
+  // Look up one child
+
   /**
-   * Returns the node that runs a child, as last published by that node.
+   * Checks whether a child exists, passivated or not. This neither creates nor activates a child.
    *
-   * @param name the child's name
-   * @return the node; empty if no current member runs the child
+   * @param name a child's name
+   * @return true if {@link #find} finds the child or it is passivated
    */
-  Optional<ClusterNode> whereIs(String name);
+  default boolean exists(String name) {
+    return find(name).isPresent() || isPassivated(name);
+  }
+
+  /**
+   * Checks whether a child is passivated. This does not activate it.
+   *
+   * @param name a child's name
+   * @return false if it has an instance, is about to get one, or does not exist
+   */
+  default boolean isPassivated(String name) {
+    return false;
+  }
 
   /**
    * Returns the last published status of a child.
@@ -224,14 +260,7 @@ public interface Supervisor {
    */
   Optional<ChildInfo> whois(Object instance);
 
-  /**
-   * Returns the activation whose method, timer, work loop or life-cycle callback runs on the calling thread. Meant for libraries.
-   *
-   * @return the activation; empty on other threads, including those that a child hands work to
-   */
-  default Optional<ChildActivation> currentActivation() {
-    return Optional.empty();
-  }
+  // List children
 
   /**
    * Lists the children of the whole cluster, except passivated ones. The list is complete even on a
@@ -262,28 +291,11 @@ public interface Supervisor {
    */
   long countChildren();
 
-  /**
-   * Whether a child exists, passivated or not. This neither creates nor activates a child.
-   *
-   * @param name a child's name
-   * @return true if {@link #find} finds the child or it is passivated
-   */
-  default boolean exists(String name) {
-    return find(name).isPresent() || isPassivated(name);
-  }
+  /** {@return an immutable snapshot of the names of the children that run on this node} */
+  Set<String> localChildren();
 
   /**
-   * Whether a child is passivated. This does not activate it.
-   *
-   * @param name a child's name
-   * @return false if it has an instance, is about to get one, or does not exist
-   */
-  default boolean isPassivated(String name) {
-    return false;
-  }
-
-  /**
-   * One page of the passivated children of the cluster, which {@link #children()} and {@link #find} omit. A child that stays passivated from the
+   * Returns one page of the passivated children of the cluster, which {@link #children()} and {@link #find} omit. A child that stays passivated from the
    * first page to the last is on exactly one page.
    *
    * @param from {@link PassivatedPage#next} of the previous page; null for the first page
@@ -296,7 +308,7 @@ public interface Supervisor {
   }
 
   /**
-   * The number of passivated children in the cluster.
+   * Returns the number of passivated children in the cluster.
    *
    * @return the number; the cost grows with the number of all children
    */
@@ -304,8 +316,42 @@ public interface Supervisor {
     return 0;
   }
 
-  /** {@return an immutable snapshot of the names of the children that run on this node} */
-  Set<String> localChildren();
+  // Locate a child
+
+  /**
+   * Returns the node that runs a child, as last published by that node.
+   *
+   * @param name the child's name
+   * @return the node; empty if no current member runs the child
+   */
+  Optional<ClusterNode> whereIs(String name);
+
+  /**
+   * Returns the node that is responsible for a name, whether or not the child exists. This is the
+   * owner of the segment selected by the name's hash or {@link Constraint}. For an
+   * {@link Supervised#everyNode() everyNode} child, {@code bean@node}, it is that node.
+   *
+   * @param name the child's name
+   * @return the node; empty during a handoff or failover
+   */
+  Optional<ClusterNode> nodeFor(String name);
+
+  /**
+   * Returns the result of {@link #nodeFor} together with whether it is authoritative.
+   *
+   * @param name the child's name
+   * @return the responsibility; empty during a handoff or failover
+   */
+  Optional<Responsibility> responsibleFor(String name);
+
+  /**
+   * Checks whether this node is responsible for a name, which is equivalent to comparing
+   * {@link #nodeFor} with {@link #localNode}.
+   *
+   * @param name the child's name
+   * @return true if this node owns the name's segment
+   */
+  boolean isMine(String name);
 
   /**
    * Explains the placement of a child.
@@ -315,6 +361,28 @@ public interface Supervisor {
    * @throws IllegalStateException if the node has not joined yet
    */
   Explanation explain(String name);
+
+  // Query the membership
+
+  /** {@return an immutable list of the cluster members, including this node, oldest first} */
+  List<ClusterNode> nodes();
+
+  /**
+   * {@return the local node}
+   *
+   * @throws IllegalStateException if the node has not joined yet
+   */
+  ClusterNode localNode();
+
+  /**
+   * Checks whether this node holds a lease from a quorum of the cluster. Only then may it run
+   * children, and only then is its view current apart from the replication delay.
+   *
+   * @return true if this node has quorum; false also before it has joined and after it has left
+   */
+  boolean hasQuorum();
+
+  // Drain and rebalance nodes
 
   /**
    * Moves all movable children off this node, for all supervisors on it.
@@ -373,29 +441,15 @@ public interface Supervisor {
    */
   List<PlannedMove> rebalance();
 
-  /**
-   * Returns a reference to a child, without any remote call and without checking that the child
-   * exists.
-   *
-   * @param <T> the type through which the child is called
-   * @param type the bean class or one of its interfaces
-   * @param name the child's name
-   * @return the reference
-   * @throws IllegalArgumentException if the name is null, empty or longer than 500 characters, or
-   *     contains control characters or unpaired surrogates
-   * @throws SupervisedException if no stub can be created for the type; the message states why
-   */
-  <T> Child<T> child(Class<T> type, String name);
+  // Support libraries
 
   /**
-   * Returns the entities of a type in this supervisor, without any remote call.
+   * Returns the activation whose method, timer, work loop or life-cycle callback runs on the calling thread. It is meant for libraries;
+   * a child injects {@link ChildContext}.
    *
-   * @param <T> the type through which the entities are called
-   * @param type a {@link SupervisedEntity} class, or an interface that one such bean and no other supervised bean implements
-   * @return the entities
-   * @throws IllegalArgumentException if the type does not identify one entity type
+   * @return the activation; empty on other threads, including those that a child hands work to
    */
-  default <T> Entities<T> entities(Class<T> type) {
-    throw new UnsupportedOperationException("entities");
+  default Optional<ChildActivation> currentActivation() {
+    return Optional.empty();
   }
 }

@@ -11,9 +11,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Selects a named supervisor for injection:
- * {@code @Inject @SupervisorName("orders") Supervisor orders}. The deployment fails unless
+ * Selects a named supervisor for injection. The deployment fails unless
  * {@code supervised.supervisors} lists the name.
+ *
+ * <pre>{@code
+ * @Inject @SupervisorName("orders") Supervisor orders;
+ * }</pre>
  *
  * <p>Named supervisors share the cluster's nodes and the application's beans. Each has its own
  * namespace and cannot list, call or stop the children of another. Messages, events and logs

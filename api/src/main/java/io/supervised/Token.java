@@ -27,7 +27,7 @@ public record Token(long round, String proposer, long grant, long restart)
     return ORDER.compare(this, other);
   }
 
-  /** As of any record, but quicker: the log has it beside each message of a child. */
+  /** Returns the usual text of a record. It is built directly for speed, because each log message of a child includes it. */
   @Override
   public String toString() {
     return "Token[round=" + round + ", proposer=" + proposer + ", grant=" + grant + ", restart="

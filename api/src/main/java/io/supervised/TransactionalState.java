@@ -12,6 +12,21 @@ import java.lang.annotation.Target;
  * Writes the kept state of a bean's children to the database store inside the JTA transaction of each method. The state and the application's
  * rows then commit together, and agree after a crash at any point. A node that has lost the child cannot commit either of them.
  *
+ * <pre>{@code
+ * @TransactionalState
+ * @SupervisedEntity
+ * public class Shipment {
+ *   @Inject EntityManager entityManager;
+ *   @Keep private int parcels;
+ *
+ *   @Transactional
+ *   public void add(Parcel parcel) {
+ *     parcels++;
+ *     entityManager.persist(parcel);
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>{@code supervised.store.data-source} must name the JTA data source that has the application's rows; XA is not needed. The deployment fails
  * without a database store, without kept state, or with a {@link Concurrent} method that is not {@link ReadOnly}.
  *

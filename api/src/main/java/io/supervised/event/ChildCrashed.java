@@ -15,6 +15,12 @@ import java.lang.annotation.Target;
 /**
  * Qualifies the {@link CrashEvent} that is fired on a child's node after a crash, once the
  * supervisor has decided whether to restart, give up or terminate the child.
+ *
+ * <pre>{@code
+ * void crashed(@Observes @ChildCrashed CrashEvent crash) {
+ *   log.warning(crash.child().name() + " crashed: " + crash.reason());
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -16,6 +16,12 @@ import java.lang.annotation.Target;
  * Qualifies the {@link GivenUpEvent} that is fired on a child's node when the child exceeds its
  * restart limit. It does not run until {@link io.supervised.Supervisor#restartChild} is called or a
  * node joins.
+ *
+ * <pre>{@code
+ * void givenUp(@Observes @ChildGivenUp GivenUpEvent event) {
+ *   log.severe(event.child().name() + " was given up: " + event.reason());
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

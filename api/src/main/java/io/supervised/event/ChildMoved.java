@@ -15,6 +15,12 @@ import java.lang.annotation.Target;
 /**
  * Qualifies the {@link MoveEvent} that is fired when a child becomes active on a different node
  * after a handoff or failover. It is fired on the new node, after {@link ChildStarted}.
+ *
+ * <pre>{@code
+ * void moved(@Observes @ChildMoved MoveEvent move) {
+ *   log.info(move.child().name() + " came from " + move.from());
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -15,6 +15,12 @@ import java.lang.annotation.Target;
 /**
  * Qualifies the {@link ChildEvent} that is fired on a child's node when the child becomes active,
  * after {@code @PostConstruct} has returned.
+ *
+ * <pre>{@code
+ * void started(@Observes @ChildStarted ChildEvent child) {
+ *   log.info(child.name() + " runs on this node");
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -16,6 +16,12 @@ import java.lang.annotation.Target;
  * Qualifies the {@link ChildEvent} that is fired on a child's node after {@code @PreDestroy}, when
  * the child has stopped, moved away, exited or crashed. If the node itself fails, only
  * {@link ClusterWide} observers are notified.
+ *
+ * <pre>{@code
+ * void stopped(@Observes @ChildStopped ChildEvent child) {
+ *   log.info(child.name() + " has stopped");
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -16,6 +16,12 @@ import java.lang.annotation.Target;
  * Qualifies the {@link DuplicateEvent} that is fired on a node that stops its activation of a child
  * because a newer one runs elsewhere. This happens only with
  * {@code supervised.partition=available}, when the partitions merge after a split brain.
+ *
+ * <pre>{@code
+ * void resolved(@Observes @DuplicateResolved DuplicateEvent event) {
+ *   log.warning(event.name() + " was active on two nodes");
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -16,6 +16,12 @@ import java.lang.annotation.Target;
  * Qualifies the {@link io.supervised.ClusterNode} event that is fired when a member leaves, fails
  * or is evicted as unreachable. Every remaining node fires it once per incarnation, after
  * the corresponding {@link NodeUp}.
+ *
+ * <pre>{@code
+ * void left(@Observes @NodeDown ClusterNode node) {
+ *   log.warning(node.name() + " has left");
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -16,6 +16,12 @@ import java.lang.annotation.Target;
  * Qualifies the {@link io.supervised.ClusterNode} event that is fired on every node when a member
  * joins. A joining node fires it for itself and for each existing member, oldest first. It is
  * fired once per incarnation, before {@link NodeDown}.
+ *
+ * <pre>{@code
+ * void joined(@Observes @NodeUp ClusterNode node) {
+ *   log.info(node.name() + " has joined");
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -17,6 +17,12 @@ import java.lang.annotation.Target;
  * stops its children so that they can fail over, and calls throw
  * {@link io.supervised.QuorumLostException}. The application keeps running, and
  * {@link QuorumRegained} follows once enough nodes are reachable.
+ *
+ * <pre>{@code
+ * void lost(@Observes @QuorumLost QuorumEvent event) {
+ *   log.warning("No quorum; the last known members are " + event.members());
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

@@ -15,6 +15,12 @@ import java.lang.annotation.Target;
 /**
  * Qualifies the {@link QuorumEvent} that is fired locally when this node regains quorum after
  * {@link QuorumLost}. The node runs children again, though not necessarily the same ones.
+ *
+ * <pre>{@code
+ * void regained(@Observes @QuorumRegained QuorumEvent event) {
+ *   log.info("The members are " + event.members());
+ * }
+ * }</pre>
  */
 @Qualifier
 @Documented

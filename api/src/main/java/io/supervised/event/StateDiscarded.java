@@ -19,6 +19,12 @@ import java.lang.annotation.Target;
  * other nodes restarted the cluster without it. An observer can merge the two states, for example
  * by calling the child; otherwise the older one is lost.
  *
+ * <pre>{@code
+ * void discarded(@Observes @StateDiscarded StateEvent event) {
+ *   log.warning("An older state of " + event.name() + " was discarded");
+ * }
+ * }</pre>
+ *
  * <p>Each node that held the older state fires the event a few seconds after it rejoins, or when
  * the child next saves its state. The event is lost if that node stops first. A state that cannot
  * be deserialized is reported in the log instead.

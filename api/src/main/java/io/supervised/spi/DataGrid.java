@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @Produces @DataGrid @Singleton
- * EmbeddedCacheManager manager() {
+ * EmbeddedCacheManager manager() throws IOException {
  *   return new DefaultCacheManager("infinispan.xml");
  * }
  *

@@ -12,6 +12,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Starts a new, isolated cluster for each test of a class, and passes it as a parameter of type {@link TestCluster}. Each node runs the
  * application in its own CDI container inside the JVM of the test. Weld SE and SmallRye Config come with this module.
  *
+ * <pre>{@code
+ * @SupervisedCluster(nodes = 2)
+ * class CounterTest {
+ *   @Test
+ *   void keeps_the_count_when_its_node_is_killed(TestCluster cluster) {
+ *     TestNode host = cluster.nodeOf("counter");
+ *     host.get(Counter.class).next();
+ *     host.kill();
+ *
+ *     assertEquals(2, cluster.another(host).get(Counter.class).next());
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>Nodes read the application's configuration, but ignore {@code supervised.transport.*}, {@code quorum.*}, {@code store.*}, {@code
  * admin.*}, {@code executor} and {@code nodes.eligible} unless {@link #settings()} has the key. A test therefore never opens the
  * application's store. Settings that refer to an unset variable take their defaults.

@@ -14,6 +14,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Cluster-wide locks by name, each with at most one {@link Hold} at a time. Names need not be declared. Thread-safe.
  *
+ * <pre>{@code
+ * @Inject FencedLocks locks;
+ *
+ * try (Hold hold = locks.tryLock("stock", Duration.ofSeconds(10)).orElseThrow()) {
+ *   warehouse.write(order, hold.fence());
+ * }
+ * }</pre>
+ *
  * <p>A paused or partitioned node cannot know that the cluster has evicted it and given its locks to others. The guarded resource should
  * therefore reject a {@link Hold#fence() fence} below the greatest it has seen.
  */

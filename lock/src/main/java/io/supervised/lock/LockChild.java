@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The child that keeps the holder and the fence of one lock; applications use {@link FencedLocks}. The names of its kept fields and the
- * signatures of its methods are wire format: other versions and the admin endpoint rely on them.
+ * <b>Internal:</b> the child that keeps the holder and the fence of one lock. Applications use {@link FencedLocks}. The names of its kept
+ * fields and the signatures of its methods are wire format: other versions and the admin endpoint rely on them.
  */
 @Supervised(
     name = LockChild.BEAN,
