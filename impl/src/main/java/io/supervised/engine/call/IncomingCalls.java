@@ -165,7 +165,8 @@ final class IncomingCalls {
       // Read first, so that the caller sees a failure of the start that it causes as a new one.
       String failure = cluster.startFailure(absent).map(StartFailure::text).orElse("");
       boolean known = cluster.isKnownAbsent(absent);
-      if (known && !cluster.startsOnDemand(absent, called)) {
+      Predicate<Class<?>> creatable = CallRouter.mayCreate(call.context()) ? called : bean -> false;
+      if (known && !cluster.startsOnDemand(absent, creatable)) {
         reply.refused(RefusalReason.NO_SUCH_CHILD, failure);
       } else if (local.children().awaitsStore(absent)) {
         reply.refused(RefusalReason.NO_STORE, failure);

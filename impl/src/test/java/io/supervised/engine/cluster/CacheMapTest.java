@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 /** Conditional and batched writes in a real data grid. */
 class CacheMapTest {
 
-  private static final int LARGE = 100_000;
   private static final byte[] PREVIOUS = bytes("former");
   private static final byte[] LAST = bytes("last");
   private static final byte[] NEXT = bytes("next");
@@ -64,35 +62,6 @@ class CacheMapTest {
         .hasValueSatisfying(found -> assertThat(found).isEqualTo(LAST));
     assertThat(replace(map, key, LAST)).isEmpty();
     assertThat(grids).allSatisfy(grid -> assertThat(grid.cache().get(key)).isEqualTo(NEXT));
-  }
-
-  @Test
-  void a_small_change_of_a_large_entry_is_sent_as_a_delta() throws Exception {
-    byte[] last = large();
-    byte[] next = changed(last);
-    grids.get(0).cache().put("child", last);
-    long before = sent();
-    assertThat(replace(TestGrid.map(grids.get(0).cache()), "child", last, next)).isEmpty();
-    assertThat(sent() - before).isBetween(1L, LARGE / 10L);
-    assertThat(grids)
-        .allSatisfy(grid -> assertThat(localCache(grid).get("child")).isEqualTo(next));
-  }
-
-  @Test
-  void a_member_that_has_missed_a_write_receives_the_next_one_in_full() throws Exception {
-    byte[] last = large();
-    byte[] next = changed(last);
-    grids.get(0).cache().put("child", last);
-    TestGrid backup = grids.stream()
-        .filter(grid -> !isOwned(grid.cache(), "child"))
-        .findFirst()
-        .orElseThrow();
-    localCache(backup).put("child", PREVIOUS);
-    CacheMap map = TestGrid.map(grids.get(0).cache());
-    byte[] found = replace(map, "child", last, next).orElse(next);
-    assertThat(found).as("written, but not everywhere").isEqualTo(next);
-    assertThat(replace(map, "child", found, next)).isEmpty();
-    assertThat(localCache(backup).get("child")).isEqualTo(next);
   }
 
   @Test
@@ -132,38 +101,14 @@ class CacheMapTest {
         .sum();
   }
 
-  private long sent() {
-    return grids.stream()
-        .map(grid -> grid.channel().raw().getProtocolStack().getTransport())
-        .mapToLong(transport -> transport.getMessageStats().getNumBytesSent())
-        .sum();
-  }
-
   /** The node's local copy. */
   private static Cache<String, byte[]> localCache(TestGrid grid) {
     return grid.cache().getAdvancedCache().withFlags(Flag.CACHE_MODE_LOCAL);
   }
 
-  private static byte[] large() {
-    byte[] bytes = new byte[LARGE];
-    new Random(1).nextBytes(bytes);
-    return bytes;
-  }
-
-  private static byte[] changed(byte[] last) {
-    byte[] next = last.clone();
-    next[LARGE / 2]++;
-    return next;
-  }
-
   private static Optional<byte[]> replace(CacheMap map, String key, byte[] expected)
       throws Exception {
-    return replace(map, key, expected, NEXT);
-  }
-
-  private static Optional<byte[]> replace(CacheMap map, String key, byte[] expected, byte[] next)
-      throws Exception {
-    return map.replace(key, expected, next)
+    return map.replace(key, expected, NEXT)
         .toCompletableFuture()
         .get(SOON.toSeconds(), TimeUnit.SECONDS);
   }

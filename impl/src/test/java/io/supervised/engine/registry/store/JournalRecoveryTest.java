@@ -153,8 +153,11 @@ class JournalRecoveryTest {
   }
 
   private StoreLocation.Opened open(FileOperations disk) {
-    return new JournalDirectory(directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
+    StoreLocation.Opened opened = new JournalDirectory(
+            directory, new Origin("shop", 64), false, Clock.systemUTC(), disk)
         .open("a", FailurePolicy.DEFAULT, new SpillFile(Path.of("unused")));
+    Map<String, byte[]> entries = opened.entries();
+    return new StoreLocation.Opened(observer -> entries, opened.backend());
   }
 
   private List<Path> files() throws IOException {
