@@ -35,7 +35,7 @@ final class Audit {
       case KILLED -> kill(event.node());
       case BEGUN -> begin(event);
       case ENDED -> end(event);
-      case STARTED, STOPPED, TALLIED, UP, DOWN, LAUNCHED -> {}
+      case STARTED, STOPPED, SAVED, TALLIED, UP, DOWN, LAUNCHED -> {}
     }
   }
 

@@ -37,10 +37,6 @@ final class Comparison {
     return comparison;
   }
 
-  Tally total() {
-    return tallied;
-  }
-
   void check() throws Failure {
     if (!differences.isEmpty()) {
       throw Failure.difference(differences);
@@ -48,6 +44,12 @@ final class Comparison {
     if (!changed.isEmpty()) {
       throw Failure.changedFiles(changed);
     }
+  }
+
+  Table totals() {
+    return new Table("counted by", "lines", "words", "bytes")
+        .row("the children", tallied.lines(), tallied.words(), tallied.bytes())
+        .row("the check", counted.lines(), counted.words(), counted.bytes());
   }
 
   /** The longest files and the totals. */

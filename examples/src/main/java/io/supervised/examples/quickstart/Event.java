@@ -35,6 +35,8 @@ record Event(
     BEGUN,
     /** A child's {@code @PreDestroy}: up to here the instance was active. */
     ENDED,
+    /** A child's tally so far, which is replicated or was restored. */
+    SAVED,
     /** A child read its file to the end. */
     TALLIED
   }

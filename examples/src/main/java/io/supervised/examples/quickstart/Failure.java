@@ -98,6 +98,12 @@ final class Failure extends Exception {
             .formatted(Screen.count(violations.size(), "time"), indented(violations)));
   }
 
+  static Failure lostState(List<String> losses) {
+    return checkFailed(
+        "SUPV00914: a child lost replicated state (%s). Please report it, with the logs:%s"
+            .formatted(Screen.count(losses.size(), "time"), indented(losses)));
+  }
+
   static Failure difference(List<String> differences) {
     return checkFailed(
         "SUPV00910: %s not equal to the independent count. Please report it, with the logs:%s"

@@ -1,23 +1,27 @@
 package io.supervised.examples.quickstart;
 
+import io.supervised.AfterRestore;
 import io.supervised.ChildContext;
-import io.supervised.Run;
+import io.supervised.Durability;
+import io.supervised.Every;
+import io.supervised.Keep;
 import io.supervised.Supervised;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
 
 /**
- * Counts the lines, words and bytes of one file. {@code supervised.bean.fileTally.instances} is set
- * to the number of files, which creates {@code fileTally-0}, {@code fileTally-1} and so on.
+ * Counts the lines, words and bytes of one file, one slice at a time. After a failover or a move,
+ * the next instance continues from the {@code @Keep} fields.
+ *
+ * <p>{@code supervised.bean.fileTally.instances} is set to the number of files, which creates
+ * {@code fileTally-0}, {@code fileTally-1} and so on.
  */
-@Supervised
+@Supervised(durability = Durability.EACH_CALL)
 public class FileTally {
 
-  static final int SLICES = 64;
+  static final int SLICES = 24;
 
   @Inject
   ChildContext self;
@@ -28,26 +32,39 @@ public class FileTally {
   @Inject
   Reporter reporter;
 
+  @Keep
+  private int slices;
+
+  @Keep
+  private TallySlice read = TallySlice.EMPTY;
+
+  /** Not kept, so that each activation reports the result. */
+  private boolean reported;
+
   @PostConstruct
   void begin() {
     reporter.begun(self);
   }
 
-  /**
-   * Runs on a dedicated thread. When the child moves, the loop is interrupted and starts again on
-   * the new node.
-   */
-  @Run
-  void tally() throws IOException, InterruptedException {
-    Path file = work.file(self.index());
-    TallySlice read = TallySlice.EMPTY;
-    for (int slice = 0; slice < SLICES; slice++) {
-      read = read.then(TallySlice.read(file, slice, SLICES));
-      reporter.progress(self, slice + 1);
-      work.pause();
+  @AfterRestore
+  void resume() {
+    reporter.saved(self, slices, read.tally());
+  }
+
+  /** A run begins only after the previous one is replicated, so it first reports that state. */
+  @Every("${" + Work.PACE + "}ms")
+  void readSlice() throws IOException {
+    if (reported) {
+      return;
     }
-    reporter.tallied(self, read.tally());
-    new CountDownLatch(1).await(); // block until stopped; returning would restart the child
+    reporter.saved(self, slices, read.tally());
+    if (slices < SLICES) {
+      read = read.then(TallySlice.read(work.file(self.index()), slices, SLICES));
+      slices++;
+    } else {
+      reporter.tallied(self, read.tally());
+      reported = true;
+    }
   }
 
   @PreDestroy

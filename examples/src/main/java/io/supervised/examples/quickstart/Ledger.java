@@ -44,6 +44,7 @@ final class Ledger {
   /** Checks that no membership or lifecycle event occurred within the given time. */
   boolean quietFor(Duration time) {
     long since = SharedClock.nanos() - time.toNanos();
-    return eventsSince(since).stream().allMatch(event -> event.kind() == Event.Kind.TALLIED);
+    return eventsSince(since).stream()
+        .allMatch(event -> event.kind() == Event.Kind.SAVED || event.kind() == Event.Kind.TALLIED);
   }
 }

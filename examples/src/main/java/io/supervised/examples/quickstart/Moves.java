@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -37,6 +38,11 @@ record Moves(List<Move> list) {
 
   Set<String> children() {
     return list.stream().map(Move::child).collect(Collectors.toSet());
+  }
+
+  /** Returns the time at which the last of these children started. */
+  OptionalLong lastStart() {
+    return list.stream().mapToLong(Move::nanos).max();
   }
 
   /** Adds a row with the count and the minimum, median and maximum start delay. */

@@ -1,6 +1,8 @@
 package io.supervised.examples.quickstart;
 
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,8 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Demonstrates failover and rebalancing. Starts three local node processes that tally the files of
- * a folder, kills one, starts another, and verifies the results.
+ * Demonstrates that state survives failover and rebalancing. Starts three local node processes that
+ * tally the files of a folder, kills one, starts another, and verifies the results. The screen
+ * shows a summary, and {@code quick-start.log} in the log folder has the details.
  *
  * <p>The exit code is 0 on success, 1 if a check failed, and 2 for invalid input. System
  * properties: {@code folder}, {@code quick-start.pace} (milliseconds between slices),
@@ -23,17 +26,21 @@ public final class QuickStart {
 
   private final Instant start = Instant.now();
   private final Screen screen;
+  private final Screen log;
   private final TextFiles texts;
   private final Nodes nodes;
   private final Watch watch;
-  private final StageView view;
+  private final Summary summary;
+  private final Details details;
 
-  private QuickStart(Screen screen, TextFiles texts, Nodes nodes, Ledger ledger) {
+  private QuickStart(Screen screen, Screen log, TextFiles texts, Nodes nodes, Ledger ledger) {
     this.screen = screen;
+    this.log = log;
     this.texts = texts;
     this.nodes = nodes;
     this.watch = new Watch(nodes, ledger, texts.children().names());
-    this.view = new StageView(screen, texts, nodes, ledger);
+    this.summary = new Summary(screen, ledger);
+    this.details = new Details(log, texts, nodes, ledger);
   }
 
   /**
@@ -59,13 +66,14 @@ public final class QuickStart {
     Path list = settings.logs().folder().resolve("files.list");
     Work.write(texts.files(), list);
     Ledger ledger = new Ledger();
-    try (Nodes nodes = new Nodes(new NodeCommand(settings, list), ledger)) {
+    Path details = settings.logs().details();
+    try (PrintStream log = new PrintStream(details.toFile(), StandardCharsets.UTF_8);
+        Nodes nodes = new Nodes(new NodeCommand(settings, list), ledger)) {
       Thread end = new Thread(() -> endWith(screen, nodes), "end");
       Runtime.getRuntime().addShutdownHook(end);
-      new QuickStart(screen, texts, nodes, ledger).tell();
+      new QuickStart(screen, new Screen(log, false), texts, nodes, ledger).demonstrate(details);
       Runtime.getRuntime().removeShutdownHook(end);
     }
-    settings.logs().discard();
   }
 
   private static void endWith(Screen screen, Nodes nodes) {
@@ -73,54 +81,62 @@ public final class QuickStart {
     nodes.close();
   }
 
-  private void tell() throws Failure, IOException, InterruptedException {
-    view.title();
+  private void demonstrate(Path logFile) throws Failure, IOException, InterruptedException {
+    screen.heading("Supervised counts the words of "
+        + Screen.count(texts.files().size(), "text file") + ", with one child for each file");
+    screen.say("Details: %s", logFile);
+    details.title();
     startThree();
     Placement two = killOne();
     startFourth(two);
-    Tally total = compare();
+    compare();
     end();
     screen.verdict(String.format(
         Locale.ROOT,
-        "All is well: %s, %s, %s, %s; no child lost, none duplicated; %.1f s",
-        Screen.count(texts.files().size(), "file"),
-        Screen.count(total.lines(), "line"),
-        Screen.count(total.words(), "word"),
-        Screen.count(total.bytes(), "byte"),
-        Duration.between(start, Instant.now()).toMillis() / 1000.0));
+        "All is well: no child ran twice, no state was lost, all counts match (%d s)",
+        Duration.between(start, Instant.now()).toSeconds()));
   }
 
   private void startThree() throws Failure, IOException, InterruptedException {
-    screen.heading("1  Three nodes start: three JVMs with the same application");
+    stage("1  Three nodes start: three JVMs with the same application");
     nodes.start("ann", "bob", "cid");
-    view.placement(watch.settled("three nodes, and each child on one of them"));
+    Placement placement = watch.settled("three nodes, and each child on one of them");
+    summary.placement(placement);
+    details.placement(placement);
   }
 
   private Placement killOne() throws Failure, InterruptedException {
     Placement before = watch.read(PERCENT_BEFORE_THE_KILL);
     String victim = before.busiestNode();
-    screen.heading(
-        "2  SIGKILL to " + victim + ", after " + before.percentRead() + " % of the work");
+    stage("2  kill -9 ends " + victim + ", after " + before.percentRead() + " % of the work");
     long killed = nodes.kill(victim);
     Placement after = watch.settled("each child of " + victim + " on another node");
-    view.kill(victim, killed, before, after);
+    summary.kill(victim, killed, before, after);
+    details.kill(victim, killed, before, after);
     return after;
   }
 
   private void startFourth(Placement before) throws Failure, IOException, InterruptedException {
-    screen.heading("3  A fourth node starts: dee");
+    stage("3  A new node joins: dee");
     nodes.start("dee");
-    view.join("dee", before, watch.settled("dee as a node, and each child on one node"));
+    Placement after = watch.settled("dee as a node, and each child on one node");
+    summary.join("dee", before, after);
+    details.join("dee", before, after);
   }
 
-  private Tally compare() throws Failure, InterruptedException {
-    screen.heading("4  Every file is tallied and checked against an independent count");
+  private void compare() throws Failure, InterruptedException {
+    stage("4  The children finish, and each file is counted again to check them");
     Map<String, Event> results = watch.tallied();
     watch.settled("each child on one node at the end");
     Comparison comparison = Comparison.of(texts, results, start);
-    screen.show(comparison.table());
+    screen.show(comparison.totals());
+    log.show(comparison.table());
     comparison.check();
-    return comparison.total();
+  }
+
+  private void stage(String heading) {
+    screen.heading(heading);
+    log.heading(heading);
   }
 
   private void end() throws InterruptedException {

@@ -55,8 +55,9 @@ class Reporter {
     tell(Event.Kind.BEGUN, child.name(), child.token(), null);
   }
 
-  void progress(ChildContext child, int read) {
+  void saved(ChildContext child, int read, Tally tally) {
     slices.put(child.name(), read);
+    tell(Event.Kind.SAVED, child.name(), child.token(), tally);
   }
 
   void tallied(ChildContext child, Tally tally) {

@@ -5,7 +5,10 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 
-/** Writes to standard output, in colour if it is a terminal and {@code NO_COLOR} is not set. */
+/**
+ * Writes headings, lines and tables to a log or to standard output, which is coloured if it is a
+ * terminal and {@code NO_COLOR} is not set.
+ */
 final class Screen {
 
   private static final String INDENT = "     ";

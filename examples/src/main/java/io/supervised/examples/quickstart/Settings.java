@@ -28,7 +28,7 @@ record Settings(TextFiles texts, int paceMillis, int heapMegabytes, int port, Lo
 
   static Settings of(Properties properties) throws Failure, IOException {
     TextFiles texts = TextFiles.in(folder(properties));
-    int pace = number(properties, Work.PACE, 150, 0, 10_000);
+    int pace = number(properties, Work.PACE, 1000, 1, 10_000);
     int heap = number(properties, "quick-start.heap", 128, 64, 4096);
     int port = freeBlock(number(properties, "quick-start.port", 18_300, 1024, HIGHEST_PORT));
     Logs logs = Logs.in(properties.getProperty("quick-start.logs", ""));

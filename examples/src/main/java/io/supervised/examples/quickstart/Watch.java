@@ -27,7 +27,7 @@ final class Watch {
 
   /**
    * Waits until each child runs on one node and the placement is agreed and stable, then checks the
-   * history for duplicates.
+   * history for duplicates and lost state.
    */
   Placement settled(String what) throws Failure, InterruptedException {
     Deadline deadline = new Deadline(what, SETTLE_LIMIT);
@@ -79,6 +79,10 @@ final class Watch {
     List<String> violations = Audit.violations(ledger.events());
     if (!violations.isEmpty()) {
       throw Failure.violations(violations);
+    }
+    List<String> losses = SavedTallies.of(ledger.events()).losses();
+    if (!losses.isEmpty()) {
+      throw Failure.lostState(losses);
     }
   }
 

@@ -32,7 +32,8 @@ class ComparisonTest {
     Comparison comparison = compare(new Tally(1, 2, 10), LATER);
 
     assertThatCode(comparison::check).doesNotThrowAnyException();
-    assertThat(comparison.total()).isEqualTo(new Tally(2, 3, 14));
+    assertThat(comparison.totals().lines().subList(1, 3))
+        .allSatisfy(line -> assertThat(line).matches("\\D+2 +3 +14"));
     assertThat(comparison.table().lines()).hasSize(5);
   }
 

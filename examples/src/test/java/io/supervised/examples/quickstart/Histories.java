@@ -19,6 +19,10 @@ final class Histories {
     return event(millis, node, Event.Kind.STARTED, child, grant);
   }
 
+  static Event saved(long millis, String node, String child, Tally tally) {
+    return new Event(millis * 1_000_000, node, Event.Kind.SAVED, child, null, tally);
+  }
+
   static Event tallied(long millis, String node, String child, long grant, Tally tally) {
     return new Event(millis * 1_000_000, node, Event.Kind.TALLIED, child, token(grant), tally);
   }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class QuickStartTest {
 
   private static final int FILES = 24;
+  private static final int SCREEN_ROWS = 24;
+  private static final int SCREEN_COLUMNS = 80;
 
   @TempDir
   Path temporary;
@@ -45,19 +47,22 @@ class QuickStartTest {
   }
 
   @Test
-  void every_file_is_tallied_once_although_a_node_is_killed_and_another_joins() throws Exception {
-    Process launcher = launch(temporary.resolve("texts"), 60);
+  void one_screen_shows_that_the_tallies_survive_a_kill_and_a_join() throws Exception {
+    Process launcher = launch(temporary.resolve("texts"), 300);
 
     assertThat(launcher.waitFor(600, SECONDS)).as(this::output).isTrue();
 
     assertThat(launcher.exitValue()).as(this::output).isZero();
     assertThat(output())
-        .contains("24 text files", "SIGKILL", "saw NodeDown after", "Moved to dee: ")
-        .contains(
-            "All is well: 24 files, 2,760 lines, 8,280 words, 38,640 bytes; no child lost, none duplicated");
-    assertThat(output().lines())
-        .allSatisfy(line ->
-            assertThat(line).doesNotContain("\u001b").hasSizeLessThanOrEqualTo(Table.WIDTH + 60));
+        .containsSubsequence("24 text files", "kill -9", "@NodeDown", "moved to dee", "All is well")
+        .containsPattern("failed over within .* with [1-9][0-9,]* words")
+        .containsPattern("the children +2,760 +8,280 +38,640")
+        .doesNotContain("\u001b");
+    Path details = temporary.resolve("logs/quick-start.log");
+    assertThat(output().replace(details.toString(), "").lines())
+        .hasSizeLessThan(SCREEN_ROWS)
+        .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(SCREEN_COLUMNS));
+    assertThat(details).content().contains("saw NodeDown after", "Moved to dee: ", "file-23.txt");
     assertThat(nodesOf(launcher.pid())).isEmpty();
   }
 

@@ -34,13 +34,13 @@ class SettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "fast", "-1", "10001", "99999999999"})
+  @ValueSource(strings = {"", "fast", "0", "10001", "99999999999"})
   void a_pace_that_is_no_sensible_number_is_bad_input(String pace) {
     properties.setProperty("quick-start.pace", pace);
 
     assertThatThrownBy(() -> Settings.of(properties))
         .hasMessage(
-            "SUPV00904: quick-start.pace is '%s'; nothing was started. Set it to an integer from 0 to 10000",
+            "SUPV00904: quick-start.pace is '%s'; nothing was started. Set it to an integer from 1 to 10000",
             pace);
   }
 
@@ -67,15 +67,5 @@ class SettingsTest {
 
     assertThat(Settings.of(properties).texts().files())
         .anyMatch(file -> file.endsWith("api/pom.xml"));
-  }
-
-  @Test
-  void logs_in_a_temporary_folder_are_discarded() throws Exception {
-    Logs logs = Logs.in("");
-    Files.writeString(logs.folder().resolve("ann.log"), "text");
-
-    logs.discard();
-
-    assertThat(logs.folder()).doesNotExist();
   }
 }

@@ -41,7 +41,7 @@ class TallySliceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 63, 64, 65, 1000})
+  @ValueSource(ints = {0, 1, FileTally.SLICES - 1, FileTally.SLICES, FileTally.SLICES + 1, 1000})
   void the_slices_of_any_bytes_give_the_independent_count(int length) throws IOException {
     byte[] bytes = new byte[length];
     new Random(length).nextBytes(bytes);

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Displays the placement and moves of the children. */
-final class StageView {
+/** Writes the placement and the moves of the children to the launcher's log. */
+final class Details {
 
   private static final int FILES_SHOWN = 3;
 
-  private final Screen screen;
+  private final Screen log;
   private final TextFiles texts;
   private final Nodes nodes;
   private final Ledger ledger;
 
-  StageView(Screen screen, TextFiles texts, Nodes nodes, Ledger ledger) {
-    this.screen = screen;
+  Details(Screen log, TextFiles texts, Nodes nodes, Ledger ledger) {
+    this.log = log;
     this.texts = texts;
     this.nodes = nodes;
     this.ledger = ledger;
@@ -23,11 +23,11 @@ final class StageView {
 
   void title() {
     String files = Screen.count(texts.files().size(), "text file");
-    screen.heading("Supervised: " + files + " of " + texts.folder() + ", a child for each");
+    log.heading("Supervised: " + files + " of " + texts.folder() + ", a child for each");
     if (texts.found() > TextFiles.MOST) {
-      screen.say("Found %,d text files; using the first %d.", texts.found(), TextFiles.MOST);
+      log.say("Found %,d text files; using the first %d.", texts.found(), TextFiles.MOST);
     }
-    screen.say("Logs of the nodes: %s", nodes.logs());
+    log.say("Logs of the nodes: %s", nodes.logs());
   }
 
   void placement(Placement placement) {
@@ -42,15 +42,15 @@ final class StageView {
             status.local().size(),
             status.percentRead() + " %",
             someFiles(status.local())));
-    screen.show(table);
-    screen.say("Spread (most children on a node / mean): %.2f", placement.spread());
+    log.show(table);
+    log.say("Spread (most children on a node / mean): %.2f", placement.spread());
   }
 
   void kill(String victim, long killed, Placement before, Placement after) {
     List<Event> since = ledger.eventsSince(killed);
     since.stream()
         .filter(event -> event.kind() == Event.Kind.DOWN && event.subject().equals(victim))
-        .forEach(event -> screen.say(
+        .forEach(event -> log.say(
             "%s saw NodeDown after %s", event.node(), Moves.millis(event.nanos() - killed)));
     Moves moves = Moves.between(before, after, since);
     Moves orphans = moves.only(move -> move.from().equals(victim));
@@ -62,10 +62,9 @@ final class StageView {
           .addTo(table, "children of " + victim + " on " + node, killed);
     }
     orphans.addTo(table, "all children of " + victim, killed);
-    screen.show(table);
+    log.show(table);
     after.nodes().keySet().forEach(node -> numbers(orphans, node));
-    screen.say("After the failover each restarts its tally, because this bean keeps no state.");
-    screen.say("Other children that moved: %d", moves.count() - orphans.count());
+    log.say("Other children that moved: %d", moves.count() - orphans.count());
     placement(after);
   }
 
@@ -76,11 +75,11 @@ final class StageView {
     Table table = new Table("ChildStarted on " + newcomer, "children", "first", "median", "last");
     gained.addTo(table, "after the start of its JVM", launched);
     gained.addTo(table, "after its first NodeUp", ledger.first(Event.Kind.UP, newcomer));
-    screen.show(table);
+    log.show(table);
     numbers(gained, newcomer);
     int files = texts.files().size();
     int share = Math.round((float) files / nodes.count());
-    screen.say(
+    log.say(
         "Moved to %s: %d; an equal share of %s on %d nodes is %d. Moved between others: %d",
         newcomer,
         gained.count(),
@@ -94,7 +93,7 @@ final class StageView {
   private void numbers(Moves moves, String node) {
     Moves there = moves.only(move -> move.to().equals(node));
     if (there.count() > 0) {
-      screen.list(
+      log.list(
           "Numbers of the children that moved to " + node + ":",
           Children.numbers(there.children()));
     }
