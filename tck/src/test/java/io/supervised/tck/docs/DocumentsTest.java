@@ -1,5 +1,6 @@
 package io.supervised.tck.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,6 +34,24 @@ class DocumentsTest {
           Documents.unknownVariables(Documents.ROOT.resolve("examples/kubernetes/" + manifest)));
     }
     assertThat(unknown).as("variables without a key").isEmpty();
+  }
+
+  @Test
+  void task_guides_show_the_code_that_is_tested() throws IOException {
+    List<Path> guides = Documents.pages().stream()
+        .filter(page -> page.getParent().endsWith("docs/tasks"))
+        .toList();
+    assertThat(guides).isNotEmpty();
+    for (Path guide : guides) {
+      List<Listing> listings = Listing.allOf(guide);
+      assertThat(listings).as("Java blocks of %s", guide).isNotEmpty();
+      for (Listing listing : listings) {
+        assertThat(Documents.ROOT.resolve("examples/src/test/java").resolve(listing.file()))
+            .as("the source of a block in %s", guide)
+            .usingCharset(UTF_8)
+            .hasContent(listing.code());
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,34 @@
+package hello.choices;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.supervised.Entities;
+import io.supervised.junit.SupervisedCluster;
+import io.supervised.junit.TestCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+@SupervisedCluster(nodes = 1, discovery = false, beans = Notebook.class)
+class NotebookTest {
+
+  @Test
+  void only_reminders_and_reliable_messages_follow_the_state(TestCluster cluster) {
+    Entities<Notebook> notebooks = cluster.node(0).supervisor().entities(Notebook.class);
+    Notebook sender = notebooks.get("sender");
+
+    notebooks.get("soon").addLater(Duration.ofMinutes(5));
+    notebooks.get("late").addLater(Duration.ofMinutes(30)); // is passivated after 10 minutes
+    sender.sendBothWays("committed", false);
+    assertThrows(IllegalStateException.class, () -> sender.sendBothWays("rolled-back", true));
+    cluster.elapse(Duration.ofHours(1));
+
+    assertEquals(Set.of("schedule", "remind"), Set.copyOf(notebooks.get("soon").notes()));
+    assertEquals(List.of("remind"), notebooks.get("late").notes());
+    assertEquals(
+        Set.of("send", "sendReliably"), Set.copyOf(notebooks.get("committed").notes()));
+    assertEquals(List.of("send"), notebooks.get("rolled-back").notes());
+  }
+}
