@@ -156,9 +156,14 @@ public final class TestCluster {
             + Durations.format(PATIENCE) + " after its end"));
   }
 
-  /** Waits for rebalancing, so that no child moves during a test. The wait is bounded, because some children never move. */
+  /**
+   * Waits for rebalancing, so that no child moves during a test, and for the declared children, so that {@link #elapse} cannot overtake
+   * their timers. The wait is bounded, because some children never move or start.
+   */
   void settle() {
-    var unused = await(SETTLING, () -> once(members().allMatch(TestNode::isAtRest)));
+    var unused = await(
+        SETTLING,
+        () -> once(members().allMatch(node -> node.isAtRest() && node.listsDeclaredChildren())));
   }
 
   private static Optional<Boolean> once(boolean so) {

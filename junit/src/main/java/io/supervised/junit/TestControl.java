@@ -100,14 +100,12 @@ public final class TestControl {
   }
 
   private void startChildrenOf(SupervisedBean bean) {
-    for (String name : declaredNames(bean)) {
+    for (String name : declaredNames(bean, node.localNode().name())) {
       var unused = node.startChild(ChildSpec.of(bean.type()).named(name).build());
     }
   }
 
-  private List<String> declaredNames(SupervisedBean bean) {
-    return bean.everyNode()
-        ? List.of(bean.name() + "@" + node.localNode().name())
-        : bean.childNames();
+  static List<String> declaredNames(SupervisedBean bean, String node) {
+    return bean.everyNode() ? List.of(bean.name() + "@" + node) : bean.childNames();
   }
 }

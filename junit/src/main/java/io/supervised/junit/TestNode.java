@@ -1,10 +1,14 @@
 package io.supervised.junit;
 
+import static java.util.stream.Collectors.toSet;
+
+import io.supervised.ChildInfo;
 import io.supervised.Supervisor;
 import io.supervised.cdi.SupervisedExtension;
 import io.supervised.engine.ClusterSupervisor;
 import io.supervised.engine.DeliveryControl;
 import io.supervised.engine.FaultInjection;
+import io.supervised.engine.child.bean.SupervisedBean;
 import io.supervised.engine.node.NodeDeliveryProbe;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -12,6 +16,7 @@ import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
@@ -121,6 +126,14 @@ public final class TestNode {
   /** Whether this node sees no pending moves. */
   boolean isAtRest() {
     return supervisor.isBalanced();
+  }
+
+  /** Whether this node lists all children that start automatically. They are listed only after their first start. */
+  boolean listsDeclaredChildren() {
+    Set<String> listed = supervisor.children().stream().map(ChildInfo::name).collect(toSet());
+    return DeliveryControl.beans(supervisor).stream()
+        .filter(SupervisedBean::autoStart)
+        .allMatch(bean -> listed.containsAll(TestControl.declaredNames(bean, name)));
   }
 
   /** Whether this node considers the other one a member. */

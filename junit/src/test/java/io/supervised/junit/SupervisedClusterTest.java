@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.supervised.ChildContext;
+import io.supervised.ChildInfo;
 import io.supervised.Durability;
 import io.supervised.Keep;
 import io.supervised.QuorumLostException;
@@ -133,6 +134,13 @@ class SupervisedClusterTest {
     @Test
     void a_nested_class_has_another_cluster(TestCluster cluster) {
       assertThat(cluster.node(0).supervisor().nodes()).hasSize(1);
+    }
+
+    @Test
+    void declared_children_exist_when_the_test_begins(TestCluster cluster) {
+      assertThat(cluster.node(0).supervisor().children())
+          .extracting(ChildInfo::name)
+          .containsExactly("counter");
     }
   }
 }
