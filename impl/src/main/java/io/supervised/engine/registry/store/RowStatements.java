@@ -61,6 +61,29 @@ sealed class RowStatements permits PostgreSqlStatements, MariaDbStatements {
     return applied;
   }
 
+  /** A query in the transaction of {@link #insertIf}. */
+  interface Condition {
+    boolean holds() throws SQLException;
+  }
+
+  /** Inserts rows in a transaction of their own, and commits only if a condition holds afterwards. Returns whether it has committed. */
+  final boolean insertIf(List<Row> rows, Condition condition) throws SQLException {
+    if (rows.isEmpty()) {
+      return true;
+    }
+    boolean autoCommit = connection.getAutoCommit();
+    endTransaction(false); // the condition must not read from an earlier snapshot
+    connection.setAutoCommit(false);
+    try {
+      boolean inserted = (write(rows, Map.of()) || areApplied(rows)) && condition.holds();
+      endTransaction(inserted);
+      return inserted;
+    } finally {
+      endTransaction(false);
+      connection.setAutoCommit(autoCommit);
+    }
+  }
+
   /** Some drivers report no counts, and another node may have written the same entry. */
   private boolean areApplied(List<Row> rows) throws SQLException {
     Map<String, String> now = table.newness(connection, rows);

@@ -47,10 +47,8 @@ final class RowWriter {
   Map<String, String> write(Connection connection, List<EntryChange> changes) throws SQLException {
     RowStatements statements = RowStatements.own(table, connection);
     // all nodes lock rows in the same order
-    List<Row> rows = withoutPurged(connection, changes).stream()
-        .map(table::row)
-        .sorted(Comparator.comparing(Row::id))
-        .toList();
+    List<Row> rows =
+        changes.stream().map(table::row).sorted(Comparator.comparing(Row::id)).toList();
     if (changes.stream().map(EntryChange::key).anyMatch(locked::remove)) {
       requireUnlocked(connection, rows, false);
     }
@@ -75,40 +73,45 @@ final class RowWriter {
     }
   }
 
-  /**
-   * No horizon hides the row of an archived child, so a node with a stale replica must not write one that was purged. A live child's entry is never
-   * older than the horizon unless its row exists.
-   */
-  private List<EntryChange> withoutPurged(Connection connection, List<EntryChange> changes)
-      throws SQLException {
-    Map<String, ChildEntry> passivated = new HashMap<>();
-    for (EntryChange change : changes) {
+  /** The entry of a passivated child that the archive may hold alone, and the key of the horizon that applies to it. */
+  private record Archivable(ChildEntry entry, String horizonKey) {}
+
+  /** Those of the rows that are archivable, by id. */
+  private Map<String, Archivable> archivable(List<Row> rows) {
+    Map<String, Archivable> found = new HashMap<>();
+    for (Row row : rows) {
+      EntryChange change = row.change();
       if (archives && !change.removal() && !RegistryKey.isState(change.key())) {
         RowIndex.decode(change)
             .filter(ChildEntry::isPassivated)
-            .ifPresent(entry -> passivated.put(change.key(), entry));
+            .flatMap(entry ->
+                table.residentHorizonOf(change.key()).map(key -> new Archivable(entry, key)))
+            .ifPresent(child -> found.put(row.id(), child));
       }
     }
-    Map<String, String> horizonKeys = new HashMap<>();
-    passivated
-        .keySet()
-        .forEach(key ->
-            table.residentHorizonOf(key).ifPresent(horizon -> horizonKeys.put(key, horizon)));
-    if (horizonKeys.isEmpty()) {
-      return changes;
-    }
+    return found;
+  }
+
+  /**
+   * Returns the ids of the rows that are older than their horizon. No horizon hides the row of an archived child, so a node with a stale replica must
+   * not write one that was purged. A live child's entry is never older than the horizon unless its row exists.
+   */
+  private Set<String> purged(Connection connection, Map<String, Archivable> children)
+      throws SQLException {
     Map<String, byte[]> horizons = table.decode(table.contents(
-        connection, horizonKeys.values().stream().distinct().map(table::id).toList()));
-    passivated
-        .entrySet()
-        .removeIf(
-            child -> Optional.ofNullable(horizons.get(horizonKeys.getOrDefault(child.getKey(), "")))
-                .flatMap(row -> EntryCodec.read(TombstoneHorizon.RESIDENT_NAME, row))
-                .filter(row -> TombstoneHorizon.of(row).hidesCopy(child.getValue()))
-                .isEmpty());
-    return changes.stream()
-        .filter(change -> !passivated.containsKey(change.key()))
-        .toList();
+        connection,
+        children.values().stream()
+            .map(Archivable::horizonKey)
+            .distinct()
+            .map(table::id)
+            .toList()));
+    return children.entrySet().stream()
+        .filter(child -> Optional.ofNullable(horizons.get(child.getValue().horizonKey()))
+            .flatMap(row -> EntryCodec.read(TombstoneHorizon.RESIDENT_NAME, row))
+            .filter(row -> TombstoneHorizon.of(row).hidesCopy(child.getValue().entry()))
+            .isPresent())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** {@code blocked} says that one of the rows was locked just now. If it is no visible row, another transaction is inserting it. */
@@ -127,11 +130,26 @@ final class RowWriter {
     }
   }
 
-  private Map<String, String> writeRows(RowStatements statements, List<Row> rows)
+  /**
+   * The insert of an archivable row commits only if the horizon still allows it afterwards. A node may have frozen since its first check, and from the
+   * insert on, the lock of the row keeps other nodes from terminating the child.
+   */
+  private Map<String, String> writeRows(RowStatements statements, List<Row> all)
       throws SQLException {
+    Connection connection = statements.connection;
+    Map<String, Archivable> children = archivable(all);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Map<String, String> stored = stored(statements.connection, rows, attempt == 0);
-      if (statements.apply(rows.stream().filter(row -> changes(row, stored)).toList(), stored)) {
+      Set<String> purged = purged(connection, children);
+      List<Row> rows = all.stream().filter(row -> !purged.contains(row.id())).toList();
+      Map<String, String> stored = stored(connection, rows, attempt == 0);
+      Map<Boolean, List<Row>> guarded = rows.stream()
+          .filter(row -> changes(row, stored))
+          .collect(Collectors.partitioningBy(
+              row -> children.containsKey(row.id()) && !stored.containsKey(row.id())));
+      if (statements.insertIf(
+              guarded.getOrDefault(true, List.of()),
+              () -> purged.containsAll(purged(connection, children)))
+          && statements.apply(guarded.getOrDefault(false, List.of()), stored)) {
         return committed(rows, stored);
       }
     }
