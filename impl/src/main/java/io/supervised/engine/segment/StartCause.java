@@ -20,7 +20,7 @@ public enum StartCause {
         random.getLeastSignificantBits());
   }
 
-  static StartCause of(UUID operation) {
+  public static StartCause of(UUID operation) {
     return operation.version() == CUSTOM_VERSION ? FIRST_CALL : OTHER;
   }
 }

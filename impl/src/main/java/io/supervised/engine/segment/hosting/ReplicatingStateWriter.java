@@ -28,7 +28,7 @@ final class ReplicatingStateWriter implements StateWriter {
    */
   private volatile @Nullable Version restoredVersion;
 
-  /** The restored state if the archive has it, until another one is written; otherwise null. */
+  /** The restored state if the archive has it and the data grid need not, until another one is written; otherwise null. */
   private volatile @Nullable Snapshot archived;
 
   ReplicatingStateWriter(
@@ -49,6 +49,7 @@ final class ReplicatingStateWriter implements StateWriter {
         saved.map(entry -> states.recordFor(activation.startId(), entry)).orElse(Snapshot.NONE);
     states.seen(activation.child(), record);
     archived = current.archived()
+            && !states.mayHaveNoRecord(activation)
             && saved
                 .filter(entry -> entry.desired().startId().equals(activation.startId()))
                 .isPresent()

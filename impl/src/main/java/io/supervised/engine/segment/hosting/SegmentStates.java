@@ -17,6 +17,7 @@ import io.supervised.engine.registry.RegistryKey;
 import io.supervised.engine.registry.StoredSpec;
 import io.supervised.engine.registry.Version;
 import io.supervised.engine.segment.SegmentLog;
+import io.supervised.engine.segment.StartCause;
 import io.supervised.engine.segment.StartRequest;
 import java.util.HashSet;
 import java.util.Map;
@@ -74,13 +75,21 @@ final class SegmentStates implements PendingStateWrites.WriteContext {
     String key = host.reader().key(segment, activation.child());
     if (host.registry().archive().isPresent() && host.plan().neverPassivates(activation.spec())) {
       Optional<ChildEntry> copy = host.registry().gridState(key);
-      boolean mayHaveNone =
-          isStateless(activation.spec()) || activation.startId().equals(DesiredState.NO_OPERATION);
-      if (host.children().isStoreRefusing() && (copy.isPresent() || mayHaveNone)) {
+      if (host.children().isStoreRefusing() && (copy.isPresent() || mayHaveNoRecord(activation))) {
         return new ChildRegistry.CurrentState(copy, false);
       }
     }
     return host.registry().currentState(key);
+  }
+
+  /**
+   * Whether the absence of a record in the data grid proves that the child has none. It does not for a child that a call has created: an earlier
+   * release of its bean may have passivated it with reminders. Any other such child keeps its record in the data grid while it is active.
+   */
+  boolean mayHaveNoRecord(StartRequest activation) {
+    return activation.startId().equals(DesiredState.NO_OPERATION)
+        || (isStateless(activation.spec())
+            && StartCause.of(activation.startId()) != StartCause.FIRST_CALL);
   }
 
   StateWriter writerFor(StartRequest activation) {
